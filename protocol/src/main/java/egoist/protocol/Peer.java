@@ -81,6 +81,9 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
         if (id < 0) {
             throw new IllegalArgumentException("peer id " + id);
         }
+        if (config.viewing().partial()) {
+            throw new IllegalArgumentException("this peer keeps a full view; 'view: partial' needs the simulator");
+        }
         this.id = id;
         this.environment = environment;
         this.database = new LinkStateDatabase(store);

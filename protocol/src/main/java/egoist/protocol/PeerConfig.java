@@ -36,7 +36,58 @@ public record PeerConfig(
         Coordinates coordinates,
         Trying trying,
         RingOrder ring,
-        LinkBias.Source bias) {
+        LinkBias.Source bias,
+        Viewing viewing) {
+
+    /** Creates the configuration of a peer with a full view. */
+    public PeerConfig(
+            int degree,
+            WiringPolicy policy,
+            Metric metric,
+            Preference preference,
+            Joining joining,
+            Probing probing,
+            Partnership partnership,
+            Announcing announcing,
+            Rewiring rewiring,
+            Auditing auditing,
+            Coordinates coordinates,
+            Trying trying,
+            RingOrder ring,
+            LinkBias.Source bias) {
+        this(
+                degree,
+                policy,
+                metric,
+                preference,
+                joining,
+                probing,
+                partnership,
+                announcing,
+                rewiring,
+                auditing,
+                coordinates,
+                trying,
+                ring,
+                bias,
+                Viewing.of(Parameters.defaults(parameters())));
+    }
+
+    /**
+     * Settings for a peer's knowledge of the members.
+     *
+     * @param partial whether it knows only a sample of them. Only the simulator runs such peers
+     * @param size number of members in that sample
+     * @param shuffleMicros interval between the exchanges that keep the sample random
+     */
+    public record Viewing(boolean partial, int size, long shuffleMicros) {
+        private static Viewing of(Parameters protocol) {
+            return new Viewing(
+                    protocol.choice("view").equals("partial"),
+                    protocol.integer("view-size"),
+                    protocol.micros("shuffle"));
+        }
+    }
 
     /**
      * Settings for joining and leaving.
@@ -421,7 +472,8 @@ public record PeerConfig(
                 coordinates(protocol, metric),
                 new Trying(protocol.micros("path-probe"), protocol.micros("path-memory")),
                 RingOrder.BY_ID,
-                LinkBias.Source.NOBODY);
+                LinkBias.Source.NOBODY,
+                Viewing.of(protocol));
     }
 
     private static Coordinates coordinates(Parameters protocol, Metric metric) {

@@ -63,8 +63,13 @@ public record PeerRecipe(
         WiringPolicy wiring =
                 own == null ? WiringPolicies.registry().get(policy).create(policyParameters) : own;
         boolean countTwo = wiring.linkUse() == WiringPolicy.LinkUse.BOTH_WAYS;
+        Parameters keys = new Parameters(PeerConfig.parameters(), protocol);
+        if (keys.choice("view").equals("partial")) {
+            throw new IllegalArgumentException("'view' must be full: real nodes keep full views, and partial views"
+                    + " exist only in simulations with 'mode: protocol'");
+        }
         return PeerConfig.from(
-                new Parameters(PeerConfig.parameters(), protocol),
+                keys,
                 countTwo ? wiring.degree(degree, 0) : degree,
                 wiring,
                 Metrics.registry().get(metric).create(Map.of()),

@@ -160,6 +160,15 @@ final class ProtocolKeys {
                         "one",
                         List.of("one", "all"),
                         "whether one neighbour links to a peer without in-links, or every peer that decides, as the"
-                                + " papers' cost demands"));
+                                + " papers' cost demands"),
+                Parameter.choice(
+                        "view",
+                        "full",
+                        List.of("full", "partial"),
+                        "full: a peer knows all members and their links; partial: only a sample of the members, for"
+                                + " simulations of up to a million peers. Real nodes keep full views"),
+                Parameter.integer("view-size", 30, 8, 1_000, "number of members in a partial view"),
+                Parameter.duration(
+                        "shuffle", "10s", "10ms", "1d", "time between two exchanges of entries of a partial view"));
     }
 }

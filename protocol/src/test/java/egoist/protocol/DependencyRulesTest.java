@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
  */
 class DependencyRulesTest {
     private static final String WIRE = "egoist.protocol.wire..";
+    private static final String PARTIAL = "egoist.protocol.partial..";
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages("egoist.protocol");
@@ -145,9 +146,21 @@ class DependencyRulesTest {
         check(noClasses()
                 .that()
                 .resideInAPackage("egoist.protocol.*..")
+                .and()
+                .resideOutsideOfPackage(PARTIAL)
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("egoist.protocol"));
+    }
+
+    @Test
+    void nothingDependsOnThePeerWithAPartialView() {
+        check(noClasses()
+                .that()
+                .resideOutsideOfPackage(PARTIAL)
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(PARTIAL));
     }
 
     private static void mayNotSee(String lower, String... others) {

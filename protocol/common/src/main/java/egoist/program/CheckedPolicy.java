@@ -7,6 +7,8 @@ import egoist.protocol.overlay.PathSums;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.Discovering;
+import egoist.protocol.policy.internal.Discovery;
 import egoist.protocol.policy.internal.ForwardingPolicy;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
@@ -18,7 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * @hidden
  */
 @Internal
-public final class CheckedPolicy implements ForwardingPolicy, AutoCloseable {
+public final class CheckedPolicy implements ForwardingPolicy, Discovering, AutoCloseable {
     private static final int ASKED_TWICE = 100;
 
     private final Program program;
@@ -50,6 +52,11 @@ public final class CheckedPolicy implements ForwardingPolicy, AutoCloseable {
     @Override
     public WiringPolicy policy() {
         return policy;
+    }
+
+    @Override
+    public Discovery discovery(int degree) {
+        return Discovery.everything(degree);
     }
 
     @Override

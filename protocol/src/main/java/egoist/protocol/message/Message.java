@@ -28,7 +28,8 @@ public sealed interface Message
                 ProbeRequest,
                 RttVector,
                 RttVectorRequest,
-                SyncRequest {
+                SyncRequest,
+                ViewMessage {
 
     /**
      * Calls the handler's method for this kind of message. It is a visitor, so a new kind breaks the build until every handler
@@ -102,6 +103,14 @@ public sealed interface Message
         /** Travels along a path and asks each peer on the path to reply to the peer that started the probe. */
         PATH_PROBE,
         /** Reports the arrival of a path probe to the peer that started the probe. */
-        PATH_ECHO
+        PATH_ECHO,
+        /** Exchanges entries of partial views. Like the following kinds, it exists only in the simulator. */
+        SHUFFLE,
+        /** Measures a candidate for a link of a peer with a partial view, and asks about it. */
+        SURVEY,
+        /** Answers a survey. */
+        SURVEY_REPLY,
+        /** Reports distances to landmarks to a partner. */
+        DISTANCES
     }
 }

@@ -54,6 +54,10 @@ public final class MessageCodec {
      *     message
      */
     public byte[] encode(Message message) {
+        if (message instanceof ViewMessage) {
+            throw new IllegalArgumentException(
+                    message.kind() + " exists only among simulated peers with partial views");
+        }
         byte[] bytes = encoder.encode(message).toByteArray();
         if (bytes.length > Limits.FRAME) {
             throw new IllegalArgumentException(message.kind() + " of " + bytes.length + " bytes");

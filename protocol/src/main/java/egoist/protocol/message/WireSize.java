@@ -32,6 +32,9 @@ final class WireSize implements MessageHandler {
         if (message instanceof Ping || message instanceof Pong) {
             return PROBE_DATAGRAM;
         }
+        if (message instanceof ViewMessage partial) {
+            return partial.wireBytes();
+        }
         WireSize size = new WireSize();
         message.deliver(0, size);
         return size.bytes;

@@ -3,6 +3,8 @@ package egoist.protocol.policy;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.internal.Discovering;
+import egoist.protocol.policy.internal.Discovery;
 import java.util.Arrays;
 
 /**
@@ -13,7 +15,7 @@ import java.util.Arrays;
  * the load metric, candidates are ranked by their best outgoing link. All peers then choose the least loaded
  * neighbours, as in the paper's figure.
  */
-public final class KClosest implements WiringPolicy {
+public final class KClosest implements WiringPolicy, Discovering {
     @Override
     public Wiring choose(WiringProblem problem) {
         return Wiring.of(best(problem, problem.linkable(), problem.degree()));
@@ -59,6 +61,11 @@ public final class KClosest implements WiringPolicy {
             best = Math.min(best, rank(problem, overlay.costs()[link]));
         }
         return best;
+    }
+
+    @Override
+    public Discovery discovery(int degree) {
+        return Discovery.nearest(degree);
     }
 
     @Override

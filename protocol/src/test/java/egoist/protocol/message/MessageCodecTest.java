@@ -13,9 +13,10 @@ import egoist.protocol.wire.SignedAnnouncement;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class MessageCodecTest {
     /** Global ids that hold the local id in their last bytes. */
@@ -55,8 +56,19 @@ class MessageCodecTest {
 
     private final MessageCodec codec = new MessageCodec(PLAIN, SUMS);
 
+    static Stream<Message.Kind> encodedKinds() {
+        return Arrays.stream(Message.Kind.values())
+                .filter(kind -> !(new RandomMessages(0).next(kind) instanceof ViewMessage));
+    }
+
+    @Test
+    void messagesOfPartialViewsHaveNoEncoding() {
+        Message shuffle = new RandomMessages(0).next(Message.Kind.SHUFFLE);
+        assertThrows(IllegalArgumentException.class, () -> codec.encode(shuffle));
+    }
+
     @ParameterizedTest
-    @EnumSource(Message.Kind.class)
+    @MethodSource("encodedKinds")
     void everyKindRoundTrips(Message.Kind kind) throws MalformedMessageException {
         for (int seed = 0; seed < 200; seed++) {
             Message message = new RandomMessages(seed).next(kind);
@@ -67,7 +79,7 @@ class MessageCodecTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Message.Kind.class)
+    @MethodSource("encodedKinds")
     void wireBytesIsTheLengthOfTheFrame(Message.Kind kind) throws MalformedMessageException {
         for (int seed = 0; seed < 200; seed++) {
             Message message = new RandomMessages(seed).next(kind);
@@ -80,7 +92,7 @@ class MessageCodecTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Message.Kind.class)
+    @MethodSource("encodedKinds")
     void corruptedMessagesDecodeOrThrowMalformed(Message.Kind kind) {
         for (int seed = 0; seed < 500; seed++) {
             SplittableRandom random = new SplittableRandom(seed);

@@ -17,6 +17,29 @@ public final class RandomMessages {
         random = new SplittableRandom(seed);
     }
 
+    private int[] peers() {
+        return random.ints(0, 100).limit(random.nextInt(8)).distinct().toArray();
+    }
+
+    private long[] entries() {
+        return random.longs(random.nextInt(8), 0, 1 << 14).sorted().toArray();
+    }
+
+    private Message surveyReply() {
+        int[] partners = peers();
+        return new ViewMessage.SurveyReply(
+                number(),
+                random.nextInt(16),
+                partners.length,
+                random.nextBoolean(),
+                random.nextBoolean(),
+                partners,
+                random.ints(partners.length, 0, 100_000).toArray(),
+                peers(),
+                random.nextInt(3),
+                entries());
+    }
+
     public Message next(Message.Kind kind) {
         return switch (kind) {
             case ANNOUNCEMENT -> announcement();
@@ -45,6 +68,10 @@ public final class RandomMessages {
                         random.nextBoolean() ? 0 : random.nextInt(1 << random.nextInt(31)));
             case PATH_PROBE -> pathProbe();
             case PATH_ECHO -> new PathEcho(number());
+            case SHUFFLE -> new ViewMessage.Shuffle(random.nextInt(9), random.nextBoolean(), entries(), number());
+            case SURVEY -> new ViewMessage.Survey(number(), random.nextInt(16), peers());
+            case SURVEY_REPLY -> surveyReply();
+            case DISTANCES -> new ViewMessage.Distances(number(), entries());
         };
     }
 

@@ -32,6 +32,7 @@ public record SpeedUp(double factor) {
             "ping",
             "link-ping",
             "keep-alive",
+            "shuffle",
             "keep-alive-donated",
             "announce-period",
             "announce-interval",

@@ -6,6 +6,8 @@ import egoist.protocol.policy.KClosest;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.Discovering;
+import egoist.protocol.policy.internal.Discovery;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -14,7 +16,7 @@ import java.util.stream.IntStream;
  * Rand k-Widest (INFOCOM 2008): the k widest links to a random subset of 2k peers. The subset is chosen once. Only peers that
  * left are replaced.
  */
-public final class WidestOfRandom implements WiringPolicy {
+public final class WidestOfRandom implements WiringPolicy, Discovering {
     /** The random subset of peers from which the links are chosen, kept between decisions in the order drawn. */
     private record Subset(int[] peers) implements Memory {}
 
@@ -41,6 +43,11 @@ public final class WidestOfRandom implements WiringPolicy {
         RandomSample.draw(others, 0, missing, others.length, new SplitMix64(problem.seed()));
         return IntStream.concat(Arrays.stream(kept), Arrays.stream(others, 0, missing))
                 .toArray();
+    }
+
+    @Override
+    public Discovery discovery(int degree) {
+        return Discovery.sampling(0);
     }
 
     @Override

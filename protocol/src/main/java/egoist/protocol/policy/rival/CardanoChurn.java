@@ -8,6 +8,8 @@ import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.BlockScoring;
+import egoist.protocol.policy.internal.Discovering;
+import egoist.protocol.policy.internal.Discovery;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Optional;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public record CardanoChurn(double churn, int blocks, int validationMicros, boolean weighted)
-        implements WiringPolicy, BlockScoring {
+        implements WiringPolicy, Discovering, BlockScoring {
     /** Keeps a product such as 0.29 * 100 from being rounded down to 28. */
     private static final double ROUNDING = 1e-9;
 
@@ -123,6 +125,11 @@ public record CardanoChurn(double churn, int blocks, int validationMicros, boole
     @Override
     public boolean remembers() {
         return false;
+    }
+
+    @Override
+    public Discovery discovery(int degree) {
+        return Discovery.RANDOM.withDeliveries();
     }
 
     @Override

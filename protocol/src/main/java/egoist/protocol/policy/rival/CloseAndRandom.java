@@ -5,6 +5,8 @@ import egoist.protocol.policy.KClosest;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.Discovering;
+import egoist.protocol.policy.internal.Discovery;
 import java.util.Optional;
 
 /**
@@ -14,7 +16,7 @@ import java.util.Optional;
  * a peer's number of links, counting both directions, is not in the paper: without it, peers that are closest to many
  * would get any number of in-links.
  */
-public final class CloseAndRandom implements WiringPolicy {
+public final class CloseAndRandom implements WiringPolicy, Discovering {
     private final double close;
     private final int mostLinks;
 
@@ -42,6 +44,11 @@ public final class CloseAndRandom implements WiringPolicy {
                 .add(Neighbours.present(problem))
                 .fill()
                 .wiring();
+    }
+
+    @Override
+    public Discovery discovery(int degree) {
+        return Discovery.nearest(nearestNeeded(degree));
     }
 
     @Override

@@ -3,8 +3,10 @@ package egoist.protocol.policy.rival;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.ObservedDeliveries;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * <em>partners</em>, the peers linked with it in either direction. The wiring policies of block-chain overlays learn
  * only from these times. A block from source s arrives through partner u after it has travelled the best path from s
  * to u that avoids the peer itself, and then the link from u. Sources are random. Processing takes no time.
+ *
+ * <p>If the problem has {@link ObservedDeliveries}, the times are those of real messages instead.
  */
 final class Deliveries {
     /** The arrival time that stands for a block that never arrives through a given linked peer. */
@@ -28,7 +32,8 @@ final class Deliveries {
     final int blocks;
 
     private final PathAlgebra algebra;
-    private final BlockPaths paths;
+    /** Null if the times were observed. */
+    private final @Nullable BlockPaths paths;
     /** The cost of the link from each linked peer to the deciding peer, by id. */
     private final int[] lastHops;
     /**
@@ -51,6 +56,24 @@ final class Deliveries {
         }
     }
 
+    private Deliveries(int[] partners, int own, ObservedDeliveries observed) {
+        this.partners = partners;
+        this.own = own;
+        this.blocks = observed.lateness().length;
+        this.algebra = PathAlgebra.ADDITIVE;
+        this.paths = null;
+        this.lastHops = new int[0];
+        this.arrival = new long[partners.length + 1][];
+        long[] earliest = new long[blocks];
+        Arrays.fill(earliest, NEVER);
+        for (int i = 0; i < partners.length; i++) {
+            long[] times = observed.times(partners[i], NEVER);
+            Arrays.setAll(earliest, block -> Math.min(earliest[block], times[block]));
+            arrival[i] = times;
+        }
+        arrival[partners.length] = earliest;
+    }
+
     /**
      * Returns the arrival times of the given number of blocks, from random sources, in the overlay of a wiring
      * problem.
@@ -64,7 +87,9 @@ final class Deliveries {
                 Arrays.stream(problem.members()).filter(peer -> linksHere[peer]).toArray();
         int[] partners = Arrays.copyOf(own, own.length + others.length);
         System.arraycopy(others, 0, partners, own.length, others.length);
-        return new Deliveries(problem, partners, own.length, sources(problem, blocks, weighted));
+        return problem.memory() instanceof ObservedDeliveries observed
+                ? new Deliveries(partners, own.length, observed)
+                : new Deliveries(problem, partners, own.length, sources(problem, blocks, weighted));
     }
 
     private static int[] sources(WiringProblem problem, int blocks, boolean weighted) {
@@ -108,7 +133,8 @@ final class Deliveries {
     private long[] row(int partner) {
         long[] row = arrival[partner];
         if (row == null) {
-            long[] costs = paths.over(partner == partners.length ? partners : new int[] {partners[partner]}, lastHops);
+            long[] costs = Objects.requireNonNull(paths)
+                    .over(partner == partners.length ? partners : new int[] {partners[partner]}, lastHops);
             row = new long[blocks];
             Arrays.setAll(row, block -> time(costs[block]));
             arrival[partner] = row;

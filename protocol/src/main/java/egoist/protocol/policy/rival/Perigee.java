@@ -5,6 +5,9 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.Discovering;
+import egoist.protocol.policy.internal.Discovery;
+import egoist.protocol.policy.internal.ObservedDeliveries;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -25,7 +28,7 @@ import java.util.Optional;
  * 125 is in ms, and the history holds the last {@value #HISTORY} blocks. The limit of 20 incoming links is a setting of the
  * protocol.
  */
-public final class Perigee implements WiringPolicy {
+public final class Perigee implements WiringPolicy, Discovering {
     /** How neighbours are scored. */
     public enum Score {
         VANILLA,
@@ -74,7 +77,7 @@ public final class Perigee implements WiringPolicy {
         static final Heard NOTHING = new Heard(new int[0], new long[0][]);
 
         static Heard in(WiringProblem problem) {
-            return problem.memory() instanceof Heard heard ? heard : NOTHING;
+            return ObservedDeliveries.ownMemory(problem) instanceof Heard heard ? heard : NOTHING;
         }
 
         /**
@@ -216,6 +219,11 @@ public final class Perigee implements WiringPolicy {
     @Override
     public boolean remembers() {
         return score == Score.UCB;
+    }
+
+    @Override
+    public Discovery discovery(int degree) {
+        return Discovery.RANDOM.withDeliveries();
     }
 
     @Override

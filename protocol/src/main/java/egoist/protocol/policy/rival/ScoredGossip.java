@@ -4,6 +4,9 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.Discovering;
+import egoist.protocol.policy.internal.Discovery;
+import egoist.protocol.policy.internal.ObservedDeliveries;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -18,7 +21,7 @@ import java.util.Optional;
  * nothing and have no score. The other scores (time in the mesh, invalid messages, shared addresses) are left out,
  * because they are equal for all peers here.
  */
-public final class ScoredGossip implements WiringPolicy {
+public final class ScoredGossip implements WiringPolicy, Discovering {
     /**
      * The policy's memory: the scores that neighbours have earned by delivering messages first. Peers that are not
      * listed have a score of 0.
@@ -27,7 +30,7 @@ public final class ScoredGossip implements WiringPolicy {
         private static final Scores NONE = new Scores(new int[0], new long[0]);
 
         static Scores in(WiringProblem problem) {
-            return problem.memory() instanceof Scores scores ? scores : NONE;
+            return ObservedDeliveries.ownMemory(problem) instanceof Scores scores ? scores : NONE;
         }
 
         /** Returns the remembered score of a peer, or 0 if it has none. */
@@ -83,9 +86,10 @@ public final class ScoredGossip implements WiringPolicy {
         if (mesh.length < problem.degree()) {
             return next.add(mesh).fill().wiring();
         }
-        Scores scores = scores(problem, Deliveries.of(problem, blocks, weighted), mesh);
+        Deliveries heard = Deliveries.of(problem, blocks, weighted);
+        Scores scores = scores(problem, heard, mesh);
         long[] values = Arrays.stream(mesh).mapToLong(scores::of).toArray();
-        if (Deliveries.quantile(values, 0.5) >= threshold * blocks * POINT) {
+        if (Deliveries.quantile(values, 0.5) >= threshold * heard.blocks * POINT) {
             return next.add(mesh).wiring();
         }
         int[] grafted = new Neighbours(problem.withDegree(mesh.length + GRAFTED))
@@ -114,6 +118,11 @@ public final class ScoredGossip implements WiringPolicy {
     @Override
     public Memory remember(WiringProblem problem, Wiring chosen) {
         return scores(problem, Deliveries.of(problem, blocks, weighted), chosen.toArray());
+    }
+
+    @Override
+    public Discovery discovery(int degree) {
+        return Discovery.RANDOM.withDeliveries();
     }
 
     @Override

@@ -4,6 +4,8 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.KClosest;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.Discovering;
+import egoist.protocol.policy.internal.Discovery;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -16,7 +18,7 @@ import java.util.Optional;
  * <p>This follows descriptions of the paper. Here a round is an epoch, R / 2 is rounded up, and a neighbour earns
  * nothing if there is no second one.
  */
-public final class Scramble implements WiringPolicy {
+public final class Scramble implements WiringPolicy, Discovering {
     private final double close;
     private final double random;
     private final int blocks;
@@ -115,6 +117,11 @@ public final class Scramble implements WiringPolicy {
     @Override
     public boolean remembers() {
         return false;
+    }
+
+    @Override
+    public Discovery discovery(int degree) {
+        return Discovery.nearest((int) Math.round(close * degree)).withDeliveries();
     }
 
     @Override

@@ -6,6 +6,8 @@ import egoist.protocol.policy.KClosest;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.Discovering;
+import egoist.protocol.policy.internal.Discovery;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -19,7 +21,7 @@ import java.util.stream.IntStream;
  * <p>Here a cycle is an epoch. The other peer's view is represented by its announced links, and it merges this peer's
  * view in its own cycle. Links carry traffic one way, as views do.
  */
-public final class TMan implements WiringPolicy {
+public final class TMan implements WiringPolicy, Discovering {
     /** The policy's memory: the best peers that the deciding peer knows, which T-Man calls its view. */
     private record View(int[] peers) implements Memory {}
 
@@ -78,6 +80,17 @@ public final class TMan implements WiringPolicy {
     private static int[] linksOf(Overlay overlay, int peer) {
         int first = peer * overlay.stride();
         return Arrays.copyOfRange(overlay.targets(), first, first + overlay.degree(peer));
+    }
+
+    /** A peer with a partial view exchanges the ranked views themselves. */
+    @Override
+    public Discovery discovery(int degree) {
+        return new Discovery(true, strangers, Math.max(view, degree), foremost, 0, false, false);
+    }
+
+    @Override
+    public Memory recall(Memory memory, int[] nearest) {
+        return new View(nearest);
     }
 
     @Override

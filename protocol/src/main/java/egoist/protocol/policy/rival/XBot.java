@@ -7,6 +7,8 @@ import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.Discovering;
+import egoist.protocol.policy.internal.Discovery;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.Optional;
@@ -23,7 +25,7 @@ import java.util.stream.IntStream;
  * epoch. The links never optimised are the costliest ones. A shuffle brings uniformly random peers, and each epoch has one
  * exchange.
  */
-public final class XBot implements WiringPolicy {
+public final class XBot implements WiringPolicy, Discovering {
     /** The policy's memory: the passive view, a changing set of random peers that are candidates for new links. */
     private record Passive(int[] peers) implements Memory {}
 
@@ -103,6 +105,12 @@ public final class XBot implements WiringPolicy {
     @Override
     public Memory remember(WiringProblem problem, Wiring chosen) {
         return new Passive(passive(problem));
+    }
+
+    /** The peer's own partial view is the passive view. */
+    @Override
+    public Discovery discovery(int degree) {
+        return Discovery.sampling(candidates);
     }
 
     @Override

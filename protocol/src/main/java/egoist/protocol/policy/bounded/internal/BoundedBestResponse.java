@@ -7,6 +7,8 @@ import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.Discovering;
+import egoist.protocol.policy.internal.Discovery;
 import egoist.protocol.policy.internal.LandmarkRule;
 import java.util.List;
 
@@ -25,7 +27,7 @@ import java.util.List;
  *     half of all peers without in-links, and those are the ones that crashes cut off
  */
 public record BoundedBestResponse(int landmarks, int probes, int limit, double epsilon, double redundancy)
-        implements WiringPolicy, LandmarkRule {
+        implements WiringPolicy, Discovering, LandmarkRule {
     /** The limit that lets a peer accept 2.5 links for each link that it opens. */
     public static final int BY_DEGREE = -1;
 
@@ -82,6 +84,14 @@ public record BoundedBestResponse(int landmarks, int probes, int limit, double e
     @Override
     public Memory remember(WiringProblem problem, Wiring chosen) {
         return new Decisions(decisions(problem) + 1);
+    }
+
+    /** The nearest peers are needed only among peers that send no vectors. */
+    @Override
+    public Discovery discovery(int degree) {
+        Discovery near = Discovery.nearest((degree + 1) / 2);
+        return new Discovery(
+                true, Math.max(1, 3 * probes / 10), near.kept(), near.foremost(), near.close(), false, false);
     }
 
     @Override

@@ -48,7 +48,7 @@ public final class LandmarkVectors {
     public LandmarkVectors(int peers, int landmarks) {
         this.peers = peers;
         this.landmarks = landmarks;
-        this.words = ((landmarks - 1) / (Lanes.PER_WORD * Lanes.LINE) + 1) * Lanes.LINE;
+        this.words = Lanes.words(landmarks);
         this.vectors = new long[peers * words];
         this.heights = new long[peers];
         this.changed = new byte[2 * peers];

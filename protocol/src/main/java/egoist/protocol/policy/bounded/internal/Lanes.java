@@ -5,7 +5,7 @@ package egoist.protocol.policy.bounded.internal;
  * subtraction can borrow from it. The compiler of Java 17 vectorises these additions, shifts and masks, but not the
  * minimum of {@code short} values.
  */
-final class Lanes {
+public final class Lanes {
     static final int PER_WORD = 4;
 
     /**
@@ -15,13 +15,23 @@ final class Lanes {
     static final int LINE = 8;
 
     /** The distance of a landmark that is out of reach. An offer, at most 2.125 times this value, fits a lane. */
-    static final int FAR = 15_400;
+    public static final int FAR = 15_400;
 
     private static final long ONES = 0x0001_0001_0001_0001L;
     private static final long TOPS = 0x8000_8000_8000_8000L;
     private static final long EVEN = 0x0000_FFFF_0000_FFFFL;
 
     private Lanes() {}
+
+    /** Returns the number of words in a vector. */
+    public static int words(int landmarks) {
+        return ((landmarks - 1) / (PER_WORD * LINE) + 1) * LINE;
+    }
+
+    /** Sets a lane of a vector, which must be 0. */
+    public static void put(long[] words, int lane, int value) {
+        words[lane / PER_WORD] |= (long) value << (16 * (lane % PER_WORD));
+    }
 
     /** Returns a word with the same value in all lanes. */
     static long all(int value) {

@@ -1,0 +1,138 @@
+package egoist.protocol.message;
+
+import egoist.protocol.annotation.Internal;
+
+/**
+ * The messages that only peers with partial views exchange. Only the simulator runs such peers, so these messages have
+ * a size but no encoding: no node can send or accept one, and a peer with a full view ignores them.
+ *
+ * <p>A message to a peer that need not be a partner counts as a ping's datagram, which holds the sender, a time and an
+ * authentication code, plus its fields.
+ *
+ * @hidden
+ */
+@Internal
+public sealed interface ViewMessage extends Message {
+    /** The size of a peer in a message: its id, an IPv4 address and port, an age or a cost, and framing. */
+    int PEER_BYTES = 28;
+
+    /** Returns the size on the wire in bytes, in constant time. */
+    int wireBytes();
+
+    @Override
+    default void deliver(int from, MessageHandler handler) {}
+
+    /**
+     * Offers entries of the sender's view to a peer or to the roster.
+     *
+     * @param wanted the number of entries requested in return; 0 in a reply
+     * @param listed whether the sender accepts links, and so may be entered into views
+     * @param entries each a peer's id above an age of eight bits
+     * @param roots the parts of the overlay that the sender belongs to; 0 while it is not sure
+     * @hidden
+     */
+    @Internal
+    record Shuffle(int wanted, boolean listed, long[] entries, long roots) implements ViewMessage {
+        @Override
+        public int wireBytes() {
+            return WireSize.PROBE_DATAGRAM + 2 + Long.BYTES + PEER_BYTES * entries.length;
+        }
+
+        @Override
+        public Kind kind() {
+            return Kind.SHUFFLE;
+        }
+    }
+
+    /**
+     * Measures the round trip to a candidate for a link, and asks about it.
+     *
+     * @param wanted the optional parts of the reply, as a sum of the constants of this class
+     * @param nearest the nearest peers that the sender has found, if it offers them in exchange for the receiver's
+     * @hidden
+     */
+    @Internal
+    record Survey(long sentMicros, int wanted, int[] nearest) implements ViewMessage {
+        /** Requests the receiver's partners. */
+        public static final int PARTNERS = 1;
+        /** Requests the costs of the links to those partners. */
+        public static final int COSTS = 2;
+        /** Requests the receiver's distances to the landmarks. */
+        public static final int VECTOR = 4;
+        /** Requests the nearest peers that the receiver has found. */
+        public static final int NEAREST = 8;
+
+        @Override
+        public int wireBytes() {
+            return WireSize.PROBE_DATAGRAM + 1 + PEER_BYTES * nearest.length;
+        }
+
+        @Override
+        public Kind kind() {
+            return Kind.SURVEY;
+        }
+    }
+
+    /**
+     * Answers a {@link Survey}. The parts that it did not request are empty.
+     *
+     * @param sentMicros copied from the survey
+     * @param wanted copied from the survey
+     * @param links the number of peers that the sender can send to
+     * @param room whether the sender would accept a link
+     * @param descends whether the sender has a link to a lower peer other than the receiver
+     * @param generation the generation of {@code vector}
+     * @param vector as in {@link Distances}
+     * @hidden
+     */
+    @Internal
+    record SurveyReply(
+            long sentMicros,
+            int wanted,
+            int links,
+            boolean room,
+            boolean descends,
+            int[] partners,
+            int[] costs,
+            int[] nearest,
+            int generation,
+            long[] vector)
+            implements ViewMessage {
+        /** The flags, the number of links, the generation, and the lengths of the lists. */
+        private static final int FIXED_BYTES = 1 + 2 + 4 + 3 * 2;
+
+        @Override
+        public int wireBytes() {
+            int peers = partners.length + nearest.length;
+            return WireSize.PROBE_DATAGRAM + FIXED_BYTES + PEER_BYTES * peers + Long.BYTES * vector.length;
+        }
+
+        @Override
+        public Kind kind() {
+            return Kind.SURVEY_REPLY;
+        }
+    }
+
+    /**
+     * Reports to a partner the distances to landmarks that have fallen. It is a frame on their link.
+     *
+     * @param clockMicros the sender's clock for generations, which identifies the generation
+     * @param entries each a landmark's hash above its distance, ascending
+     * @hidden
+     */
+    @Internal
+    record Distances(long clockMicros, long[] entries) implements ViewMessage {
+        /** The tags and lengths of the message and its list, and the clock. */
+        private static final int FIXED_BYTES = 4 + 3 + 9;
+
+        @Override
+        public int wireBytes() {
+            return WireSize.FRAME_HEADER + FIXED_BYTES + Long.BYTES * entries.length;
+        }
+
+        @Override
+        public Kind kind() {
+            return Kind.DISTANCES;
+        }
+    }
+}

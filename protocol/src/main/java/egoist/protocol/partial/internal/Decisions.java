@@ -1,0 +1,211 @@
+package egoist.protocol.partial.internal;
+
+import egoist.protocol.Timer;
+import egoist.protocol.message.ViewMessage.SurveyReply;
+import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.ArrivalLog;
+import egoist.protocol.policy.internal.Discovery;
+import egoist.protocol.policy.internal.ForwardingPolicy;
+import egoist.protocol.policy.internal.LandmarkRule;
+import egoist.protocol.policy.rival.CloseAndRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts a decision in each epoch and whenever a link is missing, waits for the rounds of its surveys, and changes the
+ * links to the result.
+ */
+final class Decisions {
+    /** The least time for which a round waits. Slower replies lengthen it, up to the timeout of pings. */
+    private static final long ROUND_MICROS = 1_000_000;
+    /** The number of decisions between two keep-alives beyond one for each link. It bounds the rate of refused requests. */
+    private static final int SPARE_ATTEMPTS = 2;
+
+    private final Self self;
+    private final MemberSample view;
+    private final PartnerTable table;
+    private final Linker linker;
+    private final ArrivalLog arrivals;
+    private final Discovery needs;
+    private final PolicySearch policySearch;
+    private final @Nullable DistanceVector vector;
+    private final Workspace workspace;
+
+    private @Nullable Inquiry inquiry;
+    private @Nullable LandmarkSearch landmarkSearch;
+    private long deadlineMicros;
+    private boolean timerPending;
+    /** The slowest recent round trip. */
+    private long slowestMicros;
+
+    private boolean epochDue;
+    private int attempts;
+    /** The number of links that the policy leaves unused although it has candidates. */
+    private int unused;
+
+    Decisions(
+            Self self,
+            MemberSample view,
+            PartnerTable table,
+            NearestPeers nearest,
+            Linker linker,
+            ArrivalLog arrivals,
+            Discovery needs,
+            @Nullable DistanceVector vector,
+            Workspace workspace) {
+        this.self = self;
+        this.view = view;
+        this.table = table;
+        this.linker = linker;
+        this.arrivals = arrivals;
+        this.needs = needs;
+        this.policySearch = new PolicySearch(self, table, nearest, arrivals, needs);
+        this.vector = vector;
+        this.workspace = workspace;
+    }
+
+    void start() {
+        long epoch = self.config.rewiring().epochMicros();
+        if (epoch > 0) {
+            self.environment.wake(Timer.REWIRE, self.random.nextLong(epoch));
+        }
+    }
+
+    /** Starts an epoch. Called by the REWIRE timer. */
+    void nextEpoch() {
+        long epoch = self.config.rewiring().epochMicros();
+        long jitter = (long) (epoch * self.config.rewiring().epochJitter());
+        self.environment.wake(Timer.REWIRE, epoch - jitter + self.random.nextLong(2 * jitter + 1));
+        // A policy that only draws random peers has nothing to decide while it has all its links.
+        epochDue = needs.measures() || needs.deliveries();
+        slowestMicros -= slowestMicros / 4;
+        decideIfDue();
+    }
+
+    /** Called with every keep-alive. */
+    void tick() {
+        attempts = 0;
+        decideIfDue();
+    }
+
+    void decideIfDue() {
+        int open = table.count(PartnerTable.OPEN);
+        boolean lacks = open < self.config.degree() - unused && attempts < self.config.degree() + SPARE_ATTEMPTS;
+        if ((lacks || epochDue) && inquiry == null && !linker.isOpening() && degree() > 0) {
+            if (lacks ? view.size() > 0 : isReady()) {
+                begin(lacks);
+            }
+        }
+    }
+
+    private boolean isReady() {
+        return vector != null ? vector.isSteady() : !needs.deliveries() || arrivals.hasMessages(self.now());
+    }
+
+    /** Returns the number of links that the policy chooses. */
+    private int degree() {
+        return self.config.degree() - table.count(PartnerTable.DONATED);
+    }
+
+    private void begin(boolean lacks) {
+        attempts++;
+        epochDue &= lacks;
+        int sampled = lacks ? Math.max(needs.sampled(), Math.max(Discovery.SAMPLED, 2 * degree())) : needs.sampled();
+        int[] sample = view.drawPeers(needs.measures() ? sampled : view.size(), self.random);
+        boolean hurried = attempts == 1 && table.carrying().length == 0;
+        Inquiry started = new Inquiry(self, sample, hurried);
+        inquiry = started;
+        if (vector == null) {
+            policySearch.begin(started);
+        } else {
+            vector.advance();
+            landmarkSearch = new LandmarkSearch(self, table, vector, started, rule().landmarks());
+        }
+        if (started.awaitsReplies()) {
+            await(hurried ? self.config.joining().bootDelayMicros() : roundMicros());
+        } else {
+            resume(started);
+        }
+    }
+
+    private LandmarkRule rule() {
+        return (LandmarkRule) ForwardingPolicy.unwrap(self.policy());
+    }
+
+    private long roundMicros() {
+        return Math.min(self.config.probing().timeoutMicros(), Math.max(ROUND_MICROS, slowestMicros * 3 / 2));
+    }
+
+    private void await(long micros) {
+        deadlineMicros = self.now() + micros;
+        if (!timerPending) {
+            timerPending = true;
+            self.environment.wake(Timer.PROBE, micros);
+        }
+    }
+
+    /** Ends a round whose time is over. Called by the PROBE timer. */
+    void expire() {
+        timerPending = false;
+        if (inquiry != null && self.now() < deadlineMicros) {
+            await(deadlineMicros - self.now());
+        } else if (inquiry != null) {
+            inquiry.stopWaiting();
+            resume(inquiry);
+        }
+    }
+
+    void onReply(int from, SurveyReply reply) {
+        slowestMicros = Math.max(slowestMicros, self.now() - reply.sentMicros());
+        int cost = self.costSince(reply.sentMicros());
+        int row = table.find(from);
+        if (row >= 0) {
+            linker.measured(row, cost);
+        }
+        if (landmarkSearch != null) {
+            landmarkSearch.onReply(reply, cost);
+        }
+        if (inquiry != null && inquiry.onReply(from, reply, cost)) {
+            resume(inquiry);
+        }
+    }
+
+    private void resume(Inquiry current) {
+        if (landmarkSearch != null && !landmarkSearch.hasVectors()) {
+            landmarkSearch = null;
+            if (!current.hurried) {
+                policySearch.begin(current);
+            }
+        }
+        Wiring next = current.awaitsReplies() ? null : search(current);
+        if (next == null) {
+            await(roundMicros());
+            return;
+        }
+        cancel();
+        boolean progress = next.size() > table.count(PartnerTable.OPEN) - table.count(PartnerTable.DONATED);
+        // A user's policy may want fewer links than it is allowed. It is asked again in the next epoch.
+        unused = needs.links() && policySearch.hadChoice() ? degree() - next.size() : 0;
+        attempts = progress || current.hurried ? attempts : Integer.MAX_VALUE / 2;
+        linker.rewire(next, height());
+    }
+
+    private @Nullable Wiring search(Inquiry current) {
+        if (landmarkSearch != null) {
+            return landmarkSearch.resume(workspace.search(rule(), self.config.degree()), degree());
+        }
+        // Without vectors, a peer knows only its own link costs, and close + random is the best rule for those.
+        WiringPolicy policy = vector == null ? self.policy() : new CloseAndRandom(0.5);
+        return policySearch.resume(current, policy, degree());
+    }
+
+    long height() {
+        return DistanceVector.height(vector == null ? Self.NO_ENTRIES : vector.frozen());
+    }
+
+    /** Abandons the decision in progress, if any. */
+    void cancel() {
+        inquiry = null;
+        landmarkSearch = null;
+    }
+}

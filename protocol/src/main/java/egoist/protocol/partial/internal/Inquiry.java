@@ -1,0 +1,148 @@
+package egoist.protocol.partial.internal;
+
+import egoist.protocol.message.ViewMessage.Survey;
+import egoist.protocol.message.ViewMessage.SurveyReply;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** The surveys of one decision and their replies. They are sent in rounds, and each surveyed peer has a slot. */
+final class Inquiry {
+    private static final int INITIAL_SLOTS = 64;
+    /** Marks a slot whose reply the current round awaits. */
+    private static final int AWAITED = 1 << 8;
+
+    /** The random peers of this decision. */
+    final int[] sample;
+    /** Whether the peer has no links, and so decides after one short round. */
+    final boolean hurried;
+
+    final long seed;
+
+    private final Self self;
+    private int[] peers = new int[INITIAL_SLOTS];
+    /** For each slot, the parts that were requested, and the marks above. */
+    private int[] states = new int[INITIAL_SLOTS];
+
+    private int[] costs = new int[INITIAL_SLOTS];
+    private @Nullable SurveyReply[] replies = new SurveyReply[INITIAL_SLOTS];
+    /** An open-addressing table of slots plus one. A search looks up hundreds of peers. */
+    private char[] index = new char[2 * INITIAL_SLOTS];
+
+    private int size;
+    private int awaited;
+
+    Inquiry(Self self, int[] sample, boolean hurried) {
+        this.self = self;
+        this.sample = sample;
+        this.hurried = hurried;
+        this.seed = self.random.nextLong();
+    }
+
+    int size() {
+        return size;
+    }
+
+    /** Returns the slot of a peer, or -1 if it has not been surveyed. */
+    int slot(int peer) {
+        return index[position(peer)] - 1;
+    }
+
+    private int position(int peer) {
+        int mask = index.length - 1;
+        int at = ((peer * 0x9E3779B9) >>> 15) & mask;
+        while (index[at] != 0 && peers[index[at] - 1] != peer) {
+            at = (at + 1) & mask;
+        }
+        return at;
+    }
+
+    int peer(int slot) {
+        return peers[slot];
+    }
+
+    /** Returns the most complete reply in a slot; null if there is none, or for the slot -1. */
+    @Nullable
+    SurveyReply reply(int slot) {
+        return slot < 0 ? null : replies[slot];
+    }
+
+    /** Returns the least cost that the replies in a slot measured. */
+    int cost(int slot) {
+        return costs[slot];
+    }
+
+    /** Surveys a peer, unless it has been asked for those parts or has failed to answer. */
+    void ask(int peer, int wanted) {
+        ask(peer, wanted, Self.NO_PEERS);
+    }
+
+    void ask(int peer, int wanted, int[] offered) {
+        int slot = slot(peer);
+        if (slot < 0) {
+            if (peer != self.id && size < Character.MAX_VALUE) {
+                send(add(peer), wanted, offered);
+            }
+        } else if ((wanted & ~states[slot]) != 0 && (replies[slot] != null || (states[slot] & AWAITED) != 0)) {
+            send(slot, wanted, offered);
+        }
+    }
+
+    /** Repeats the survey of a peer that has not answered. */
+    void repeat(int peer) {
+        int slot = slot(peer);
+        if (slot >= 0 && replies[slot] == null) {
+            send(slot, 0, Self.NO_PEERS);
+        }
+    }
+
+    private int add(int peer) {
+        if (size == peers.length) {
+            peers = Arrays.copyOf(peers, 2 * size);
+            states = Arrays.copyOf(states, 2 * size);
+            costs = Arrays.copyOf(costs, 2 * size);
+            replies = Arrays.copyOf(replies, 2 * size);
+            index = new char[4 * size];
+            for (int slot = 0; slot < size; slot++) {
+                index[position(peers[slot])] = (char) (slot + 1);
+            }
+        }
+        peers[size] = peer;
+        index[position(peer)] = (char) (size + 1);
+        return size++;
+    }
+
+    private void send(int slot, int wanted, int[] offered) {
+        awaited += (states[slot] & AWAITED) == 0 ? 1 : 0;
+        states[slot] |= wanted | AWAITED;
+        self.surveysSent++;
+        self.environment.send(peers[slot], new Survey(self.now(), states[slot] & ~AWAITED, offered));
+    }
+
+    /** Stores a reply, and returns whether it completes the round. */
+    boolean onReply(int from, SurveyReply reply, int cost) {
+        int slot = slot(from);
+        if (slot < 0 || reply.wanted() != (states[slot] & ~AWAITED)) {
+            return false;
+        }
+        costs[slot] = replies[slot] == null ? cost : Math.min(costs[slot], cost);
+        replies[slot] = reply;
+        if ((states[slot] & AWAITED) == 0) {
+            return false;
+        }
+        states[slot] &= ~AWAITED;
+        return --awaited == 0;
+    }
+
+    boolean awaitsReplies() {
+        return awaited > 0;
+    }
+
+    /** Ends a round whose time is over. Replies that arrive later are still stored. */
+    void stopWaiting() {
+        self.surveysLost += awaited;
+        awaited = 0;
+        for (int slot = 0; slot < size; slot++) {
+            states[slot] &= ~AWAITED;
+        }
+    }
+}

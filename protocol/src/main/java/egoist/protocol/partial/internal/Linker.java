@@ -1,0 +1,304 @@
+package egoist.protocol.partial.internal;
+
+import static egoist.protocol.partial.internal.PartnerTable.BACK;
+import static egoist.protocol.partial.internal.PartnerTable.DONATED;
+import static egoist.protocol.partial.internal.PartnerTable.INCOMING;
+import static egoist.protocol.partial.internal.PartnerTable.OPEN;
+import static egoist.protocol.partial.internal.PartnerTable.OPENING;
+import static egoist.protocol.partial.internal.PartnerTable.OWN;
+import static egoist.protocol.partial.internal.PartnerTable.REPLACED;
+
+import egoist.protocol.Timer;
+import egoist.protocol.message.KeepAlive;
+import egoist.protocol.message.LinkAccept;
+import egoist.protocol.message.LinkClose;
+import egoist.protocol.message.LinkOpen;
+import egoist.protocol.message.Nack;
+import egoist.protocol.message.Ping;
+import egoist.protocol.message.Pong;
+import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.TwoWayLinks;
+import egoist.protocol.policy.WiringPolicy;
+
+/**
+ * Opens and closes links with the consent of both ends, measures them, and drops those whose keep-alives stop. New links
+ * are opened before the old ones are closed.
+ *
+ * <p>The messages are those of a peer with a full view. There is no database, so the digest of a request or its answer
+ * holds the sender's height, and that of a keep-alive its {@link Roots}.
+ */
+final class Linker {
+    private final Self self;
+    private final PartnerTable table;
+    private final MemberSample view;
+    private final NearestPeers nearest;
+    private final int policyInLinks;
+    /** When the pending requests for links were sent. */
+    private long askedMicros;
+
+    private boolean timerPending;
+
+    Linker(Self self, PartnerTable table, MemberSample view, NearestPeers nearest) {
+        this.self = self;
+        this.table = table;
+        this.view = view;
+        this.nearest = nearest;
+        this.policyInLinks = inLinks(self.policy(), self.config.degree());
+    }
+
+    /** Nobody else knows a peer's links, so the peer itself must enforce every limit on them. */
+    private static int inLinks(WiringPolicy policy, int degree) {
+        int most = policy.mostLinks(degree);
+        int accepted = policy.mostInLinks(degree);
+        return accepted < Integer.MAX_VALUE || most == TwoWayLinks.ANY_LINKS ? accepted : Math.max(0, most - degree);
+    }
+
+    /** Returns whether this peer would accept another link. */
+    boolean hasRoom(boolean donated) {
+        int limit = self.config.partnership().maxInLinks();
+        return self.listed && table.count(INCOMING) < (donated ? limit : Math.min(limit, policyInLinks));
+    }
+
+    boolean isOpening() {
+        return table.count(OPENING) > 0;
+    }
+
+    /** Changes the links that are not donated to the given ones. */
+    void rewire(Wiring next, long height) {
+        int dropped = 0;
+        for (int row = 0; row < table.size(); row++) {
+            if (table.isChosen(row) && !next.contains(table.peer(row))) {
+                table.set(row, REPLACED);
+                dropped++;
+            }
+        }
+        int added = 0;
+        for (int i = 0; i < next.size(); i++) {
+            if (!table.has(table.find(next.neighbour(i)), OWN)) {
+                open(next.neighbour(i), false, height);
+                added++;
+            }
+        }
+        if (added + dropped > 0) {
+            self.rewirings++;
+            self.linksChanged += added;
+            settle();
+        }
+    }
+
+    /** Opens a donated link. If all links are in use, it replaces the donated or else the most expensive one. */
+    void donate(int peer, long height) {
+        int worst = -1;
+        for (int row = 0; row < table.size(); row++) {
+            if (table.has(row, OPEN) && !table.has(worst, DONATED)) {
+                worst = worst < 0 || table.has(row, DONATED) || table.cost(row) > table.cost(worst) ? row : worst;
+            }
+        }
+        if (table.has(worst, DONATED) || table.count(OPEN) >= self.config.degree()) {
+            table.set(worst, REPLACED);
+        }
+        self.rewirings++;
+        self.linksChanged++;
+        open(peer, true, height);
+    }
+
+    /** Returns the donated link to the policy's control. */
+    void releaseDonated() {
+        for (int row = 0; row < table.size(); row++) {
+            table.clear(row, DONATED);
+        }
+    }
+
+    private void open(int peer, boolean donated, long height) {
+        table.set(table.findOrAdd(peer), donated ? OPENING | DONATED : OPENING);
+        askedMicros = self.now();
+        self.environment.send(peer, new LinkOpen(donated, height));
+        if (!timerPending) {
+            timerPending = true;
+            self.environment.wake(Timer.EXPIRE, self.config.probing().timeoutMicros());
+        }
+    }
+
+    /** Gives up the requests that have not been answered in time. Called by the EXPIRE timer. */
+    void expire() {
+        long left = askedMicros + self.config.probing().timeoutMicros() - self.now();
+        timerPending = left > 0 && isOpening();
+        if (timerPending) {
+            self.environment.wake(Timer.EXPIRE, left);
+            return;
+        }
+        for (int peer : table.peers(OPENING)) {
+            self.environment.send(peer, new LinkClose(true));
+            lose(table.find(peer));
+        }
+    }
+
+    /** Closes the replaced links once no request is pending. One stays for each new link that failed. */
+    private void settle() {
+        if (!isOpening()) {
+            for (int row = table.size() - 1; row >= 0; row--) {
+                if (table.has(row, REPLACED)) {
+                    self.environment.send(table.peer(row), new LinkClose(true));
+                    table.clear(row, OWN | DONATED | REPLACED);
+                }
+            }
+        }
+        refresh();
+    }
+
+    private void refresh() {
+        if (table.refresh()) {
+            self.environment.floodTargetsChanged();
+        }
+    }
+
+    /** Removes an own link that failed or was refused. Its peer is no candidate until this peer hears of it again. */
+    private void lose(int row) {
+        view.remove(table.peer(row));
+        nearest.remove(table.peer(row));
+        self.linksLost += table.has(row, OPEN) ? 1 : 0;
+        boolean needed = !table.has(row, REPLACED);
+        table.clear(row, OWN | DONATED | REPLACED);
+        int cheapest = -1;
+        for (int other = 0; needed && other < table.size(); other++) {
+            if (table.has(other, REPLACED) && (cheapest < 0 || table.cost(other) < table.cost(cheapest))) {
+                cheapest = other;
+            }
+        }
+        if (cheapest >= 0) {
+            table.clear(cheapest, REPLACED);
+        }
+        settle();
+    }
+
+    /** Returns whether the link is new. */
+    boolean onLinkOpen(int from, LinkOpen request, long height) {
+        boolean known = table.has(table.find(from), INCOMING);
+        if (!known && !hasRoom(request.donated())) {
+            self.environment.send(from, new Nack(Nack.Reason.FULL, ""));
+            return false;
+        }
+        int row = table.findOrAdd(from);
+        table.set(row, self.environment.carriesBack(from, self.bothWays) ? INCOMING | BACK : INCOMING);
+        table.heard(row);
+        table.setHeight(row, request.digest());
+        // The ping goes first, so that the cost is known when the partner's first distances arrive.
+        if (table.cost(row) < 0) {
+            self.environment.send(from, new Ping(self.now()));
+        }
+        self.environment.send(from, new LinkAccept(height));
+        refresh();
+        return !known;
+    }
+
+    /** Returns whether the link is new. */
+    boolean onLinkAccept(int from, LinkAccept accept) {
+        int row = table.find(from);
+        if (!table.has(row, OWN)) {
+            self.environment.send(from, new LinkClose(true));
+        }
+        if (!table.has(row, OPENING)) {
+            return false;
+        }
+        table.set(row, OPEN);
+        table.clear(row, OPENING);
+        table.heard(row);
+        table.setHeight(row, accept.digest());
+        measured(row, self.costSince(askedMicros));
+        self.linksOpened++;
+        settle();
+        return true;
+    }
+
+    void onNack(int from) {
+        int row = table.find(from);
+        if (table.has(row, OPENING)) {
+            self.refusals++;
+            lose(row);
+        }
+    }
+
+    void onLinkClose(int from, LinkClose close) {
+        int row = table.find(from);
+        if (close.sendersLink() && table.has(row, INCOMING)) {
+            table.clear(row, INCOMING | BACK);
+            refresh();
+        } else if (!close.sendersLink() && table.has(row, OWN)) {
+            lose(row);
+        }
+    }
+
+    void onPong(int from, Pong pong) {
+        int row = table.find(from);
+        if (row >= 0) {
+            measured(row, self.costSince(pong.sentMicros()));
+        }
+    }
+
+    /** Records a sample of the cost of a link, which also shows that the partner is alive. */
+    void measured(int row, int sample) {
+        table.heard(row);
+        table.setCost(row, self.smoothed(table.cost(row), sample));
+    }
+
+    /** Corrects any disagreement about the links with the sender; returns its row, or -1 if no link remains. */
+    int onKeepAlive(int from, KeepAlive alive) {
+        int row = table.find(from);
+        if (alive.linked() && !table.has(row, INCOMING)) {
+            self.environment.send(from, new LinkClose(false));
+        } else if (!alive.linked() && !table.has(row, OWN)) {
+            self.environment.send(from, new LinkClose(true));
+        }
+        if (!alive.linked() && table.has(row, INCOMING)) {
+            onLinkClose(from, new LinkClose(true));
+            row = table.find(from);
+        }
+        if (row >= 0) {
+            table.heard(row);
+        }
+        return row;
+    }
+
+    /** Sends keep-alives. A partner whose own are missing is pinged, and dropped a period later. */
+    void tick(long roots) {
+        int allowed = self.config.partnership().misses();
+        KeepAlive linked = new KeepAlive(true, roots);
+        KeepAlive accepting = new KeepAlive(false, roots);
+        for (int row = 0; row < table.size(); row++) {
+            if (!table.has(row, OPEN | INCOMING)) {
+                continue;
+            }
+            int misses = table.miss(row);
+            self.environment.send(table.peer(row), table.has(row, OWN) ? linked : accepting);
+            if (misses > allowed + 1) {
+                table.set(row, PartnerTable.SILENT);
+            } else if (misses > allowed || table.cost(row) < 0) {
+                self.environment.send(table.peer(row), new Ping(self.now()));
+            }
+        }
+        if (table.count(PartnerTable.SILENT) > 0) {
+            for (int peer : table.peers(PartnerTable.SILENT)) {
+                drop(peer);
+            }
+        }
+    }
+
+    private void drop(int peer) {
+        onLinkClose(peer, new LinkClose(true));
+        onLinkClose(peer, new LinkClose(false));
+    }
+
+    /** Closes all links. */
+    void leave() {
+        for (int row = table.size() - 1; row >= 0; row--) {
+            if (table.has(row, OWN)) {
+                self.environment.send(table.peer(row), new LinkClose(true));
+            }
+            if (table.has(row, INCOMING)) {
+                self.environment.send(table.peer(row), new LinkClose(false));
+            }
+            table.clear(row, OWN | INCOMING);
+        }
+        refresh();
+    }
+}

@@ -1,0 +1,151 @@
+package egoist.protocol.partial.internal;
+
+import static egoist.protocol.metric.PathAlgebra.NO_LINK;
+
+import egoist.protocol.message.ViewMessage.SurveyReply;
+import egoist.protocol.metric.PathAlgebra;
+import egoist.protocol.overlay.Overlay;
+import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.ArrivalLog;
+import egoist.protocol.policy.internal.Discovering;
+import egoist.protocol.policy.internal.Discovery;
+import egoist.protocol.policy.internal.ObservedDeliveries;
+import java.util.Arrays;
+import java.util.Objects;
+
+/**
+ * Runs a policy on what a peer has found out. The members of the problem are the peer, its partners and its candidates,
+ * under {@link LocalIds}. The overlay has the peer's own links, and those that surveyed peers reported. A link to a peer
+ * that is not in the problem leads to an id that is no member, so that a policy still sees how many links a peer has.
+ */
+final class LocalProblems {
+    /** The cost of a link that has not been measured, for a policy that reads no costs. */
+    private static final int UNMEASURED = 1;
+
+    private final Self self;
+    private final PartnerTable table;
+    private final NearestPeers nearest;
+    private final ArrivalLog arrivals;
+    private final LocalIds ids;
+    private Memory memory = Memory.NONE;
+
+    LocalProblems(Self self, PartnerTable table, NearestPeers nearest, ArrivalLog arrivals) {
+        this.self = self;
+        this.table = table;
+        this.nearest = nearest;
+        this.arrivals = arrivals;
+        this.ids = new LocalIds(self.id);
+    }
+
+    /**
+     * Returns the policy's choice, with global ids.
+     *
+     * @param current the links that the policy may keep
+     * @param others the other peers that it may link to
+     */
+    Wiring solve(WiringPolicy policy, Discovery needs, Inquiry inquiry, int degree, int[] current, int[] others) {
+        int[] candidates = union(current, others);
+        int[] known = union(candidates, table.peers(PartnerTable.OPEN | PartnerTable.INCOMING));
+        ids.assign(known);
+        Overlay overlay = overlay(known, inquiry);
+        int[] costs = new int[overlay.peers()];
+        Arrays.fill(costs, NO_LINK);
+        for (int peer : known) {
+            int cost = cost(peer, inquiry);
+            costs[ids.id(peer)] = cost < 0 && !needs.measures() ? UNMEASURED : cost;
+        }
+        int[] members = union(ids.ids(known), new int[] {0});
+        WiringProblem problem = new WiringProblem(
+                0,
+                degree,
+                PathAlgebra.ADDITIVE,
+                overlay,
+                costs,
+                members,
+                members,
+                null,
+                union(ids.ids(candidates), Self.NO_PEERS),
+                Wiring.of(ids.ids(current)),
+                inquiry.seed,
+                recall(policy, needs, current.length >= degree),
+                self.id);
+        Wiring chosen = policy.choose(problem);
+        memory = policy.remembers() ? policy.remember(problem, chosen) : Memory.NONE;
+        int[] peers = chosen.toArray();
+        Arrays.setAll(peers, i -> ids.peer(peers[i]));
+        return Wiring.of(peers);
+    }
+
+    private Memory recall(WiringPolicy policy, Discovery needs, boolean scores) {
+        Memory own = Objects.requireNonNull(Discovering.in(policy)).recall(memory, ids.ids(nearest.peers()));
+        if (!needs.deliveries()) {
+            return own;
+        }
+        int[] partners = table.peers(PartnerTable.OPEN | PartnerTable.INCOMING);
+        int[][] lateness = scores ? arrivals.take(partners, self.now()) : new int[0][];
+        return new ObservedDeliveries(own, ids.ids(partners), lateness);
+    }
+
+    /** Returns the best estimate of the cost of a link to a peer, or {@link PathAlgebra#NO_LINK}. */
+    int cost(int peer, Inquiry inquiry) {
+        int row = table.find(peer);
+        int cost = row >= 0 && table.cost(row) >= 0 ? table.cost(row) : nearest.cost(peer);
+        int slot = inquiry.slot(peer);
+        return cost >= 0 || inquiry.reply(slot) == null ? cost : inquiry.cost(slot);
+    }
+
+    private Overlay overlay(int[] known, Inquiry inquiry) {
+        int mostLinks = table.size();
+        for (int peer : known) {
+            SurveyReply reply = inquiry.reply(inquiry.slot(peer));
+            mostLinks = Math.max(mostLinks, reply == null ? 0 : reply.links());
+        }
+        Overlay overlay = new Overlay(ids.bound() + mostLinks, mostLinks + 1);
+        for (int peer : known) {
+            int id = ids.id(peer);
+            int row = table.find(peer);
+            int cost = row < 0 ? NO_LINK : Math.max(UNMEASURED, table.cost(row));
+            if (table.has(row, PartnerTable.CARRYING)) {
+                overlay.add(0, id, cost);
+            }
+            if (table.has(row, PartnerTable.INCOMING) || (self.bothWays && table.has(row, PartnerTable.OPEN))) {
+                overlay.add(id, 0, cost);
+            }
+            SurveyReply reply = inquiry.reply(inquiry.slot(peer));
+            if (reply != null) {
+                addReported(overlay, id, reply);
+            }
+        }
+        return overlay;
+    }
+
+    private void addReported(Overlay overlay, int id, SurveyReply reply) {
+        int outside = ids.bound();
+        for (int i = 0; i < reply.costs().length; i++) {
+            int target = ids.id(reply.partners()[i]);
+            if (target != 0 && reply.costs()[i] >= 0) {
+                overlay.add(id, target < 0 ? outside++ : target, reply.costs()[i]);
+            }
+        }
+        while (overlay.degree(id) < reply.links()) {
+            overlay.add(id, outside++, PathAlgebra.MAX_LINK_COST);
+        }
+    }
+
+    /** Returns the distinct numbers of two arrays, ascending. */
+    private static int[] union(int[] some, int[] more) {
+        int[] all = Arrays.copyOf(some, some.length + more.length);
+        System.arraycopy(more, 0, all, some.length, more.length);
+        Arrays.sort(all);
+        int count = 0;
+        for (int value : all) {
+            if (count == 0 || all[count - 1] != value) {
+                all[count++] = value;
+            }
+        }
+        return Arrays.copyOf(all, count);
+    }
+}

@@ -1,0 +1,323 @@
+package egoist.protocol.partial.internal;
+
+import egoist.protocol.Environment;
+import egoist.protocol.OverlayPeer;
+import egoist.protocol.PeerConfig;
+import egoist.protocol.PeerStatus;
+import egoist.protocol.Timer;
+import egoist.protocol.message.KeepAlive;
+import egoist.protocol.message.LinkAccept;
+import egoist.protocol.message.LinkClose;
+import egoist.protocol.message.LinkOpen;
+import egoist.protocol.message.Message;
+import egoist.protocol.message.Nack;
+import egoist.protocol.message.Ping;
+import egoist.protocol.message.Pong;
+import egoist.protocol.message.ViewMessage.Distances;
+import egoist.protocol.message.ViewMessage.Shuffle;
+import egoist.protocol.message.ViewMessage.Survey;
+import egoist.protocol.message.ViewMessage.SurveyReply;
+import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.ArrivalLog;
+import egoist.protocol.policy.internal.Discovering;
+import egoist.protocol.policy.internal.Discovery;
+import egoist.protocol.policy.internal.ForwardingPolicy;
+import egoist.protocol.policy.internal.LandmarkRule;
+import java.util.Arrays;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A peer that knows only a bounded sample of the members, its partners, and what they report on request. It passes its
+ * inputs to the components that the package lists.
+ *
+ * <p>It never calls {@link Environment#solve}. Its problems are tiny and have ids of their own, so it runs its policy
+ * itself.
+ */
+public final class PartialPeer implements OverlayPeer {
+    /** A peer with a donated link moves it in one of so many cases, because that link may still be needed. */
+    private static final int REDONATION_ODDS = 8;
+    /** A policy with vectors sees the value of a donated link after this many epochs, and then takes control of it. */
+    private static final int DONATED_EPOCHS = 3;
+
+    private final Self self;
+    private final PartnerTable table = new PartnerTable();
+    private final ArrivalLog arrivals = new ArrivalLog();
+    private final Shuffler shuffler;
+    private final NearestPeers nearest;
+    private final Linker linker;
+    private final Roots roots;
+    private final @Nullable DistanceVector vector;
+    private final Decisions decisions;
+    private final boolean donates;
+    private final boolean observes;
+    private int donatedEpochs;
+    private boolean gone;
+
+    /**
+     * Creates a peer that has not started yet.
+     *
+     * @param random a random generator that only this peer uses
+     * @throws IllegalArgumentException if {@link PartialViews} refuses the policy or the settings
+     */
+    public PartialPeer(
+            int id, PeerConfig config, Environment environment, RandomGenerator random, Workspace workspace) {
+        this.self = new Self(id, config, environment, random);
+        WiringPolicy policy = self.policy();
+        Discovering discovering = Discovering.in(policy);
+        if (discovering == null || PartialViews.refusal(config).isPresent()) {
+            throw new IllegalArgumentException(PartialViews.refusal(config)
+                    .orElseGet(
+                            () -> "the policy " + PartialViews.refusal(policy).orElseThrow()));
+        }
+        Discovery needs = discovering.discovery(config.degree());
+        MemberSample view = new MemberSample(id, config.viewing().size());
+        this.shuffler = new Shuffler(self, view);
+        this.nearest = new NearestPeers(needs.kept());
+        this.linker = new Linker(self, table, view, nearest);
+        this.roots = new Roots(self);
+        this.vector = ForwardingPolicy.unwrap(policy) instanceof LandmarkRule rule
+                ? new DistanceVector(self, table, rule.landmarks())
+                : null;
+        this.decisions = new Decisions(self, view, table, nearest, linker, arrivals, needs, vector, workspace);
+        this.donates = vector != null || policy.connectivity() == WiringPolicy.Connectivity.RING;
+        this.observes = needs.deliveries();
+    }
+
+    @Override
+    public void start() {
+        shuffler.start();
+        decisions.start();
+        self.environment.wake(
+                Timer.KEEP_ALIVE, self.random.nextLong(self.config.partnership().keepAliveMicros()));
+    }
+
+    @Override
+    public void receive(int from, Message message) {
+        if (gone || from == self.id) {
+            return;
+        }
+        if (message instanceof Shuffle shuffle) {
+            onShuffle(from, shuffle);
+        } else if (from < 0) {
+            return;
+        } else if (message instanceof Distances distances) {
+            if (vector != null) {
+                vector.onDistances(from, distances);
+            }
+        } else if (message instanceof KeepAlive alive) {
+            int row = linker.onKeepAlive(from, alive);
+            roots.heard(alive.digest(), table.has(row, inbound()), table.has(row, PartnerTable.CARRYING), self.now());
+        } else if (message instanceof Survey survey) {
+            answer(from, survey);
+        } else if (message instanceof SurveyReply reply) {
+            decisions.onReply(from, reply);
+        } else {
+            onLinkMessage(from, message);
+            decisions.decideIfDue();
+        }
+    }
+
+    /** Returns the flags of the links over which traffic arrives. */
+    private int inbound() {
+        return self.bothWays ? PartnerTable.INCOMING | PartnerTable.OPEN : PartnerTable.INCOMING;
+    }
+
+    private void onLinkMessage(int from, Message message) {
+        boolean linked = false;
+        if (message instanceof LinkOpen request) {
+            linked = linker.onLinkOpen(from, request, decisions.height());
+        } else if (message instanceof LinkAccept accept) {
+            linked = linker.onLinkAccept(from, accept);
+            if (linked) {
+                arrivals.skipAll();
+            }
+        } else if (message instanceof LinkClose close) {
+            linker.onLinkClose(from, close);
+        } else if (message instanceof Nack) {
+            linker.onNack(from);
+        } else if (message instanceof Ping ping) {
+            self.environment.send(from, new Pong(ping.sentMicros(), 0));
+        } else if (message instanceof Pong pong) {
+            linker.onPong(from, pong);
+        }
+        if (linked && vector != null) {
+            vector.greet(from);
+        }
+    }
+
+    private void onShuffle(int from, Shuffle shuffle) {
+        long now = self.now();
+        shuffler.onShuffle(from, shuffle, roots.stable(now));
+        if (donates
+                && shuffle.listed()
+                && roots.needsLinkTo(shuffle.roots(), self.bothWays, now)
+                && mayDonateTo(from)) {
+            decisions.cancel();
+            linker.donate(from, decisions.height());
+            donatedEpochs = 0;
+        }
+        decisions.decideIfDue();
+    }
+
+    private boolean mayDonateTo(int peer) {
+        return !linker.isOpening()
+                && !table.has(table.find(peer), PartnerTable.CARRYING)
+                && (table.count(PartnerTable.DONATED) == 0 || self.random.nextInt(REDONATION_ODDS) == 0);
+    }
+
+    private void answer(int from, Survey survey) {
+        int wanted = survey.wanted();
+        int[] partners = table.carrying();
+        int[] near = Self.NO_PEERS;
+        if ((wanted & Survey.NEAREST) != 0) {
+            near = nearest.size() > 0 ? nearest.peers() : partners;
+            nearest.recommend(from, survey.nearest());
+        }
+        DistanceVector sent = (wanted & Survey.VECTOR) == 0 ? null : vector;
+        if (sent != null) {
+            sent.advance();
+        }
+        self.environment.send(
+                from,
+                new SurveyReply(
+                        survey.sentMicros(),
+                        wanted,
+                        partners.length,
+                        linker.hasRoom(false),
+                        sent == null ? partners.length > 1 : sent.descendsWithout(from),
+                        (wanted & Survey.PARTNERS) == 0 ? Self.NO_PEERS : partners,
+                        (wanted & Survey.COSTS) == 0
+                                ? Self.NO_PEERS
+                                : Arrays.stream(partners).map(this::linkCost).toArray(),
+                        near,
+                        sent == null ? 0 : sent.frozenGeneration(),
+                        sent == null ? Self.NO_ENTRIES : sent.frozen()));
+    }
+
+    @Override
+    public void expire(Timer timer) {
+        if (gone) {
+            return;
+        }
+        switch (timer) {
+            case KEEP_ALIVE -> tick();
+            case JOIN -> shuffler.askContact();
+            case PROBE -> decisions.expire();
+            case REWIRE -> {
+                if (vector != null && ++donatedEpochs == DONATED_EPOCHS) {
+                    linker.releaseDonated();
+                }
+                decisions.nextEpoch();
+            }
+            case FLOOD -> {
+                if (vector != null) {
+                    vector.flush();
+                }
+            }
+            case EXPIRE -> {
+                linker.expire();
+                decisions.decideIfDue();
+            }
+            case ANNOUNCE -> {}
+        }
+    }
+
+    private void tick() {
+        long now = self.now();
+        self.environment.wake(Timer.KEEP_ALIVE, self.config.partnership().keepAliveMicros());
+        linker.tick(roots.tick(now));
+        boolean orphan = self.listed && table.size() > 0 && table.count(inbound()) == 0 && !linker.isOpening();
+        shuffler.tick(orphan ? Roots.orphan() : roots.stable(now), orphan);
+        if (vector != null) {
+            vector.advance();
+        }
+        decisions.tick();
+    }
+
+    /** Imposes links. The policy may replace them in its next decision. */
+    @Override
+    public void adopt(Wiring wiring) {
+        if (!gone) {
+            decisions.cancel();
+            linker.rewire(wiring.without(self.id), decisions.height());
+        }
+    }
+
+    /** Leaves at once. Nobody but its partners knows this peer's links, so draining would not help anyone. */
+    @Override
+    public void leave(boolean restarts) {
+        if (!gone) {
+            gone = true;
+            linker.leave();
+            shuffler.leave();
+        }
+    }
+
+    @Override
+    public boolean gone() {
+        return gone;
+    }
+
+    @Override
+    public boolean leaving() {
+        return gone;
+    }
+
+    /**
+     * Reports that a copy of a message, or a notice of it, has arrived from a partner. Duplicates count too. A policy that
+     * scores its neighbours by their deliveries learns only from these calls.
+     */
+    public void delivered(int from, long messageId) {
+        if (observes && table.find(from) >= 0) {
+            arrivals.add(from, messageId, self.now());
+        }
+    }
+
+    public int id() {
+        return self.id;
+    }
+
+    /** Returns the open out-links, with the donated one marked. */
+    @Override
+    public Wiring wiring() {
+        return table.wiring(PartnerTable.OPEN);
+    }
+
+    /** Returns the out-links that are open or opening. */
+    @Override
+    public Wiring chosen() {
+        return table.wiring(PartnerTable.OWN);
+    }
+
+    /** Returns the links that carry this peer's traffic: its open out-links, and the in-links that are used both ways. */
+    @Override
+    public Wiring carrying() {
+        return table.wiring(PartnerTable.CARRYING);
+    }
+
+    /**
+     * Returns the peers of {@link #carrying}, in any order. The caller must not modify the array, which is the same
+     * until {@link Environment#floodTargetsChanged} reports a change.
+     */
+    public int[] partners() {
+        return table.carrying();
+    }
+
+    /** Returns the peers at the other end of any open link, in either direction. */
+    public int[] allPartners() {
+        return table.peers(PartnerTable.OPEN | PartnerTable.INCOMING);
+    }
+
+    /** Returns the smoothed cost of the link to a partner, or -1 if it is unknown. */
+    public int linkCost(int to) {
+        int row = table.find(to);
+        return row < 0 ? -1 : table.cost(row);
+    }
+
+    /** Returns the event counts since the peer started. Surveys count as pings. */
+    public PeerStatus.Counts counts() {
+        return self.counts();
+    }
+}

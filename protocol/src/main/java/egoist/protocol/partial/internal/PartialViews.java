@@ -1,0 +1,41 @@
+package egoist.protocol.partial.internal;
+
+import egoist.protocol.PeerConfig;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.Discovering;
+import java.util.Optional;
+
+/** What cannot run on a peer with a partial view, and why. */
+public final class PartialViews {
+    private PartialViews() {}
+
+    /** Returns why a policy cannot run, as text that continues its name; empty if it can. */
+    public static Optional<String> refusal(WiringPolicy policy) {
+        return Discovering.in(policy) == null
+                ? Optional.of("needs link state or a list of all members, and a peer with a partial view has neither")
+                : Optional.empty();
+    }
+
+    /** Returns why the settings other than the policy cannot be used, as a sentence; empty if they can. */
+    public static Optional<String> refusal(PeerConfig config) {
+        if (!config.metric().name().equals("delay")) {
+            return Optional.of("a peer with a partial view measures only delays, not the metric "
+                    + config.metric().name());
+        }
+        if (config.partnership().keepAliveMicros() == 0) {
+            return Optional.of(
+                    "'keep-alive' must not be 0s: a peer with a partial view detects failures only by keep-alives");
+        }
+        if (config.auditing().audit() != PeerConfig.Audit.NONE) {
+            return needsAnnouncements("audit");
+        }
+        if (config.keepsCoordinates()) {
+            return needsAnnouncements(config.coordinates().decides() ? "source" : "filter");
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<String> needsAnnouncements(String key) {
+        return Optional.of("'" + key + "' needs announcements, which a peer with a partial view does not send");
+    }
+}

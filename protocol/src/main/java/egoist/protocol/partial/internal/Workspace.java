@@ -1,0 +1,29 @@
+package egoist.protocol.partial.internal;
+
+import egoist.protocol.policy.bounded.internal.BoundedSearch;
+import egoist.protocol.policy.bounded.internal.Lanes;
+import egoist.protocol.policy.internal.LandmarkRule;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Working memory for searches, which is larger than all the state of a peer. The peers that one thread runs share an
+ * instance. It holds nothing between two inputs, so it does not affect results and need not be saved.
+ */
+public final class Workspace {
+    private record Shape(LandmarkRule rule, int degree) {}
+
+    private transient @Nullable Map<Shape, BoundedSearch> searches;
+
+    /** Creates a workspace that allocates its memory on first use. */
+    public Workspace() {}
+
+    BoundedSearch search(LandmarkRule rule, int degree) {
+        if (searches == null) {
+            searches = new HashMap<>();
+        }
+        return searches.computeIfAbsent(
+                new Shape(rule, degree), shape -> new BoundedSearch(rule, Lanes.words(rule.landmarks()), degree));
+    }
+}

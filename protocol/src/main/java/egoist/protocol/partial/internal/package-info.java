@@ -1,0 +1,23 @@
+/**
+ * The peer with a partial view; {@code protocol/docs/partial-views.md} describes its protocol. Nothing that it holds or
+ * sends grows with the overlay. Start at {@link egoist.protocol.partial.internal.PartialPeer}.
+ *
+ * <p>Each class uses only those listed before it:
+ *
+ * <ol>
+ *   <li>{@code MemberSample} and {@code Shuffler}: the view, and the exchanges that keep it random.
+ *   <li>{@code PartnerTable} and {@code Linker}: the links, their handshakes and their keep-alives.
+ *   <li>{@code Roots}: detects that the overlay has split.
+ *   <li>{@code DistanceVector}: the distances to the landmarks, for bounded best response.
+ *   <li>{@code NearestPeers}: the nearest peers found so far, for the policies that link to such peers.
+ *   <li>{@code Inquiry}: the surveys of one decision and their replies.
+ *   <li>{@code LocalProblems} and {@code PolicySearch} run any policy; {@code LandmarkSearch} runs bounded best response.
+ *   <li>{@code Decisions}: when a decision starts, and how long it waits for replies.
+ * </ol>
+ *
+ * <p>A simulation holds up to a million of these peers, so state is kept in few objects and in arrays of primitives.
+ */
+@NullMarked
+package egoist.protocol.partial.internal;
+
+import org.jspecify.annotations.NullMarked;

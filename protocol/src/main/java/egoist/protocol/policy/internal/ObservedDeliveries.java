@@ -1,0 +1,37 @@
+package egoist.protocol.policy.internal;
+
+import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.WiringProblem;
+
+/**
+ * The times at which real messages arrived through each partner. A peer passes them to a policy whose {@link Discovery}
+ * asks for them, as the memory of a problem. The policy then does not compute such times from link state.
+ *
+ * @param own the memory that the policy returned last
+ * @param peers the partners, in any order
+ * @param lateness for each message, oldest first, and each partner: the microseconds since the first copy, or
+ *     {@link #NEVER}
+ */
+public record ObservedDeliveries(Memory own, int[] peers, int[][] lateness) implements Memory {
+    /** The lateness of a message that a partner did not deliver. */
+    public static final int NEVER = -1;
+
+    /** Returns a peer's lateness for each message, with {@code never} for those that it did not deliver. */
+    public long[] times(int peer, long never) {
+        int column = 0;
+        while (column < peers.length && peers[column] != peer) {
+            column++;
+        }
+        long[] times = new long[lateness.length];
+        for (int message = 0; message < times.length; message++) {
+            int time = column < peers.length ? lateness[message][column] : NEVER;
+            times[message] = time == NEVER ? never : time;
+        }
+        return times;
+    }
+
+    /** Returns the memory that the policy returned last, whether or not the problem has observed deliveries. */
+    public static Memory ownMemory(WiringProblem problem) {
+        return problem.memory() instanceof ObservedDeliveries observed ? observed.own : problem.memory();
+    }
+}
