@@ -28,7 +28,10 @@ public final class KeyListing {
         listing.lines.add("| key | value | default | meaning |");
         listing.lines.add("| --- | --- | --- | --- |");
         listing.keys(format.root().keys(), "");
-        listing.registries.values().forEach(listing::registry);
+        // The entries of a registry may refer to further registries.
+        for (int i = 0; i < listing.registries.size(); i++) {
+            listing.registry(List.copyOf(listing.registries.values()).get(i));
+        }
         return String.join("\n", listing.lines) + "\n";
     }
 
@@ -72,6 +75,7 @@ public final class KeyListing {
                 lines.add("| parameter | value | default | meaning |");
                 lines.add("| --- | --- | --- | --- |");
                 entry.parameters().forEach(this::parameter);
+                keys(selected.nestedKeys(entry), "");
             }
         }
     }

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Applies {@link GivenSetting}s to a configuration before it is checked, so that the same checks apply to them. */
@@ -216,8 +217,11 @@ final class Overrides {
     private static Set<String> parameters(Shape.Selected shape, YamlMap map) {
         return map.get(shape.discriminator()) instanceof YamlScalar name
                         && shape.registry().names().contains(name.text())
-                ? shape.registry().get(name.text()).parameters().stream()
-                        .map(Parameter::name)
+                ? Stream.concat(
+                                shape.registry().get(name.text()).parameters().stream()
+                                        .map(Parameter::name),
+                                shape.nestedKeys(shape.registry().get(name.text())).stream()
+                                        .map(Key::name))
                         .collect(Collectors.toSet())
                 : Set.of();
     }

@@ -198,6 +198,14 @@ public final class Section {
                 .items().stream().map(value -> selection(item, value)).toList();
     }
 
+    /** Returns an item of a list of registry entries as a block, from which its nested keys can be read. */
+    public Section item(String key, int position) {
+        Shape.Selected item = (Shape.Selected) key(key).shape().single();
+        YamlMap given = (YamlMap) ((YamlList) value(key)).items().get(position);
+        Shape.Block keys = new Shape.Block(item.keys(item.entry(given).orElseThrow()));
+        return new Section(keys, given, path.child(key).child(position), bad, made);
+    }
+
     private static Selection selection(Shape.Selected shape, YamlValue value) {
         Registry.Entry<?> entry = shape.entry(value).orElseThrow();
         YamlMap map = (YamlMap) value;

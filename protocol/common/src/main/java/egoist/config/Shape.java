@@ -9,6 +9,7 @@ import egoist.protocol.parameter.Registry;
 import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -99,6 +100,8 @@ public sealed interface Shape {
      *
      * @param more further TEXT parameters that every entry accepts
      * @param programs opens user programs; null if only built-in entries are allowed
+     * @param nested by the name of an entry, further keys that it accepts and whose values need not be scalars. Its
+     *     factory does not see them; read them with {@link Section#item}
      * @hidden
      */
     @Internal
@@ -106,9 +109,17 @@ public sealed interface Shape {
             Registry<?> registry,
             String discriminator,
             List<Parameter> more,
-            @Nullable Programs programs) implements Shape {
+            @Nullable Programs programs,
+            Map<String, List<Key>> nested)
+            implements Shape {
         public Selected {
             more = List.copyOf(more);
+            nested = Map.copyOf(nested);
+        }
+
+        /** Creates a choice whose entries have only scalar parameters. */
+        public Selected(Registry<?> registry, String discriminator, List<Parameter> more, @Nullable Programs programs) {
+            this(registry, discriminator, more, programs, Map.of());
         }
 
         /** Creates a choice that allows only built-in entries. */
@@ -183,7 +194,12 @@ public sealed interface Shape {
                     false,
                     parameter.description())));
             entry.parameters().forEach(parameter -> keys.add(Key.of(parameter)));
+            keys.addAll(nestedKeys(entry));
             return keys;
+        }
+
+        List<Key> nestedKeys(Registry.Entry<?> entry) {
+            return nested.getOrDefault(entry.name(), List.of());
         }
 
         @Override

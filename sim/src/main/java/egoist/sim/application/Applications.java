@@ -46,7 +46,7 @@ public final class Applications {
                         p -> new Broadcast(p.number("file-mbytes"), p.integer("chunks")))
                 .add(
                         "propagation",
-                        "a flooded message: the time until half, 90 % or nearly all peers have it, and the number"
+                        "a message that is flooded or forwarded by a rule: the time until half, 90 % or nearly all peers have it, and the number"
                                 + " of copies sent",
                         Propagation.PARAMETERS,
                         Propagation::of)

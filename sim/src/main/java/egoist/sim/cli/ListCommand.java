@@ -5,6 +5,7 @@ import egoist.cli.UserError;
 import egoist.config.Checked;
 import egoist.config.InvalidProgramException;
 import egoist.config.Shape;
+import egoist.protocol.forwarding.ForwardingRules;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Registry;
@@ -31,10 +32,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code egoist sim list}: prints the policies, metrics, models, faults or scenarios that are available. */
+/** {@code egoist sim list}: prints the policies, metrics, models, faults, rules or scenarios that are available. */
 @Command(
         name = "list",
-        description = "Lists policies, metrics, models, faults or scenarios, one per line.",
+        description = "Lists policies, metrics, models, faults, forwarding rules or scenarios, one per line.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
@@ -52,7 +53,8 @@ final class ListCommand implements Callable<Integer> {
         metrics,
         models,
         faults,
-        scenarios
+        scenarios,
+        rules
     }
 
     @Parameters(index = "0", paramLabel = "WHAT", description = "${COMPLETION-CANDIDATES}")
@@ -161,6 +163,7 @@ final class ListCommand implements Callable<Integer> {
         return switch (kind) {
             case policies -> of(registries.policies());
             case metrics -> of(registries.metrics());
+            case rules -> of(ForwardingRules.registry());
             case faults -> of(registries.faults());
             case models -> {
                 List<Line> all = new ArrayList<>();

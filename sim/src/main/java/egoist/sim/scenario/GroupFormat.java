@@ -62,6 +62,12 @@ final class GroupFormat {
                         0.1,
                         1e6,
                         "uplink rate of the group's peers in Mbit/s, for the application propagation")),
+                optional(Parameter.number(
+                        "downlink-mbps",
+                        null,
+                        0.1,
+                        1e6,
+                        "downlink rate of the group's peers in Mbit/s, for the application propagation")),
                 optional(Parameter.duration(
                         "access",
                         null,
@@ -136,7 +142,7 @@ final class GroupFormat {
                 block.has("k") ? values.integer("k") : 0,
                 values.flag("accepts-links"),
                 block.has("uplink-mbps") ? values.number("uplink-mbps") : Double.NaN,
-                Double.NaN,
+                block.has("downlink-mbps") ? values.number("downlink-mbps") : Double.NaN,
                 block.has("access") ? Math.toIntExact(values.micros("access")) : Group.MODELLED_ACCESS,
                 values.number("weight"),
                 block.has("churn") ? speedUp.churn(block.made("churn", registries.churns(), ChurnModel.class)) : null,

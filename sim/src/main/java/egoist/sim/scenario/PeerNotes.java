@@ -72,8 +72,8 @@ final class PeerNotes {
         }
         scenario.applications().stream()
                 .filter(Propagation.class::isInstance)
-                .map(application -> ((Propagation) application).uplinks().named())
-                .forEach(named -> regions("'uplinks'", List.copyOf(named.keySet()), world));
+                .flatMap(application -> ((Propagation) application).sending().places().entrySet().stream())
+                .forEach(named -> regions("'" + named.getKey() + "'", named.getValue(), world));
     }
 
     private void group(Group group, SeedWorld world) {

@@ -15,6 +15,7 @@ import egoist.sim.network.LatencyModel;
 import egoist.sim.program.OwnPrograms;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Describes all keys of a scenario file. Validation, the JSON Schema, the template and the documentation are derived
@@ -152,7 +153,14 @@ public final class ScenarioFormat {
                                                 "as",
                                                 null,
                                                 "label that precedes the names of its measures, as in large/propagation-p90-ms;"
-                                                        + " needed to list an application twice"))),
+                                                        + " needed to list an application twice")),
+                                        null,
+                                        Map.of(
+                                                "propagation",
+                                                List.of(
+                                                        ForwardingKey.key(
+                                                                null,
+                                                                "the rule by which peers forward the message; it replaces 'relay'")))),
                                 "applications"),
                         registries.applications().names().iterator().next(),
                         false,

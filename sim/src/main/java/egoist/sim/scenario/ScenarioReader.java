@@ -17,6 +17,8 @@ import egoist.protocol.parameter.Registry;
 import egoist.protocol.policy.Preference;
 import egoist.protocol.policy.TablePreference;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.sim.application.Application;
+import egoist.sim.application.propagation.Propagation;
 import egoist.sim.check.Assertion;
 import egoist.sim.churn.ChurnModel;
 import egoist.sim.data.FileSummary;
@@ -238,7 +240,7 @@ public final class ScenarioReader {
                         .map(fault -> speedUp.fault(fault).create(registries.faults()))
                         .toList(),
                 Misbehaviour.from(section.section("misbehaviour").parameters()),
-                made(section, "applications", registries.applications()),
+                applications(section),
                 axes,
                 Condition.parse(top.text("where")),
                 files(section),
@@ -247,6 +249,20 @@ public final class ScenarioReader {
                 text,
                 settings,
                 groups);
+    }
+
+    private List<Application> applications(Section section) {
+        List<Application> applications = new ArrayList<>(made(section, "applications", registries.applications()));
+        for (int i = 0; i < applications.size(); i++) {
+            Section item = section.item("applications", i);
+            if (applications.get(i) instanceof Propagation propagation && item.has(ForwardingKey.NAME)) {
+                applications.set(
+                        i,
+                        propagation.withRule(
+                                ForwardingKey.read(item, propagation.uplinks().mbps())));
+            }
+        }
+        return applications;
     }
 
     private Preference preference(Section section) {

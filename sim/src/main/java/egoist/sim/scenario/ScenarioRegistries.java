@@ -1,6 +1,7 @@
 package egoist.sim.scenario;
 
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.forwarding.ForwardingRules;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.metric.Metrics;
 import egoist.protocol.parameter.Registry;
@@ -71,6 +72,16 @@ public record ScenarioRegistries(
     /** Returns all registries, in the order of the documentation. */
     public List<Registry<?>> all() {
         return List.of(
-                policies, metrics, preferences, latencies, jitters, loads, bandwidths, churns, faults, applications);
+                policies,
+                metrics,
+                preferences,
+                latencies,
+                jitters,
+                loads,
+                bandwidths,
+                churns,
+                faults,
+                applications,
+                ForwardingRules.registry());
     }
 }

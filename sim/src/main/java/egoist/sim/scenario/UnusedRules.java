@@ -218,7 +218,7 @@ final class UnusedRules {
         unless(
                 sized,
                 "a run without the size of a message",
-                "groups\\.[^.]+\\.uplink-mbps",
+                "groups\\.[^.]+\\.(up|down)link-mbps",
                 "set 'applications: {application: propagation, message-kbytes: ...}'");
         List<Group> all = scenario.groups().all();
         unless(
@@ -245,8 +245,17 @@ final class UnusedRules {
             unless(
                     Double.parseDouble(values.getOrDefault(prefix + "message-kbytes", "0")) > 0,
                     "a message without a size",
-                    Pattern.quote(prefix) + "(uplink-mbps|uplinks|sending)",
+                    Pattern.quote(prefix) + "((up|down)link(-mbps|s)|sending|slow-start)",
                     "set 'message-kbytes'");
+            boolean ruled = values.containsKey(prefix + "forwarding.rule");
+            unless(!ruled, "a message with a 'forwarding' rule", Pattern.quote(prefix) + "relay", "");
+            if (application instanceof Propagation propagation
+                    && propagation.runsRule(scenario.groups().all())) {
+                partly(
+                        subject,
+                        "network.loss|faults",
+                        "with a rule, downlinks or slow start it measures the final links, without loss or faults");
+            }
             partly(subject, "network.bandwidth", "it sends at its own 'uplink-mbps'");
             if (!is("preferences.model", "stake")) {
                 partly(

@@ -96,7 +96,11 @@ final class WorldChecks {
         }
         for (int i = 0; i < scenario.applications().size(); i++) {
             if (scenario.applications().get(i) instanceof Propagation propagation) {
-                uplinks(propagation.uplinks().named().keySet(), section, i, problems);
+                int application = i;
+                propagation
+                        .sending()
+                        .places()
+                        .forEach((key, named) -> rates(key, named, section, application, problems));
             } else if (scenario.applications().get(i) instanceof Eclipse eclipse) {
                 attackers(eclipse.group(), section, i, problems);
             }
@@ -112,10 +116,10 @@ final class WorldChecks {
     }
 
     /**
-     * Checks that the regions and places named in {@code uplinks} exist. A region may have no peers, since a small
+     * Checks that the regions and places in a list of uplink or downlink rates exist. A region may have no peers, since a small
      * sample can miss it.
      */
-    private void uplinks(Set<String> named, Section section, int application, List<Problem> problems) {
+    private void rates(String key, List<String> named, Section section, int application, List<Problem> problems) {
         if (named.isEmpty()) {
             return;
         }
@@ -143,8 +147,8 @@ final class WorldChecks {
                 help.add(known.isEmpty() ? "this network has no locations for its peers" : "allowed: " + allowed);
                 problems.add(Problem.of(
                         ScenarioCodes.NO_SUCH_PLACE,
-                        section.origin("applications", application, Propagation.UPLINKS),
-                        KeyPath.ROOT.child("applications").child(application).child(Propagation.UPLINKS),
+                        section.origin("applications", application, key),
+                        KeyPath.ROOT.child("applications").child(application).child(key),
                         "no peer is located in '" + name + "'",
                         help.toArray(String[]::new)));
             }

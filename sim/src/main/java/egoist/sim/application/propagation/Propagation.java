@@ -1,22 +1,28 @@
 package egoist.sim.application.propagation;
 
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.application.Application;
 import egoist.sim.application.Surroundings;
 import egoist.sim.engine.Carriage;
+import egoist.sim.group.internal.Group;
+import egoist.sim.group.internal.Membership;
 import egoist.sim.measure.Measured;
 import egoist.sim.network.internal.Rates;
+import egoist.sim.network.internal.SendingKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.immutables.value.Value;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the time until given shares of the peers have a message that every peer forwards to all its neighbours.
- * Blockchain and publish-subscribe overlays are usually compared by this time.
+ * Measures the time until given shares of the peers have a message that every peer forwards, to all its
+ * neighbours or by a rule. Blockchain and publish-subscribe overlays are usually compared by this time.
  *
  * <p>Each peer has a weight, which sets both its part in a share and how often it is the source. It is the
  * peer's stake, if the scenario gives stakes, times its power. Each time is reported
@@ -31,52 +37,64 @@ import java.util.stream.Stream;
  * @param sources number of messages, whose sources are drawn by weight; if at most this many peers have a
  *     weight, each sends one
  * @param quantiles the shares of the peers, in per cent, whose times are reported besides the usual ones
+ * @param downlinks download bandwidths by location
+ * @param slowStart whether connections start with TCP's initial window
+ * @param rule the forwarding rule; null to forward as {@code relaying} says
  * @hidden
  */
 @Internal
+@Value.Builder
 public record Propagation(
-        Relaying relaying, double kbytes, Uplinks uplinks, boolean exponential, int sources, List<Double> quantiles)
+        Relaying relaying,
+        double kbytes,
+        Uplinks uplinks,
+        boolean exponential,
+        int sources,
+        List<Double> quantiles,
+        Rates downlinks,
+        boolean slowStart,
+        @Nullable ForwardingRule rule)
         implements Application {
     /** Name of the parameter that sets upload bandwidths by region or place. */
-    public static final String UPLINKS = "uplinks";
+    public static final String UPLINKS = SendingKeys.UPLINKS;
 
     /** The parameters that a scenario can set for this application. */
-    public static final List<Parameter> PARAMETERS = List.of(
-            Parameter.duration("validation", "50ms", "0s", "1h", "time before a peer forwards the message"),
-            Parameter.number(
-                    "message-kbytes", 0.0, 0, 100_000, "size of the message in kilobytes; 0 for no transmission time"),
-            Parameter.number("uplink-mbps", 50.0, Rates.MIN_MBPS, Rates.MAX_MBPS, "uplink rate of each peer in Mbit/s"),
-            Parameter.text(
-                    UPLINKS,
-                    "",
-                    "uplink rates in Mbit/s for particular regions or places, like europe 20.7, asia 15.7"),
-            Parameter.choice(
-                    "sending",
-                    "serial",
-                    List.of("serial", "shared"),
-                    "serial: one copy after another; shared: all at once, each at its share of the uplink"),
-            Parameter.choice(
-                    "relay",
-                    "push",
-                    List.of("push", "announce"),
-                    "push: send the message; announce: send a notice first, then the message to the peers that"
-                            + " request it"),
-            Parameter.choice(
-                    "power",
-                    "uniform",
-                    List.of("uniform", "exponential"),
-                    "distribution of peer weights, which set how often a peer is a source and how much it counts"
-                            + " as a receiver"),
-            Parameter.integer(
-                    "sources",
-                    100,
-                    1,
-                    1_000,
-                    "number of messages; one from each peer if there are no more peers than this"),
-            Parameter.text(
-                    "quantiles",
-                    "",
-                    "shares of the peers whose times are reported besides 50, 90, 95 and 99 %, like \"33.3%, 67%\""));
+    public static final List<Parameter> PARAMETERS = Stream.of(
+                    List.of(
+                            Parameter.duration(
+                                    "validation", "50ms", "0s", "1h", "time before a peer forwards the message"),
+                            Parameter.number(
+                                    "message-kbytes",
+                                    0.0,
+                                    0,
+                                    100_000,
+                                    "size of the message in kilobytes; 0 for no transmission time")),
+                    SendingKeys.PARAMETERS,
+                    List.of(
+                            Parameter.choice(
+                                    "relay",
+                                    "push",
+                                    List.of("push", "announce"),
+                                    "push: send the message; announce: send a notice first, then the message to the peers that"
+                                            + " request it"),
+                            Parameter.choice(
+                                    "power",
+                                    "uniform",
+                                    List.of("uniform", "exponential"),
+                                    "distribution of peer weights, which set how often a peer is a source and how much it counts"
+                                            + " as a receiver"),
+                            Parameter.integer(
+                                    "sources",
+                                    100,
+                                    1,
+                                    1_000,
+                                    "number of messages; one from each peer if there are no more peers than this"),
+                            Parameter.text(
+                                    "quantiles",
+                                    "",
+                                    "shares of the peers whose times are reported besides 50, 90, 95 and 99 %, like \"33.3%, 67%\"")))
+            .flatMap(List::stream)
+            .toList();
 
     /**
      * Name of the measure that holds the mean time for a message to reach a given share of the peers. The measure's
@@ -97,6 +115,17 @@ public record Propagation(
         quantiles = List.copyOf(quantiles);
     }
 
+    /** Creates the application without a rule, on warm connections and with unlimited downlinks. */
+    public Propagation(
+            Relaying relaying,
+            double kbytes,
+            Uplinks uplinks,
+            boolean exponential,
+            int sources,
+            List<Double> quantiles) {
+        this(relaying, kbytes, uplinks, exponential, sources, quantiles, Rates.UNLIMITED, false, null);
+    }
+
     /** Creates the application with only the usual quantiles. */
     public Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boolean exponential, int sources) {
         this(relaying, kbytes, uplinks, exponential, sources, List.of());
@@ -105,11 +134,13 @@ public record Propagation(
     /** Creates the application from a scenario's parameters. */
     public static Propagation of(Parameters parameters) {
         double kbytes = parameters.number("message-kbytes");
-        Uplinks uplinks = Uplinks.of(parameters.number("uplink-mbps"), parameters.text(UPLINKS));
+        SendingKeys sending = SendingKeys.of(parameters);
+        Uplinks uplinks =
+                new Uplinks(sending.uplinks().mbps(), sending.uplinks().named());
         Relaying relaying = new Relaying(
                 parameters.micros("validation"),
                 Uplinks.copyMicros(kbytes, uplinks.mbps()),
-                parameters.choice("sending").equals("shared"),
+                sending.shared(),
                 parameters.choice("relay").equals("announce"));
         return new Propagation(
                 relaying,
@@ -117,7 +148,30 @@ public record Propagation(
                 uplinks,
                 parameters.choice("power").equals("exponential"),
                 parameters.integer("sources"),
-                Quantiles.parse(parameters.text("quantiles")));
+                Quantiles.parse(parameters.text("quantiles")),
+                sending.downlinks(),
+                sending.slowStart(),
+                null);
+    }
+
+    /** Returns a copy in which peers forward by the given rule. */
+    public Propagation withRule(ForwardingRule forwarding) {
+        return new PropagationBuilder().from(this).rule(forwarding).build();
+    }
+
+    /** Returns the settings of the model of sending. */
+    public SendingKeys sending() {
+        return new SendingKeys(new Rates(uplinks.mbps(), uplinks.named()), downlinks, relaying.shared(), slowStart);
+    }
+
+    /**
+     * Returns whether messages spread by a rule, on the final links. Otherwise only the uplinks and {@code relay} matter,
+     * and faster simulations apply.
+     */
+    public boolean runsRule(List<Group> groups) {
+        boolean limited = !downlinks.equals(Rates.UNLIMITED)
+                || groups.stream().anyMatch(group -> !Double.isNaN(group.downlinkMbps()));
+        return rule != null || (kbytes > 0 && (slowStart || limited));
     }
 
     @Override
@@ -131,11 +185,14 @@ public record Propagation(
         boolean all = senders.length <= sources;
         int[] from = sources(surroundings, senders, weights);
         double[] sourceWeights = all ? weights : new double[0];
-        Relaying own = relayingIn(surroundings);
-        List<Measured> measured =
-                new ArrayList<>(figures(spreads(surroundings, own, from), present, weights, sourceWeights, quantiles));
+        Spread[] spreads = lazySpreads(surroundings, from).toArray(Spread[]::new);
+        List<Measured> measured = new ArrayList<>(figures(spreads, present, weights, sourceWeights, quantiles));
+        if (runsRule(surroundings.groups().groups())) {
+            measured.addAll(traffic(spreads, present.length, sourceWeights));
+        }
         if (relaying.copyMicros() > 0) {
-            figures(spreads(surroundings, own.withoutSize(), from), present, weights, sourceWeights, quantiles).stream()
+            spreads = spreads(surroundings, from, false).toArray(Spread[]::new);
+            figures(spreads, present, weights, sourceWeights, quantiles).stream()
                     .filter(each ->
                             each.name().startsWith("propagation-p") && each.at().isEmpty())
                     .map(each -> new Measured(each.name(), "without-size", each.value()))
@@ -159,11 +216,24 @@ public record Propagation(
 
     /** Floods a message from each source. On fixed links, each flood is computed only when the stream reaches it. */
     Stream<Spread> lazySpreads(Surroundings surroundings, int[] from) {
-        return from.length == 0 ? Stream.empty() : floods(surroundings, relayingIn(surroundings), from);
+        return from.length == 0 ? Stream.empty() : spreads(surroundings, from, true);
     }
 
-    private static Spread[] spreads(Surroundings surroundings, Relaying relaying, int[] from) {
-        return floods(surroundings, relaying, from).toArray(Spread[]::new);
+    private Stream<Spread> spreads(Surroundings surroundings, int[] from, boolean withSize) {
+        Membership groups = surroundings.groups();
+        if (!runsRule(groups.groups())) {
+            Relaying own = relayingIn(surroundings);
+            return floods(surroundings, withSize ? own : own.withoutSize(), from);
+        }
+        RuleRun run = new RuleRun(
+                surroundings,
+                rule == null ? new RelayRule(relaying.announced(), SendingOrder.random(surroundings.seed())) : rule,
+                sending()
+                        .settings(
+                                surroundings.peers(), surroundings.places(), groups::uplinkMbps, groups::downlinkMbps),
+                relaying.validationMicros(),
+                withSize ? (int) Math.round(kbytes * 1000) : 0);
+        return Arrays.stream(from).mapToObj(run::from);
     }
 
     private static Stream<Spread> floods(Surroundings surroundings, Relaying relaying, int[] from) {
@@ -282,6 +352,25 @@ public record Propagation(
             measured.add(new Measured(CURVE, Quantiles.text(curveShares[i]), curve[i] / messages));
         }
         return measured;
+    }
+
+    /** Returns the notices, requests and kilobytes of a message, divided by the number of peers. */
+    private static List<Measured> traffic(Spread[] spreads, int peers, double[] sourceWeights) {
+        double notices = 0;
+        double requests = 0;
+        double bytes = 0;
+        double total = 0;
+        for (Spread spread : spreads) {
+            double weight = sourceWeights.length == 0 ? 1 : sourceWeights[spread.source()];
+            notices += weight * spread.notices();
+            requests += weight * spread.requests();
+            bytes += weight * spread.bytes();
+            total += weight * peers;
+        }
+        return List.of(
+                new Measured("propagation-notices", notices / total),
+                new Measured("propagation-requests", requests / total),
+                new Measured("propagation-received-kbytes", bytes / total / 1000));
     }
 
     static double millis(long micros) {

@@ -4,7 +4,6 @@ import egoist.protocol.annotation.Internal;
 import egoist.sim.group.internal.Membership;
 import egoist.sim.network.Place;
 import egoist.sim.network.internal.Rates;
-import egoist.sim.network.internal.SendingKeys;
 import java.util.Map;
 import java.util.function.IntFunction;
 
@@ -18,11 +17,6 @@ import java.util.function.IntFunction;
 @Internal
 public record Uplinks(double mbps, Map<String, Double> named) {
     private static final double KBYTE_PER_MBPS_MICROS = 8_000;
-
-    /** Parses a list such as {@code europe 20.7, asia 15.7}; see {@link Rates#of}. */
-    static Uplinks of(double mbps, String text) {
-        return new Uplinks(mbps, Rates.of(mbps, SendingKeys.UPLINKS, text).named());
-    }
 
     /**
      * Returns the time that each peer needs to transmit one copy, indexed by id; empty if all uplinks are equal. The

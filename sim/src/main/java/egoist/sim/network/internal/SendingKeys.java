@@ -3,7 +3,9 @@ package egoist.sim.network.internal;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.sim.network.Place;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
@@ -59,6 +61,14 @@ public record SendingKeys(Rates uplinks, Rates downlinks, boolean shared, boolea
                 Rates.of(downlink == 0 ? Double.POSITIVE_INFINITY : downlink, DOWNLINKS, parameters.text(DOWNLINKS)),
                 parameters.choice("sending").equals("shared"),
                 parameters.flag("slow-start"));
+    }
+
+    /** Returns the regions and places that have their own rates, by the key that lists them. */
+    public Map<String, List<String>> places() {
+        Map<String, List<String>> places = new LinkedHashMap<>();
+        places.put(UPLINKS, List.copyOf(uplinks.named().keySet()));
+        places.put(DOWNLINKS, List.copyOf(downlinks.named().keySet()));
+        return places;
     }
 
     /**

@@ -4,14 +4,21 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import egoist.protocol.parameter.Parameters;
 import egoist.sim.group.internal.Membership;
 import egoist.sim.network.Place;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class UplinksTest {
+    private static Uplinks uplinks(String text) {
+        return Propagation.of(new Parameters(Propagation.PARAMETERS, Map.of("uplinks", text)))
+                .uplinks();
+    }
+
     /** Transmitting 100 kB at 100 Mbit/s takes 8 ms. */
     @Test
     void aPlaceOverridesItsRegion() {
@@ -22,11 +29,11 @@ class UplinksTest {
                 Place.named("japan"),
                 Place.named("Tokyo"),
                 Place.UNKNOWN);
-        Uplinks uplinks = Uplinks.of(50, "europe 100, Paris 200,japan 10");
+        Uplinks uplinks = uplinks("europe 100, Paris 200,japan 10");
         assertArrayEquals(
                 new long[] {8_000, 4_000, 8_000, 80_000, 16_000, 16_000},
                 uplinks.copyMicros(100, places.size(), places::get, Membership.NONE));
-        assertEquals(0, Uplinks.of(50, "").copyMicros(100, places.size(), places::get, Membership.NONE).length);
+        assertEquals(0, uplinks("").copyMicros(100, places.size(), places::get, Membership.NONE).length);
     }
 
     @ParameterizedTest
@@ -42,7 +49,7 @@ class UplinksTest {
     void errorsNameTheInvalidEntry(String text, String message) {
         assertEquals(
                 "'uplinks': " + message,
-                assertThrows(IllegalArgumentException.class, () -> Uplinks.of(50, text))
+                assertThrows(IllegalArgumentException.class, () -> uplinks(text))
                         .getMessage());
     }
 }

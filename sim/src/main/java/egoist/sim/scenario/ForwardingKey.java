@@ -1,0 +1,47 @@
+package egoist.sim.scenario;
+
+import egoist.config.Key;
+import egoist.config.Section;
+import egoist.config.Selection;
+import egoist.config.Shape;
+import egoist.protocol.forwarding.ForwardingRule;
+import egoist.protocol.forwarding.ForwardingRules;
+import egoist.protocol.parameter.Registry;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Declares and reads the key that selects a forwarding rule, wherever it occurs in a scenario. */
+final class ForwardingKey {
+    static final String NAME = "forwarding";
+
+    private static final String UPLINK = "uplink-mbps";
+
+    private ForwardingKey() {}
+
+    /** Declares the key, with the name of the default rule if there is one. */
+    static Key key(@Nullable String byDefault, String description) {
+        return new Key(
+                NAME, new Shape.Selected(ForwardingRules.registry(), "rule", List.of()), byDefault, false, description);
+    }
+
+    /**
+     * Creates the rule that a block selects.
+     *
+     * @param uplinkMbps the uplink rate of the peers, for a built-in rule that plans with one and is given none
+     */
+    static ForwardingRule read(Section block, double uplinkMbps) {
+        Registry<ForwardingRule> rules = ForwardingRules.registry();
+        Selection selection = block.selection(NAME);
+        if (selection.program() != null) {
+            return selection.create(rules);
+        }
+        Registry.Entry<ForwardingRule> entry = rules.get(selection.name());
+        Map<String, Object> values = new LinkedHashMap<>(selection.values());
+        if (entry.parameters().stream().anyMatch(parameter -> parameter.name().equals(UPLINK))) {
+            values.putIfAbsent(UPLINK, uplinkMbps);
+        }
+        return entry.create(values);
+    }
+}

@@ -1,0 +1,95 @@
+package egoist.sim.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.cli.ExitCodes;
+import egoist.sim.report.results.ResultFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The application propagation with forwarding rules, downlinks and slow start, from a scenario to its results. */
+class ForwardingRunsTest {
+    private static final String GAME = "peers: 16\nk: 6\nseeds: 1\ngame: {epochs: 2}\npolicies: [bitcoin]\n";
+
+    @TempDir
+    private Path folder;
+
+    private Path run(String text) throws IOException {
+        Path scenario = Files.writeString(folder.resolve("scenario.yaml"), GAME + text);
+        Path results = Files.createTempDirectory(folder, "results");
+        Run.egoist("run", scenario.toString(), "--out", results.toString()).expect(ExitCodes.OK);
+        return results;
+    }
+
+    private Map<String, Double> measures(String text) throws IOException {
+        return ResultFolder.open(run(text)).measureMeans().stream()
+                .collect(Collectors.toMap(
+                        mean -> mean.measure() + ":" + mean.at(),
+                        mean -> mean.value().mean()));
+    }
+
+    @Test
+    void eachEntryHasItsRuleAndItsModelOfSending() throws IOException {
+        Map<String, Double> all = measures("""
+            applications:
+              - {application: propagation, message-kbytes: 200, uplink-mbps: 5, as: relay}
+              - {application: propagation, message-kbytes: 200, uplink-mbps: 5, forwarding: tree}
+              - {application: propagation, message-kbytes: 200, uplink-mbps: 5, forwarding: {rule: tree, uplink-mbps: 5}, as: same}
+              - {application: propagation, message-kbytes: 200, uplink-mbps: 5, forwarding: {rule: tree, uplink-mbps: 5000}, as: misled}
+              - {application: propagation, message-kbytes: 200, uplink-mbps: 5, forwarding: tree, slow-start: true, as: idle}
+              - {application: propagation, message-kbytes: 200, uplink-mbps: 5, downlink-mbps: 1, as: narrow}
+              - {application: propagation, forwarding: {rule: fastest, links: 1}, as: one}
+            """);
+        double tree = all.get("propagation-p90-ms:");
+        assertEquals(tree, all.get("same/propagation-p90-ms:"));
+        assertNotEquals(tree, all.get("idle/propagation-p90-ms:"));
+        assertTrue(tree < all.get("misled/propagation-p90-ms:") && tree < all.get("relay/propagation-p90-ms:"));
+        assertTrue(all.get("narrow/propagation-p90-ms:") > 2 * all.get("relay/propagation-p90-ms:"));
+        assertEquals(
+                all.get("relay/propagation-p90-ms:without-size"), all.get("narrow/propagation-p90-ms:without-size"));
+        assertEquals(200 * all.get("propagation-copies:"), all.get("propagation-received-kbytes:"), 0.5);
+        assertTrue(all.get("one/propagation-reached:") < 1);
+        assertTrue(
+                !all.containsKey("relay/propagation-notices:"), "a scenario without the new keys keeps its measures");
+    }
+
+    @Test
+    void groupsHaveTheirOwnDownlinksAndMayWithhold() throws IOException {
+        Map<String, Double> all = measures("""
+            groups: {home: {count: 3, downlink-mbps: 1}, mute: {count: 4, misbehaviour: {relay: false}}}
+            applications: {application: propagation, message-kbytes: 500, forwarding: tree, quantiles: 1%}
+            """);
+        assertTrue(all.get("reception-p1-ms:group-home") > all.get("reception-p1-ms:group-others"));
+        assertTrue(all.get("propagation-p99-ms:") > 4_000, "500 kB take 4 s at 1 Mbit/s");
+        assertTrue(all.get("propagation-requests:") > 0);
+    }
+
+    @Test
+    void theRulesAreListed() {
+        assertTrue(Run.egoist("list", "rules").expect(ExitCodes.OK).out().contains("square-root"));
+        assertTrue(
+                Run.egoist("list", "rules", "gossip").expect(ExitCodes.OK).out().contains("mesh"));
+    }
+
+    @Test
+    void aSweepVariesTheRule() throws IOException {
+        Path results = run("""
+            applications: [propagation]
+            sweep: {"applications[0].forwarding": [flood, tree]}
+            """);
+        List<Double> copies = ResultFolder.open(results).measureMeans().stream()
+                .filter(mean -> mean.measure().equals("propagation-copies"))
+                .map(mean -> mean.value().mean())
+                .toList();
+        assertTrue(copies.get(0) > 3, copies.toString());
+        assertEquals(15 / 16.0, copies.get(1), 1e-3);
+    }
+}
