@@ -4,6 +4,7 @@ import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.config.InvalidProgramException;
 import egoist.config.Program;
+import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.run.PolicyTrial;
@@ -14,17 +15,23 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code egoist sim check}: tests a user's policy on random problems and measures its speed. */
 @Command(
         name = "check",
-        description = "Tests your own policy on random problems: checks that its answers are legal and independent of"
-                + " earlier ones, and measures its speed.",
+        description =
+                "Tests your own policy or forwarding rule on random problems: checks that its answers are legal and independent of"
+                        + " earlier ones, and measures its speed.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
-        footer = {"  egoist sim check my-policy.py", "  egoist sim check MyPolicy.java"},
+        footer = {
+            "  egoist sim check my-policy.py",
+            "  egoist sim check MyPolicy.java",
+            "  egoist sim check --rule my-rule.py"
+        },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:the policy can be used",
@@ -38,6 +45,9 @@ final class CheckCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "the policy: a Python or Java file, a jar, or any program")
     private Path file = Path.of("");
 
+    @Option(names = "--rule", description = "the file is a forwarding rule")
+    private boolean rule;
+
     @Spec
     private CommandSpec spec;
 
@@ -45,8 +55,18 @@ final class CheckCommand implements Callable<Integer> {
     public Integer call() {
         PrintWriter out = spec.commandLine().getOut();
         try {
-            Program program = OwnPrograms.all().open(file, WiringPolicy.class);
+            Program program = OwnPrograms.all().open(file, rule ? ForwardingRule.class : WiringPolicy.class);
             out.println(file.getFileName() + ": " + program.entry().description());
+            if (rule) {
+                double rate = RuleTrial.run((ForwardingRule) program.entry().create(Map.of()));
+                out.println(
+                        RuleTrial.PROBLEMS + " random problems: its answers are legal, and the same in another order");
+                out.printf(
+                        Locale.ROOT,
+                        "%,.0f decisions per second on one core; a message takes one at each peer%n",
+                        rate);
+                return ExitCodes.OK;
+            }
             PolicyTrial trial =
                     new PolicyTrial(() -> (WiringPolicy) program.entry().create(Map.of()));
             trial.decide();

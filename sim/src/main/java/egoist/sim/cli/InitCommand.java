@@ -35,7 +35,8 @@ import picocli.CommandLine.Spec;
         footer = {
             "  egoist sim init mine.yaml && egoist sim run mine.yaml",
             "  egoist sim init mine.yaml --from quickstart",
-            "  egoist sim init my-policy.py"
+            "  egoist sim init my-policy.py",
+            "  egoist sim init my-rule.py --rule"
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:written", "1:a bug in Egoist", "2:the file already exists or cannot be written"})
@@ -54,6 +55,9 @@ final class InitCommand implements Callable<Integer> {
             description = "copy this shipped scenario; see 'egoist sim list scenarios'")
     private @Nullable String from;
 
+    @Option(names = "--rule", description = "write a forwarding rule instead of a policy")
+    private boolean rule;
+
     @Spec
     private CommandSpec spec;
 
@@ -63,6 +67,10 @@ final class InitCommand implements Callable<Integer> {
             Path folder = file.toAbsolutePath().getParent();
             if (PolicyTemplate.isPolicy(file) && folder != null) {
                 return policy(folder);
+            }
+            if (rule) {
+                throw new UserError(
+                        "a forwarding rule is a .py or .java file, such as my-rule.py; " + file + " is neither");
             }
             Path schema = ShippedScenarios.here().folder().resolve("scenario.schema.json");
             String relative = folder == null
@@ -85,17 +93,25 @@ final class InitCommand implements Callable<Integer> {
      */
     private int policy(Path folder) throws IOException {
         if (from != null) {
-            throw new UserError("--from is for scenarios; " + file + " is a policy");
+            throw new UserError("--from is for scenarios; " + file + " is a program");
         }
         try {
-            Files.writeString(file, PolicyTemplate.text(file), StandardCharsets.UTF_8, StandardOpenOption.CREATE_NEW);
+            Files.writeString(
+                    file,
+                    rule ? PolicyTemplate.ruleText(file) : PolicyTemplate.text(file),
+                    StandardCharsets.UTF_8,
+                    StandardOpenOption.CREATE_NEW);
         } catch (IllegalArgumentException e) {
             throw new UserError(String.valueOf(e.getMessage()), e);
         }
         Path allowed = AllowedFolders.ofUser().allow(folder);
         PrintWriter out = spec.commandLine().getOut();
         out.println("wrote " + file + "; scenarios may start the programs in " + allowed);
-        out.println("compare it: egoist sim run quickstart --set policies=best-response," + file);
+        out.println(
+                rule
+                        ? "test it: egoist sim check --rule " + file + "; name it in a scenario with 'forwarding: "
+                                + file + "'"
+                        : "compare it: egoist sim run quickstart --set policies=best-response," + file);
         return ExitCodes.OK;
     }
 

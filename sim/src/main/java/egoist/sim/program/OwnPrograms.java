@@ -8,10 +8,12 @@ import egoist.program.CheckedPolicy;
 import egoist.program.JavaProgram;
 import egoist.program.Sha256;
 import egoist.program.internal.AllowList;
+import egoist.program.internal.CheckedRule;
 import egoist.program.internal.ScriptOutput;
 import egoist.program.internal.ScriptProgram;
 import egoist.program.internal.UnstartedProgram;
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.policy.WiringPolicy;
@@ -145,7 +147,9 @@ public final class OwnPrograms {
         return new Programs() {
             @Override
             public String names() {
-                return wanted == WiringPolicy.class ? JavaProgram.NAMES + "|" + ScriptProgram.NAMES : JavaProgram.NAMES;
+                return wanted == WiringPolicy.class || wanted == ForwardingRule.class
+                        ? JavaProgram.NAMES + "|" + ScriptProgram.NAMES
+                        : JavaProgram.NAMES;
             }
 
             @Override
@@ -196,7 +200,6 @@ public final class OwnPrograms {
         Program program = cache.get(key);
         if (program == null) {
             program = start(named, wanted);
-            program = wanted == WiringPolicy.class ? CheckedPolicy.in(program) : program;
             cache.put(key, program);
         }
         return program;
@@ -224,9 +227,12 @@ public final class OwnPrograms {
                     .flatMap(program -> Stream.ofNullable(program.facts().get(ScriptProgram.EXECUTABLE)))
                     .findFirst()
                     .orElseGet(() -> ScriptProgram.python(System.getenv()));
-            return ScriptProgram.open(named.name(), file, ScriptProgram.timeout(named), python, output);
+            return ScriptProgram.open(named.name(), file, wanted, ScriptProgram.timeout(named), python, output);
         }
-        return JavaProgram.open(named.name(), file, jars, named.type(), wanted).with(OwnPrograms::requireAdditive);
+        Program program = JavaProgram.open(named.name(), file, jars, named.type(), wanted);
+        return wanted == WiringPolicy.class
+                ? CheckedPolicy.in(program)
+                : wanted == ForwardingRule.class ? CheckedRule.in(program) : program.with(OwnPrograms::requireAdditive);
     }
 
     /**

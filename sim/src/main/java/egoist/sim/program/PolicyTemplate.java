@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import javax.lang.model.SourceVersion;
 
 /**
- * Provides a complete example policy, in Python or Java, for users to edit.
+ * Provides a complete example policy or forwarding rule, in Python or Java, for users to edit.
  *
  * @hidden
  */
@@ -31,16 +31,25 @@ public final class PolicyTemplate {
      * @throws IllegalArgumentException if the name of a Java file is not a valid class name
      */
     public static String text(Path file) {
+        return text(file, "policy", "MyPolicy");
+    }
+
+    /** Returns the template of a forwarding rule, like {@link #text(Path)}. */
+    public static String ruleText(Path file) {
+        return text(file, "rule", "MyRule");
+    }
+
+    private static String text(Path file, String template, String example) {
         String name = String.valueOf(file.getFileName());
         if (name.endsWith(".py")) {
-            return read("policy.py.txt");
+            return read(template + ".py.txt");
         }
         String type = name.substring(0, name.length() - ".java".length());
         if (!SourceVersion.isName(type) || type.contains(".")) {
             throw new IllegalArgumentException(
-                    "'" + type + "' cannot be the name of a class; use a name such as MyPolicy.java");
+                    "'" + type + "' cannot be the name of a class; use a name such as " + example + ".java");
         }
-        return read("policy.java.txt").replaceAll("\\bMyPolicy\\b", Matcher.quoteReplacement(type));
+        return read(template + ".java.txt").replaceAll("\\b" + example + "\\b", Matcher.quoteReplacement(type));
     }
 
     private static String read(String resource) {

@@ -1,5 +1,8 @@
 package egoist.sim.program;
 
+import egoist.protocol.forwarding.Forwarding;
+import egoist.protocol.forwarding.ForwardingProblem;
+import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.metric.LinkSample;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.metric.PathAlgebra;
@@ -15,16 +18,21 @@ import egoist.sim.random.SeedStreams;
 import java.util.List;
 
 /**
- * Placeholder for a policy, metric or model whose program was not started, so that the rest of the scenario can still
+ * Placeholder for a policy, rule, metric or model whose program was not started, so that the rest of the scenario can still
  * be validated.
  */
-record Unstarted(String name) implements WiringPolicy, Metric, LatencyModel, ChurnModel {
+record Unstarted(String name) implements WiringPolicy, ForwardingRule, Metric, LatencyModel, ChurnModel {
     private IllegalStateException refusal() {
         return new IllegalStateException(name + " was not started");
     }
 
     @Override
     public Wiring choose(WiringProblem problem) {
+        throw refusal();
+    }
+
+    @Override
+    public Forwarding forward(ForwardingProblem problem) {
         throw refusal();
     }
 

@@ -30,7 +30,12 @@ class ScriptMemoryTest {
     private Program open(String python, String script) throws IOException {
         Path file = Files.createDirectories(folder.resolve("a/b/c/d/e/f")).resolve("policy.py");
         return ScriptProgram.open(
-                "mine", Files.writeString(file, script), 60, python, new ScriptOutput("policy.py", line -> {}));
+                "mine",
+                Files.writeString(file, script),
+                WiringPolicy.class,
+                60,
+                python,
+                new ScriptOutput("policy.py", line -> {}));
     }
 
     /** Runs the same trial decisions as {@code egoist sim check}. */

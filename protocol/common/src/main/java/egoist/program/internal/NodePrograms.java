@@ -3,7 +3,6 @@ package egoist.program.internal;
 import egoist.config.Program;
 import egoist.config.Programs;
 import egoist.config.Source;
-import egoist.program.CheckedPolicy;
 import egoist.program.JavaPolicies;
 import egoist.program.JavaProgram;
 import egoist.protocol.policy.WiringPolicy;
@@ -77,7 +76,12 @@ public final class NodePrograms implements Programs {
             }
         }
         ScriptOutput output = ScriptOutput.unlimited(String.valueOf(named.file().getFileName()), System.err::println);
-        return CheckedPolicy.in(ScriptProgram.open(
-                named.name(), named.file(), ScriptProgram.timeout(named), ScriptProgram.python(environment), output));
+        return ScriptProgram.open(
+                named.name(),
+                named.file(),
+                WiringPolicy.class,
+                ScriptProgram.timeout(named),
+                ScriptProgram.python(environment),
+                output);
     }
 }

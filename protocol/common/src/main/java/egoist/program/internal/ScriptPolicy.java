@@ -9,7 +9,6 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -89,7 +88,7 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable {
         while (answer.has("ask")) {
             answer = process.ask(EngineAnswers.of(answer, problem, use), ticks, where);
         }
-        int[] links = links(answer.path("links"));
+        int[] links = ScriptProcess.peers(answer.path("links"));
         String fault =
                 links == null ? "answered without a list of peers in 'links'" : CheckedPolicy.fault(problem, links);
         if (links == null || !fault.isEmpty()) {
@@ -104,21 +103,6 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable {
                 new Decider(problem),
                 new Decision(problem.seed(), kept.isEmpty() ? Memory.NONE : new ScriptMemory(kept)));
         return Wiring.of(links);
-    }
-
-    private static int @Nullable [] links(JsonNode list) {
-        if (!list.isArray()) {
-            return null;
-        }
-        int[] links = new int[list.size()];
-        for (int i = 0; i < links.length; i++) {
-            JsonNode link = list.get(i);
-            if (!link.isIntegralNumber() || !link.canConvertToInt()) {
-                return null;
-            }
-            links[i] = link.intValue();
-        }
-        return links;
     }
 
     /**

@@ -19,6 +19,7 @@ final class ScriptPool {
     private static final int IDLE_SECONDS = 10;
 
     private final String file;
+    private final String greeting;
     private final Path folder;
     private final ScriptOutput output;
     private final Set<ScriptProcess> all = new LinkedHashSet<>();
@@ -31,10 +32,12 @@ final class ScriptPool {
      * Creates an empty pool.
      *
      * @param file file name of the script
+     * @param greeting the first request to each process
      * @param folder working directory of the processes
      */
-    ScriptPool(String file, List<String> command, Path folder, ScriptOutput output) {
+    ScriptPool(String file, String greeting, List<String> command, Path folder, ScriptOutput output) {
         this.file = file;
+        this.greeting = greeting;
         this.command = List.copyOf(command);
         this.folder = folder;
         this.output = output;
@@ -56,7 +59,7 @@ final class ScriptPool {
             all.remove(process);
         }
         try {
-            ScriptProcess process = new ScriptProcess(file, command, folder, output);
+            ScriptProcess process = new ScriptProcess(file, greeting, command, folder, output);
             all.add(process);
             if (watchdog == null) {
                 Runtime.getRuntime().addShutdownHook(atExit);

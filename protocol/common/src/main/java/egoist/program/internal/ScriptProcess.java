@@ -1,6 +1,7 @@
 package egoist.program.internal;
 
 import egoist.config.InvalidProgramException;
+import egoist.protocol.forwarding.Topology;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -30,6 +31,7 @@ final class ScriptProcess {
     private static final JsonMapper JSON = new JsonMapper();
 
     private final String file;
+    private final String greeting;
     private final Process process;
     private final OutputStream out;
     private final InputStream in;
@@ -52,9 +54,13 @@ final class ScriptProcess {
      */
     final ProblemLine line = new ProblemLine();
 
-    /** The policy that sent the last request. */
+    /** The policy that sent the last request, or the parameters of the forwarding rule that did. */
     @Nullable
     Object owner;
+
+    /** The links that a forwarding rule last sent. */
+    @Nullable
+    Topology topology;
 
     /** Whether the greeting, which asks the script to describe itself, has been sent. */
     private boolean greeted;
@@ -69,9 +75,12 @@ final class ScriptProcess {
      * Starts the process.
      *
      * @param file file name of the script, for messages
+     * @param greeting the first request
      */
-    ScriptProcess(String file, List<String> command, Path folder, ScriptOutput output) throws IOException {
+    ScriptProcess(String file, String greeting, List<String> command, Path folder, ScriptOutput output)
+            throws IOException {
         this.file = file;
+        this.greeting = greeting;
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
         // Makes Python iterate over a set of strings in the same order in every process.
         builder.environment().put("PYTHONHASHSEED", "0");
@@ -100,7 +109,7 @@ final class ScriptProcess {
             return null;
         }
         greeted = true;
-        byte[] request = ("{\"egoist\":" + ScriptProgram.VERSION + "}\n").getBytes(StandardCharsets.UTF_8);
+        byte[] request = (greeting + "\n").getBytes(StandardCharsets.UTF_8);
         return ask(request, FIRST_ANSWER_TICKS, "while it was loaded");
     }
 
@@ -128,7 +137,7 @@ final class ScriptProcess {
         }
         if (setTimeout(0)) {
             throw fault("gave no answer within " + ticks / (1000 / ScriptPool.TICK_MILLIS) + " s (" + where
-                    + "); raise the policy's 'decision-timeout' to allow more");
+                    + "); raise its 'decision-timeout' to allow more");
         }
         if (text == null) {
             throw unexpectedExit(where);
@@ -169,6 +178,22 @@ final class ScriptProcess {
             text.write(next);
         }
         return text.toString(StandardCharsets.UTF_8);
+    }
+
+    /** Returns the ids in a list of an answer, or null if it is anything else. */
+    static int @Nullable [] peers(JsonNode list) {
+        if (!list.isArray()) {
+            return null;
+        }
+        int[] peers = new int[list.size()];
+        for (int i = 0; i < peers.length; i++) {
+            JsonNode peer = list.get(i);
+            if (!peer.isIntegralNumber() || !peer.canConvertToInt()) {
+                return null;
+            }
+            peers[i] = peer.intValue();
+        }
+        return peers;
     }
 
     private static String shortened(String text) {

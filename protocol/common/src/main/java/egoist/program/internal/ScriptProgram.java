@@ -3,7 +3,9 @@ package egoist.program.internal;
 import egoist.config.InvalidProgramException;
 import egoist.config.Program;
 import egoist.config.Programs;
+import egoist.program.CheckedPolicy;
 import egoist.program.Sha256;
+import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.parameter.Durations;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
@@ -25,7 +27,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Loads a policy script. Python scripts run inside Egoist's driver; any other executable implements the program protocol
+ * Loads a script that is a policy or a forwarding rule. Python scripts run inside Egoist's driver; any other executable implements the program protocol
  * itself. The script describes its parameters in its answer to the first request.
  */
 public final class ScriptProgram {
@@ -42,6 +44,9 @@ public final class ScriptProgram {
     static final int VERSION = 1;
 
     private static final int DECISION_SECONDS = 60;
+    /** The role in the first request to a forwarding rule, and in its answer. A policy has none. */
+    private static final String RULE = "forward";
+
     private static final String DRIVER = "driver.py";
     /**
      * Python code that runs Egoist's driver script, which is passed in Base64 as the next command line argument.
@@ -58,14 +63,17 @@ public final class ScriptProgram {
     private final String python;
     private final ScriptPool pool;
     private final int ticks;
+    private final boolean isRule;
 
-    private ScriptProgram(Path path, int decisionSeconds, String python, ScriptOutput output) {
+    private ScriptProgram(Path path, boolean isRule, int decisionSeconds, String python, ScriptOutput output) {
         this.python = python;
         this.path = path;
+        this.isRule = isRule;
         this.file = String.valueOf(path.getFileName());
         this.ticks = ticks(decisionSeconds);
         Path folder = path.getParent();
-        this.pool = new ScriptPool(file, command(python), folder == null ? Path.of("") : folder, output);
+        String greeting = "{\"egoist\":" + VERSION + (isRule ? ",\"role\":\"" + RULE + "\"}" : "}");
+        this.pool = new ScriptPool(file, greeting, command(python), folder == null ? Path.of("") : folder, output);
     }
 
     private static int ticks(int seconds) {
@@ -75,12 +83,16 @@ public final class ScriptProgram {
     /**
      * Starts a script and reads its description.
      *
-     * @param entry name of the policy in the registry
+     * @param entry name of the script in the registry
+     * @param wanted {@link WiringPolicy} or {@link ForwardingRule}
      * @param python command of the Python interpreter
      * @throws InvalidProgramException if the script cannot be used
      */
-    public static Program open(String entry, Path file, int decisionSeconds, String python, ScriptOutput output) {
-        return new ScriptProgram(file, decisionSeconds, python, output).program(entry);
+    public static Program open(
+            String entry, Path file, Class<?> wanted, int decisionSeconds, String python, ScriptOutput output) {
+        boolean isRule = wanted == ForwardingRule.class;
+        Program program = new ScriptProgram(file, isRule, decisionSeconds, python, output).program(entry);
+        return isRule ? CheckedRule.in(program) : CheckedPolicy.in(program);
     }
 
     /** Returns the time limit for one decision in seconds, from the configuration's {@code decision-timeout}. */
@@ -147,6 +159,10 @@ public final class ScriptProgram {
                     file + " uses version " + hello.path("egoist").asString("none")
                             + " of the program protocol, but this Egoist uses version " + VERSION);
         }
+        if (isRule && !hello.path("role").asString("").equals(RULE)) {
+            throw new InvalidProgramException(
+                    file + " is not a forwarding rule: its first answer lacks the role '" + RULE + "'");
+        }
         if (isPython()) {
             pool.setCommand(command(hello.path("executable").asString(python)));
         }
@@ -177,9 +193,11 @@ public final class ScriptProgram {
         return new Program(
                 new Registry.Entry<>(
                         entry,
-                        about.isEmpty() ? "a policy in " + file : about,
+                        about.isEmpty() ? (isRule ? "a forwarding rule in " : "a policy in ") + file : about,
                         parameters,
-                        given -> new ScriptPolicy(pool, json(parameters, given), ring, use, ticks)),
+                        given -> isRule
+                                ? new ScriptRule(pool, json(parameters, given), hello, ticks)
+                                : new ScriptPolicy(pool, json(parameters, given), ring, use, ticks)),
                 files,
                 identity,
                 isPython()

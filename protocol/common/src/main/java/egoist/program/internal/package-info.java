@@ -6,8 +6,9 @@
  * <ul>
  *   <li>Trust: {@code AllowList} holds the folders that the user has allowed. {@code NodePrograms} applies it for a
  *       node, and {@code UnstartedProgram} describes a program without running it.
- *   <li>Scripts: {@code ScriptProgram} loads one, {@code ScriptPolicy} adapts it to a policy, {@code ScriptPool} holds
- *       its {@code ScriptProcess} instances, and {@code ScriptOutput} collects what they print.
+ *   <li>Scripts: {@code ScriptProgram} loads one, {@code ScriptPolicy} or {@code ScriptRule} adapts it, {@code ScriptPool}
+ *       holds its {@code ScriptProcess} instances, and {@code ScriptOutput} collects what they print.
+ *   <li>{@code CheckedRule} validates every decision of a user's forwarding rule.
  *   <li>Program protocol: {@code ProblemLine} and {@code LineBuffer} encode problems, {@code EngineAnswers} answers the
  *       script's queries, and the resource {@code driver.py} is the Python side.
  * </ul>

@@ -1,4 +1,4 @@
-"""Runs a policy written in Python for Egoist: python3 driver.py my-policy.py.
+"""Runs a policy or a forwarding rule written in Python for Egoist: python3 driver.py my-policy.py.
 
 Each line of standard input is a question in JSON, each line of standard output its answer. The script itself never sees them.
 """
@@ -21,7 +21,7 @@ import time
 import traceback
 import types
 from collections.abc import Iterable, Mapping
-from typing import Any
+from typing import Any, NamedTuple
 
 WIRE = 1
 OLDEST = (3, 10)
@@ -152,6 +152,26 @@ class Problem:
         return answer["answer"]
 
 
+class Message(NamedTuple):
+    """One message at one peer: all that a forwarding rule knows.
+
+    sender is None at the source. costs: by partner, the cost of that link. links: by peer, the costs of its links, if the rule needs them.
+    """
+
+    self: int
+    source: int
+    sender: int | None
+    bytes: int
+    seed: int
+    costs: Mapping[int, int]
+    mesh: frozenset[int]
+    links: Mapping[int, Mapping[int, int]] | None
+
+    def others(this) -> list[int]:
+        """The partners that may lack the message, best link first."""
+        return sorted((peer for peer in this.costs if peer not in (this.source, this.sender)), key=this.costs.__getitem__)
+
+
 def own_frames(error: BaseException) -> list[traceback.FrameSummary]:
     """The part of a traceback that is the user's."""
     frames = traceback.extract_tb(error.__traceback__)
@@ -254,7 +274,7 @@ class Reads:
             self.told.add(file)
             print(
                 f"egoist: a change of {file} does not re-run finished cells; keep it beside the script"
-                " and read or import it outside of choose, or run with --force",
+                f" and read or import it outside of {'forward' if self.during == 'forward' else 'choose'}, or run with --force",
                 file=sys.stderr,
             )
 
@@ -262,8 +282,8 @@ class Reads:
 reads = Reads()
 
 
-def load() -> types.ModuleType:
-    """The script, begun anew with all modules beside it."""
+def load(role: str) -> types.ModuleType:
+    """The script, begun anew with all modules beside it. It must have the function that the role names."""
     for name in [name for name, module in sys.modules.items() if name not in known_modules and is_beside(module)]:
         del sys.modules[name]
     module = types.ModuleType("policy")
@@ -275,8 +295,8 @@ def load() -> types.ModuleType:
             exec(compile(file.read(), path, "exec"), module.__dict__)  # noqa: S102 - an import might read an older cache
     finally:
         reads.during = ""
-    if not callable(getattr(module, "choose", None)):
-        raise TypeError("there is no function choose(problem) in it")
+    if not callable(getattr(module, role, None)):
+        raise TypeError(f"there is no function {role}({'problem' if role == 'choose' else 'message'}) in it")
     return module
 
 
@@ -296,11 +316,11 @@ def described(name: str, parameter: inspect.Parameter, about: str) -> dict[str, 
     return {**entry, "kind": kind}
 
 
-def describe(module: types.ModuleType) -> dict[str, Any]:
+def describe(module: types.ModuleType, role: str) -> dict[str, Any]:
     """What Egoist has to know of the script before it asks anything."""
-    text = inspect.getdoc(module.choose) or module.__doc__ or ""
+    text = inspect.getdoc(getattr(module, role)) or module.__doc__ or ""
     about = dict(line.strip().split(": ", 1) for line in text.splitlines()[1:] if ": " in line)
-    keywords = list(inspect.signature(module.choose, eval_str=True).parameters.items())[1:]
+    keywords = list(inspect.signature(getattr(module, role), eval_str=True).parameters.items())[1:]
     beside: dict[str, str] = {}
     packages: dict[str, str] = {}
     for name, each in list(sys.modules.items()):
@@ -314,11 +334,20 @@ def describe(module: types.ModuleType) -> dict[str, Any]:
     for name in filter(os.path.isfile, reads.watched):
         with open(name, "rb") as file:
             beside[os.path.relpath(name, folder)] = hashlib.sha256(file.read()).hexdigest()
+    if role == "choose":
+        traits: dict[str, Any] = {"ring": bool(getattr(module, "ring", True)), "both-ways": bool(getattr(module, "both_ways", False))}
+    else:
+        traits = {
+            "role": role,
+            "needs-overlay": bool(getattr(module, "needs_overlay", False)),
+            "mesh-degree": operator.index(getattr(module, "mesh_degree", 0)),
+            "forwards-chunks": bool(getattr(module, "forwards_chunks", False)),
+            "wait-micros": operator.index(getattr(module, "wait_micros", 0)),
+        }
     return {
         "egoist": WIRE,
         "about": text.strip().split("\n")[0].rstrip("."),
-        "ring": bool(getattr(module, "ring", True)),
-        "both-ways": bool(getattr(module, "both_ways", False)),
+        **traits,
         "by": "python " + sys.version.split()[0],
         "executable": sys.executable,
         "beside": dict(sorted(beside.items())),
@@ -327,12 +356,19 @@ def describe(module: types.ModuleType) -> dict[str, Any]:
     }
 
 
+def reseed(seed: int) -> None:
+    """Makes the script's random choices depend on the problem alone."""
+    random.seed(seed)
+    if "numpy.random" in sys.modules:
+        sys.modules["numpy.random"].seed(seed & 0xFFFFFFFF)
+
+
 class Cell:
     """One cell: the script as it was loaded for it, and what was told since."""
 
     def __init__(self, given: dict[str, Any]) -> None:
         self.given = given
-        self.module = load()
+        self.module = load("choose")
         self.links: dict[int, Mapping[int, int]] = {}
         self.standing: dict[str, Any] = {"weights": None}
 
@@ -360,9 +396,7 @@ class Cell:
             _ties=asked.get("ties", me),
             _alike=asked.get("alike", False),
         )
-        random.seed(problem.seed)
-        if "numpy.random" in sys.modules:
-            sys.modules["numpy.random"].seed(problem.seed & 0xFFFFFFFF)
+        reseed(problem.seed)
         reads.during = "choose"
         try:
             chosen = self.module.choose(problem, **self.given)
@@ -380,6 +414,42 @@ class Cell:
         return answer
 
 
+class Rule:
+    """A forwarding rule with its parameters, and the links that it was last sent."""
+
+    def __init__(self, given: dict[str, Any]) -> None:
+        self.given = given
+        self.module = load("forward")
+        self.links: Mapping[int, Mapping[int, int]] | None = None
+
+    def answer(self, asked: dict[str, Any]) -> dict[str, Any]:
+        """The answer of the script for one message at one peer."""
+        if "links" in asked:
+            self.links = types.MappingProxyType(
+                {peer: types.MappingProxyType(dict(zip(row[::2], row[1::2], strict=True))) for peer, *row in asked["links"]}
+            )
+        costs = dict(zip(asked["partners"], asked["costs"], strict=True))
+        message = Message(
+            asked["self"], asked["source"], asked.get("sender"), asked["bytes"], asked["seed"], costs, frozenset(asked["mesh"]), self.links
+        )
+        reseed(message.seed)
+        reads.during = "forward"
+        try:
+            push = self.module.forward(message, **self.given)
+        finally:
+            reads.during = ""
+        if push is None:
+            raise TypeError("forward returned nothing; it must return the partners that get the message")
+        notice: Iterable[int] = ()
+        if isinstance(push, tuple) and len(push) == 2 and isinstance(push[0], Iterable):
+            push, notice = push
+        return {
+            "turn": asked["turn"],
+            "push": [operator.index(peer) for peer in push],
+            "notice": [operator.index(peer) for peer in notice],
+        }
+
+
 def watch(parent: int) -> None:
     """Ends this process after Egoist was killed, even in an endless loop of the script."""
     while os.getppid() == parent:
@@ -392,7 +462,8 @@ def main() -> None:
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # Ctrl-C is for Egoist, which then ends the questions
     threading.Thread(target=watch, args=(os.getppid(),), daemon=True).start()
     sys.addaudithook(reads.hear)
-    cell: Cell | None = None
+    cell: Cell | Rule | None = None
+    role = "choose"
     for line in questions:
         asked = json.loads(line)
         turn = asked.get("turn", 0)
@@ -400,10 +471,11 @@ def main() -> None:
             if "egoist" in asked:
                 if sys.version_info < OLDEST:
                     raise RuntimeError("it needs Python 3.10 or newer, and this is " + sys.version.split()[0])
-                say({"turn": turn, **describe(load())})
+                role = asked.get("role", role)
+                say({"turn": turn, **describe(load(role), role)})
                 continue
             if "given" in asked or cell is None:
-                cell = Cell(asked.get("given", {}))
+                cell = (Cell if role == "choose" else Rule)(asked.get("given", {}))
             say(cell.answer(asked))
         except (Exception, SystemExit) as error:  # noqa: BLE001 - whatever the script does wrong is told
             fail(turn, error)

@@ -1,0 +1,109 @@
+package egoist.program.internal;
+
+import egoist.config.InvalidProgramException;
+import egoist.config.Program;
+import egoist.protocol.forwarding.Forwarding;
+import egoist.protocol.forwarding.ForwardingProblem;
+import egoist.protocol.forwarding.ForwardingRule;
+import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Wraps a user-written forwarding rule and checks every decision. Every hundredth problem, starting with the first, is
+ * solved twice, which detects most rules that are not deterministic.
+ */
+public final class CheckedRule implements ForwardingRule {
+    private static final int ASKED_TWICE = 100;
+    private static final long MAX_WAIT_MICROS = 10_000_000;
+
+    private final String file;
+    private final ForwardingRule rule;
+    private final AtomicLong decisions = new AtomicLong();
+
+    private CheckedRule(String file, ForwardingRule rule) {
+        this.file = file;
+        this.rule = rule;
+        if (rule.meshDegree() < 0 || rule.waitMicros() < 0 || rule.waitMicros() > MAX_WAIT_MICROS) {
+            throw new IllegalArgumentException(file + " needs a mesh degree of 0 or more, and a wait of 0 to 10 s");
+        }
+    }
+
+    /** Returns a copy of the program that wraps each rule it creates. */
+    public static Program in(Program program) {
+        String file = String.valueOf(program.files().get(0).getFileName());
+        return program.with(made -> new CheckedRule(file, (ForwardingRule) made));
+    }
+
+    /** Describes a problem for error messages. */
+    static String where(ForwardingProblem problem) {
+        return "peer " + problem.self() + ", a message of " + problem.bytes() + " bytes from " + problem.source();
+    }
+
+    @Override
+    public Forwarding forward(ForwardingProblem problem) {
+        Forwarding answer = checked(problem);
+        if (decisions.getAndIncrement() % ASKED_TWICE == 0) {
+            Forwarding again = checked(problem);
+            if (!again.equals(answer)) {
+                throw new InvalidProgramException(file + " gave two answers to one problem, " + answer + " and " + again
+                        + " (" + where(problem) + "): a rule must depend only on the problem");
+            }
+        }
+        return answer;
+    }
+
+    private Forwarding checked(ForwardingProblem problem) {
+        try {
+            // The driver reuses its arrays, so a rule that sorts them in place must get copies.
+            Forwarding answer = present(rule.forward(new ForwardingProblem(
+                    problem.self(),
+                    problem.source(),
+                    problem.sender(),
+                    problem.bytes(),
+                    problem.partners().clone(),
+                    problem.costs().clone(),
+                    problem.mesh().clone(),
+                    problem.seed(),
+                    problem.topology())));
+            return answer.checked(problem);
+        } catch (InvalidProgramException e) {
+            throw e;
+        } catch (RuntimeException | StackOverflowError | LinkageError e) {
+            String line = Arrays.stream(e.getStackTrace())
+                    .filter(frame -> file.equals(frame.getFileName()))
+                    .map(frame -> " line " + frame.getLineNumber())
+                    .findFirst()
+                    .orElse("");
+            String reason = line.isEmpty() && e instanceof IllegalArgumentException ? e.getMessage() : e.toString();
+            throw new InvalidProgramException(file + line + ": " + reason + " (" + where(problem) + ")");
+        }
+    }
+
+    private static Forwarding present(@Nullable Forwarding answer) {
+        if (answer == null) {
+            throw new IllegalArgumentException("it returned null; Forwarding.NONE sends nothing");
+        }
+        return answer;
+    }
+
+    @Override
+    public boolean needsOverlay() {
+        return rule.needsOverlay();
+    }
+
+    @Override
+    public int meshDegree() {
+        return rule.meshDegree();
+    }
+
+    @Override
+    public boolean forwardsChunks() {
+        return rule.forwardsChunks();
+    }
+
+    @Override
+    public long waitMicros() {
+        return rule.waitMicros();
+    }
+}

@@ -1,0 +1,112 @@
+package egoist.program.internal;
+
+import egoist.protocol.forwarding.Forwarding;
+import egoist.protocol.forwarding.ForwardingProblem;
+import egoist.protocol.forwarding.ForwardingRule;
+import egoist.protocol.forwarding.Topology;
+import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+
+/** A forwarding rule whose decisions are made by a user's script. It borrows a process for each decision. */
+final class ScriptRule implements ForwardingRule {
+    private final ScriptPool pool;
+    private final String given;
+    private final JsonNode description;
+    private final int ticks;
+
+    /**
+     * Creates the rule.
+     *
+     * @param given the script's parameters as JSON
+     * @param description the script's answer to the first request
+     * @param ticks timeout of a decision, in units of {@link ScriptPool#TICK_MILLIS}
+     */
+    ScriptRule(ScriptPool pool, String given, JsonNode description, int ticks) {
+        this.pool = pool;
+        this.given = given;
+        this.description = description;
+        this.ticks = ticks;
+    }
+
+    @Override
+    public Forwarding forward(ForwardingProblem problem) {
+        ScriptProcess process = pool.take();
+        try {
+            process.greet();
+            String where = CheckedRule.where(problem);
+            JsonNode answer = process.ask(request(process, problem), ticks, where);
+            int[] push = ScriptProcess.peers(answer.path("push"));
+            int[] notice = answer.has("notice") ? ScriptProcess.peers(answer.path("notice")) : new int[0];
+            if (push == null || notice == null) {
+                throw process.fault("answered without lists of peers in 'push' and 'notice' (" + where + ")");
+            }
+            return new Forwarding(push, notice);
+        } finally {
+            pool.giveBack(process);
+        }
+    }
+
+    /** Encodes a problem, without the parameters and the links if the process already has them. */
+    private byte[] request(ScriptProcess process, ForwardingProblem problem) {
+        LineBuffer line = new LineBuffer().put("{\"turn\":").put(++process.turn);
+        if (!given.equals(process.owner)) {
+            process.owner = given;
+            process.topology = null;
+            line.put(",\"given\":").put(given);
+        }
+        line.put(",\"self\":").put(problem.self());
+        line.put(",\"source\":").put(problem.source());
+        if (problem.sender() != ForwardingProblem.NO_SENDER) {
+            line.put(",\"sender\":").put(problem.sender());
+        }
+        line.put(",\"bytes\":").put(problem.bytes());
+        // JavaScript integers have only 53 bits.
+        line.put(",\"seed\":").put(problem.seed() >>> 11);
+        line.put(",\"partners\":").put(problem.partners());
+        line.put(",\"costs\":").put(problem.costs());
+        line.put(",\"mesh\":")
+                .put(IntStream.range(0, problem.partners().length)
+                        .filter(i -> problem.mesh()[i])
+                        .map(i -> problem.partners()[i])
+                        .toArray());
+        Topology topology = problem.topology();
+        if (topology != null && !topology.equals(process.topology)) {
+            process.topology = topology;
+            putLinks(topology, line);
+        }
+        return line.put("}\n").bytes();
+    }
+
+    private static void putLinks(Topology topology, LineBuffer line) {
+        line.put(",\"links\":[");
+        for (int peer = 0; peer < topology.peers(); peer++) {
+            line.put(peer == 0 ? "[" : ",[").put(peer);
+            int[] neighbours = topology.neighbours(peer);
+            for (int link = 0; link < neighbours.length; link++) {
+                line.put(",").put(neighbours[link]).put(",").put(topology.costs(peer)[link]);
+            }
+            line.put("]");
+        }
+        line.put("]");
+    }
+
+    @Override
+    public boolean needsOverlay() {
+        return description.path("needs-overlay").asBoolean(false);
+    }
+
+    @Override
+    public int meshDegree() {
+        return description.path("mesh-degree").asInt(0);
+    }
+
+    @Override
+    public boolean forwardsChunks() {
+        return description.path("forwards-chunks").asBoolean(false);
+    }
+
+    @Override
+    public long waitMicros() {
+        return description.path("wait-micros").asLong(0);
+    }
+}
