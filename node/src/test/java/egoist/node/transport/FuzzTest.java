@@ -8,10 +8,10 @@ import egoist.node.ClassPath;
 import egoist.node.Endpoint;
 import egoist.node.cli.internal.Invitation;
 import egoist.node.identity.CertificateAuthority;
-import egoist.node.identity.CertificateFiles;
 import egoist.node.identity.GlobalId;
 import egoist.node.identity.IssuedIdentity;
 import egoist.node.stream.flow.internal.FuzzedFlows;
+import egoist.node.topic.internal.FuzzedMessages;
 import egoist.node.transport.FuzzedParsers.Parser;
 import egoist.protocol.message.Announcement;
 import egoist.protocol.message.DatabaseSync;
@@ -103,6 +103,8 @@ class FuzzTest {
             inputs.add(
                     input(Parser.LINK_FRAME, Arrays.copyOfRange(frame.frame(), Frames.HEADER, frame.frame().length)));
         }
+        inputs.add(input(Parser.MESSAGE_FRAMES, FuzzedParsers.MESSAGES.goodFrames()));
+        inputs.add(input(Parser.BATCH_BODY, FuzzedMessages.goodBody()));
         inputs.add(input(Parser.CONFIG, Files.readAllBytes(Path.of("packaging/node.yaml"))));
         for (Invitation.Secret secret : List.of(new Invitation.SharedKey("a key for a fuzzer"), certified())) {
             Invitation invitation = new Invitation("lab", List.of(Endpoint.parse("[::1]:7")), secret);
@@ -114,10 +116,9 @@ class FuzzTest {
 
     /** Returns the identity of a stored sample, which keeps the mutations the same in every run. */
     private static Invitation.Secret certified() throws IOException {
-        Path sample = Path.of("src/test/resources/released/915b121/node/n1");
         return new Invitation.Certified(new IssuedIdentity(
-                CertificateFiles.identity(sample.resolve("n1.p12"), sample.resolve("n1.password")),
-                CertificateAuthority.readCertificates(sample.resolve("ca.crt"))));
+                FuzzedParsers.storedIdentity(),
+                CertificateAuthority.readCertificates(FuzzedParsers.SAMPLE.resolve("ca.crt"))));
     }
 
     private static byte[] input(Parser parser, byte[] bytes) {

@@ -2,12 +2,14 @@ package egoist.node.transport;
 
 import egoist.node.cli.internal.Invitation;
 import egoist.node.config.NodeConfigReader;
+import egoist.node.identity.CertificateFiles;
 import egoist.node.identity.Credentials;
 import egoist.node.identity.DenyList;
 import egoist.node.identity.GlobalId;
 import egoist.node.identity.Identity;
 import egoist.node.identity.OverlayKeys;
 import egoist.node.stream.flow.internal.FuzzedFlows;
+import egoist.node.topic.internal.FuzzedMessages;
 import egoist.node.wire.LinkEnvelope;
 import egoist.node.wire.SignedRecord;
 import egoist.protocol.message.IdMap;
@@ -35,6 +37,7 @@ import java.util.Map;
  */
 public final class FuzzedParsers {
     static final String OVERLAY = "fuzzed";
+    static final Path SAMPLE = Path.of("src/test/resources/released/915b121/node/n1");
 
     /** The parsers, selected by the first input byte modulo their count. */
     enum Parser {
@@ -47,7 +50,10 @@ public final class FuzzedParsers {
         FLOW_DATAGRAM,
         TOKEN,
         /** The contents of a token, which a fuzzer would not get past the checksum. */
-        INVITATION
+        INVITATION,
+        MESSAGE_FRAMES,
+        /** The messages in a batch, which a fuzzer would not get past the hash tree. */
+        BATCH_BODY
     }
 
     private static final String ONLY = System.getProperty("egoist.fuzz.parser", "");
@@ -56,6 +62,7 @@ public final class FuzzedParsers {
     private static final CallRig RIG = new CallRig();
     static final CallRig.Member VIA = RIG.add();
     static final CallRig.Member HIDDEN = RIG.add().hide(VIA);
+    static final FuzzedMessages MESSAGES = new FuzzedMessages(storedIdentity());
     private static final Path FILE = file();
     private static final NodeConfigReader READER = new NodeConfigReader(Map.of());
 
@@ -68,6 +75,15 @@ public final class FuzzedParsers {
             return new NodeRecords(Credentials.sharedKey(identity, key, DenyList.empty()), OVERLAY);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
+        }
+    }
+
+    /** Returns the identity of a stored sample, so that inputs name the same source in every process. */
+    static Identity storedIdentity() {
+        try {
+            return CertificateFiles.identity(SAMPLE.resolve("n1.p12"), SAMPLE.resolve("n1.password"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -126,6 +142,8 @@ public final class FuzzedParsers {
                 case FLOW_DATAGRAM -> FuzzedFlows.datagram(bytes);
                 case TOKEN -> invitation(() -> Invitation.parse(new String(bytes, StandardCharsets.ISO_8859_1)));
                 case INVITATION -> invitation(() -> Invitation.decode(bytes));
+                case MESSAGE_FRAMES -> MESSAGES.frames(bytes);
+                case BATCH_BODY -> FuzzedMessages.body(bytes);
             }
         } catch (IOException e) {
             // Expected for an invalid frame; a node would close the connection.

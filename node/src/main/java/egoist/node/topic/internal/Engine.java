@@ -33,6 +33,7 @@ final class Engine implements Lanes.Owner {
     private static final long BURST_NANOS = 1_000_000_000L;
 
     private final MessageSettings settings;
+    private final boolean lowered;
     private final MessageLinks links;
     private final NodeThreads threads;
     private final Consumer<Consumer<Peer>> onPeerThread;
@@ -65,16 +66,19 @@ final class Engine implements Lanes.Owner {
     /**
      * Creates an engine without starting anything.
      *
+     * @param settings the node's settings for messages, with limits that fit the heap
      * @param onPeerThread runs an action on the peer's thread, without waiting for it
      */
     Engine(
             NodeSettings node,
+            MessageSettings settings,
             MessageLinks links,
             NodeThreads threads,
             Consumer<Consumer<Peer>> onPeerThread,
             Outcomes outcomes,
             MessageCounters counters) {
-        this.settings = node.messages();
+        this.settings = settings;
+        this.lowered = settings.totalBytes() < node.messages().totalBytes();
         this.links = links;
         this.threads = threads;
         this.onPeerThread = onPeerThread;
@@ -262,6 +266,9 @@ final class Engine implements Lanes.Owner {
         if (view != null) {
             if (core == null) {
                 core = new Core(settings, links, parts, view, this::setTimer);
+                if (lowered) {
+                    links.warn("", "message-memory", HeapShare.warning(settings));
+                }
             } else {
                 core.follow(view);
             }

@@ -20,6 +20,9 @@ final class Lanes {
     /** The disuse that closes a connection, in multiples of {@code limits.silence}: three minutes, which NATs tolerate. */
     private static final int IDLE_SILENCES = 12;
 
+    /** Well above the second for which a partner may delay its answer. */
+    private static final long MIN_ANSWER_NANOS = 5_000_000_000L;
+
     private final Context context;
     private final Owner owner;
     private final long silenceNanos;
@@ -134,7 +137,7 @@ final class Lanes {
             boolean admitted = context.links().mayConnect(lane.partner);
             for (Channel channel : lane.channels()) {
                 if (!admitted
-                        || channel.unansweredNanos() > silenceNanos
+                        || channel.unansweredNanos() > Math.max(silenceNanos, MIN_ANSWER_NANOS)
                         || channel.idleNanos() > IDLE_SILENCES * silenceNanos) {
                     channel.close();
                 }

@@ -7,6 +7,7 @@ import egoist.node.stream.Streams;
 import egoist.node.stream.rule.Audience;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.MessageEvent;
+import egoist.node.topic.MessageSettings;
 import egoist.node.topic.MessageTraffic;
 import egoist.node.topic.Subscription;
 import egoist.node.topic.Topics;
@@ -40,7 +41,9 @@ public final class NodeTopics implements Topics, AutoCloseable {
             NodeThreads threads,
             Consumer<Consumer<Peer>> onPeerThread,
             Streams streams) {
-        this.subscriptions = new Subscriptions(settings.messages().subscriberBytes());
+        MessageSettings fitted =
+                HeapShare.fit(settings.messages(), Runtime.getRuntime().maxMemory());
+        this.subscriptions = new Subscriptions(fitted.subscriberBytes());
         this.deliveries = new Deliveries(
                 subscriptions,
                 new StreamNames(streams),
@@ -48,7 +51,7 @@ public final class NodeTopics implements Topics, AutoCloseable {
                 settings.limits().members(),
                 links.clock()::nanos);
         this.outcomes = new Outcomes(links, deliveries, counters);
-        this.engine = new Engine(settings, links, threads, onPeerThread, outcomes, counters);
+        this.engine = new Engine(settings, fitted, links, threads, onPeerThread, outcomes, counters);
         if (settings.role() == NodeSettings.Role.BOOTSTRAP) {
             stop("a bootstrap node has no links, so it carries no messages; use a member");
         } else {

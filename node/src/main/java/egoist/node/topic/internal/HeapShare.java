@@ -1,0 +1,28 @@
+package egoist.node.topic.internal;
+
+import egoist.node.topic.MessageSettings;
+
+/** Lowers the limits on memory for messages to what the heap holds, so that no source can exhaust it. */
+final class HeapShare {
+    private static final double SHARE = 0.6;
+
+    private HeapShare() {}
+
+    static MessageSettings fit(MessageSettings wanted, long heapBytes) {
+        double factor = SHARE * heapBytes / ((double) wanted.totalBytes() + wanted.subscriberBytes());
+        if (factor >= 1) {
+            return wanted;
+        }
+        return wanted.withMemory(scale(wanted.sourceBytes(), factor), scale(wanted.totalBytes(), factor))
+                .withSubscriberBytes(scale(wanted.subscriberBytes(), factor));
+    }
+
+    private static long scale(long bytes, double factor) {
+        return Math.max(MessageSettings.MIN_BYTES, (long) (bytes * factor));
+    }
+
+    static String warning(MessageSettings fitted) {
+        return "the heap holds only " + (fitted.totalBytes() >> 20) + " MiB of retained messages and "
+                + (fitted.subscriberBytes() >> 20) + " MiB of unread ones, which is less than configured; raise -Xmx";
+    }
+}

@@ -1,0 +1,138 @@
+package egoist.node.topic.internal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import egoist.node.identity.GlobalId;
+import egoist.node.stream.rule.Audience;
+import egoist.node.stream.rule.TopicRules;
+import egoist.node.topic.MessageSettings;
+import egoist.node.topic.Subscription;
+import egoist.node.topic.TopicGap;
+import egoist.node.topic.TopicItem;
+import egoist.node.topic.TopicMessage;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class DeliveriesTest {
+    private static final GlobalId N1 = new GlobalId(0, 1);
+    private static final GlobalId N2 = new GlobalId(0, 2);
+    private static final int MEMORY = 10_000;
+
+    private final Subscriptions subscriptions = new Subscriptions(MEMORY);
+    private final Deliveries deliveries =
+            new Deliveries(subscriptions, new Names(), new MessageCounters(), 16, () -> 0);
+    private final Subscription news = subscriptions.open("news");
+    private final Subscription logs = subscriptions.open("logs");
+
+    private static final class Names implements Deliveries.Names {
+        @Override
+        public boolean admits(Audience audience, GlobalId member) {
+            return audience.admits(verifiedName(member)::equals);
+        }
+
+        @Override
+        public String verifiedName(GlobalId member) {
+            return "n" + member.low();
+        }
+    }
+
+    @BeforeEach
+    void follow() {
+        deliveries.follow(TopicRules.parse("news from all, logs from n1"));
+    }
+
+    private void deliver(GlobalId source, long first, String topic, long number) {
+        deliveries.deliver(source, 1, first, body(topic, number));
+    }
+
+    private static Body body(String topic, long number) {
+        return new Body(List.of(new Body.Entry(topic, number, ByteString.copyFrom(new byte[3000]))));
+    }
+
+    private static String read(Subscription subscription) throws InterruptedException {
+        List<String> items = new ArrayList<>();
+        for (TopicItem item = subscription.poll(Duration.ZERO); item != null; item = subscription.poll(Duration.ZERO)) {
+            items.add(item.sourceName() + " "
+                    + (item instanceof TopicGap gap
+                            ? gap.reason() + " " + gap.missed()
+                            : ((TopicMessage) item).number()));
+        }
+        return String.join(", ", items);
+    }
+
+    @Test
+    void onlyNamedSourcesAreDeliveredAndOnlyOnce() throws Exception {
+        deliver(N2, 0, "logs", 1);
+        deliver(N1, 0, "logs", 1);
+        deliver(N1, 0, "logs", 1);
+        deliveries.deliver(N1, 2, 0, body("logs", 1));
+        deliver(N1, 1, "logs", 2);
+        assertEquals("n1 1, n1 1", read(logs));
+    }
+
+    @Test
+    void aGapIsCountedOnItsTopicIfTheNextBatchShowsThat() throws Exception {
+        deliver(N1, 0, "news", 1);
+        deliveries.missed(N1, 1, 1, 4);
+        deliver(N1, 4, "news", 5);
+        assertEquals("n1 1, n1 LOST 3, n1 5", read(news));
+        assertEquals("", read(logs));
+
+        deliveries.missed(N1, 1, 5, 7);
+        deliver(N1, 7, "news", 7);
+        assertEquals("n1 LOST 1, n1 7", read(news));
+        assertEquals("n1 LOST -1", read(logs));
+    }
+
+    @Test
+    void aGapThatNothingFollowsIsReportedOnce() throws Exception {
+        deliveries.missed(N2, 1, 0, 2);
+        deliveries.settle();
+        assertEquals("n2 LOST -1", read(news));
+        assertEquals("", read(logs));
+        deliver(N2, 2, "news", 3);
+        assertEquals("n2 3", read(news));
+    }
+
+    @Test
+    void aSlowSubscriberLosesOnlyItsOwnMessagesAndIsTold() throws Exception {
+        List<Subscription> fast =
+                IntStream.range(0, 20).mapToObj(i -> subscriptions.open("news")).toList();
+        for (int number = 1; number <= 10; number++) {
+            deliver(N1, number - 1, "news", number);
+            for (Subscription subscription : fast) {
+                assertEquals("n1 " + number, read(subscription));
+            }
+        }
+        assertEquals("n1 SLOW_SUBSCRIBER 7, n1 8, n1 9, n1 10", read(news));
+        assertEquals(7, subscriptions.discarded("news"));
+    }
+
+    @Test
+    void anEndedSubscriptionYieldsWhatItHolds() throws Exception {
+        deliver(N1, 0, "logs", 1);
+        deliveries.follow(TopicRules.parse("news from all"));
+        assertTrue(logs.isOpen());
+        assertEquals("n1 1", read(logs));
+        assertEquals("the topic is no longer in this node's rules", logs.endReason());
+        subscriptions.stop("stopped");
+        assertEquals("stopped", news.endReason());
+        assertThrows(IllegalStateException.class, () -> subscriptions.open("news"));
+    }
+
+    @Test
+    void theLimitsShrinkWithTheHeap() {
+        assertEquals(MessageSettings.DEFAULT, HeapShare.fit(MessageSettings.DEFAULT, 185 << 20));
+        MessageSettings small = HeapShare.fit(MessageSettings.DEFAULT, 48 << 20);
+        assertEquals(
+                List.of(9L, 19L, 9L),
+                List.of(small.sourceBytes() >> 20, small.totalBytes() >> 20, small.subscriberBytes() >> 20));
+    }
+}
