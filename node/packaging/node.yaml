@@ -30,6 +30,10 @@ protocol:
 #   - 5353/udp -> n2:53
 #   - /run/egoist/db.sock mode=660 -> n2:5432
 # relay: all                              # for whom this node relays: all, no, or names
+# Topics that programs on this machine may subscribe to, and the members whose messages they get. Publishing needs no rule.
+# topics:
+#   - news from n2 n3
+#   - metrics from all
 log:
   level: info
   access: true # one line for each stream to a service of this node

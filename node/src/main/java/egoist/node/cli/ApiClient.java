@@ -66,7 +66,7 @@ final class ApiClient {
                     .put("alive", response.statusCode() == 200)
                     .put("text", response.body().strip());
         } catch (IOException e) {
-            throw unreachable(e);
+            throw unreachable(endpoint, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new UserError(ExitCodes.ERROR, "interrupted");
@@ -97,14 +97,14 @@ final class ApiClient {
         } catch (JacksonException e) {
             throw new UserError(ExitCodes.ERROR, endpoint + " answers, but is not a node of Egoist");
         } catch (IOException e) {
-            throw unreachable(e);
+            throw unreachable(endpoint, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new UserError(ExitCodes.ERROR, "interrupted");
         }
     }
 
-    private UserError unreachable(IOException e) {
+    static UserError unreachable(Endpoint endpoint, IOException e) {
         String why = e.getMessage() == null ? "no connection" : e.getMessage();
         return new UserError(
                 NodeExitCodes.UNREACHABLE,
@@ -123,7 +123,7 @@ final class ApiClient {
         try {
             new EventFollower(endpoint, timeout, () -> TimeUnit.SECONDS.sleep(1), notes).follow(reader);
         } catch (IOException e) {
-            throw unreachable(e);
+            throw unreachable(endpoint, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -61,30 +62,31 @@ final class ClientOptions {
         return client;
     }
 
+    /** Sends a POST request with the API token. Later requests of this command go to the same node. */
+    JsonNode post(String path, ApiAccess access) {
+        client = new ApiClient(access.address(), access.timeout());
+        return client.post(path, access.authorization());
+    }
+
     /**
-     * Sends a POST request with the API token. Later requests of this command go to the same node.
+     * Returns the source of the node's address and token, which must be asked before each connection.
      *
      * <p>Any local user can listen on a free port, so a token goes only to the running node that it belongs to, unless
      * the user has named both the token and the address.
      *
      * @param tokenFile the token file that the user has named, if any
      */
-    JsonNode post(String path, @Nullable Path tokenFile) {
+    Supplier<ApiAccess> access(@Nullable Path tokenFile) {
         Duration timeout = timeout(timeoutSeconds);
         Endpoint address = givenAddress();
-        String authorization;
         if (tokenFile != null && address != null) {
-            authorization = authorization(tokenFile);
-        } else {
-            LocalNode node = localNode();
-            if (tokenFile != null) {
-                node = node.withToken(tokenFile, file.named() != null);
-            }
-            authorization = authorization(node.tokenFile());
-            address = node.addressForToken(address);
+            return () -> new ApiAccess(address, authorization(tokenFile), timeout);
         }
-        client = new ApiClient(address, timeout);
-        return client.post(path, authorization);
+        LocalNode node = tokenFile == null ? localNode() : localNode().withToken(tokenFile, file.named() != null);
+        return () -> {
+            String authorization = authorization(node.tokenFile());
+            return new ApiAccess(node.addressForToken(address), authorization, timeout);
+        };
     }
 
     private static String authorization(Path tokenFile) {

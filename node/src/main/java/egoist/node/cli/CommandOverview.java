@@ -34,6 +34,10 @@ final class CommandOverview {
           streams       List streams and UDP flows, and their routes.
           test          Measure the routes to a member.
 
+        Exchange messages with other members:
+          publish       Publish standard input on a topic.
+          subscribe     Print the messages on a topic.
+
         Watch the overlay:
           status        Show the state of the node.
           members       List the members, their addresses and their versions.

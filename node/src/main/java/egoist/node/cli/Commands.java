@@ -3,17 +3,20 @@ package egoist.node.cli;
 import egoist.cli.ExplainCommand;
 import egoist.config.ConfigCodes;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.IFactory;
 
-/** The picocli factory that creates commands and passes them the environment, the SIGHUP handler and standard input. */
+/** The picocli factory that creates commands and passes them the environment, the SIGHUP handler and the standard streams. */
 final class Commands implements IFactory {
     private final Map<String, String> environment;
     private final HangUps hangUps;
     private final InputStream in;
+    private final OutputStream out;
 
-    Commands(Map<String, String> environment, HangUps hangUps, InputStream in) {
+    Commands(Map<String, String> environment, HangUps hangUps, InputStream in, OutputStream out) {
+        this.out = out;
         this.in = in;
         this.environment = Map.copyOf(environment);
         this.hangUps = hangUps;
@@ -35,6 +38,12 @@ final class Commands implements IFactory {
         }
         if (type == JoinCommand.class) {
             return type.cast(new JoinCommand(in));
+        }
+        if (type == PublishCommand.class) {
+            return type.cast(new PublishCommand(in));
+        }
+        if (type == SubscribeCommand.class) {
+            return type.cast(new SubscribeCommand(out));
         }
         if (type == ServiceOptions.class) {
             return type.cast(new ServiceOptions(environment));

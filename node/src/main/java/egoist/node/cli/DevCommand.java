@@ -167,14 +167,19 @@ public final class DevCommand implements Callable<Integer> {
         Path token = data.resolve("api.token");
         PrintWriter out = spec.commandLine().getOut();
         try (StatusServer api = startApi(recipe, Token.keptIn(token));
-                DevStreams streams = new DevStreams(running.subList(1, running.size()), out)) {
+                DevStreams streams = new DevStreams(running.subList(1, running.size()), out);
+                DevMessages messages = new DevMessages(running.subList(1, running.size()), out, api::showSpread)) {
             out.println("a bootstrap node and " + nodes + " nodes run on 127.0.0.1, k " + degree + ", epoch " + epoch);
             out.println("  live map  http://127.0.0.1:" + api.port() + "/");
             out.println("  a page    " + streams.address()
                     + " is served by n2 and forwarded by n1: directly at first, then through n3 once that"
                     + " proves faster");
+            out.println("  messages  " + messages.sourceName() + " publishes on the topic " + DevMessages.TOPIC
+                    + " every few seconds");
             out.println("  try       egoist node why n2 --api 127.0.0.1:" + api.port());
             out.println("            egoist node streams --api 127.0.0.1:" + api.port());
+            out.println("            egoist node subscribe " + DevMessages.TOPIC + " --api 127.0.0.1:" + api.port()
+                    + " --token-file " + token);
             out.println("Stop it with Ctrl-C, or: egoist node leave --api 127.0.0.1:" + api.port() + " --token-file "
                     + token);
             out.flush();

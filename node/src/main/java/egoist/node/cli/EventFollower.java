@@ -3,13 +3,10 @@ package egoist.node.cli;
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.node.Endpoint;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -30,8 +27,6 @@ final class EventFollower {
 
     /** The HTTP header that identifies one run of the node. Event numbers restart with each run. */
     private static final String RUN = "Egoist-Run";
-
-    private static final String DATA = "data:";
 
     /** Waits between two connection attempts. */
     interface Pause {
@@ -92,21 +87,11 @@ final class EventFollower {
                 URI.create("http://" + endpoint + "/v1/events").toURL().openConnection(Proxy.NO_PROXY);
         try {
             connect(connection);
-            BufferedReader lines =
-                    new BufferedReader(new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8));
-            String data = "";
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                // Only a blank line completes an event: the connection may end in the middle of one.
-                if (line.startsWith(DATA)) {
-                    data = line.substring(DATA.length());
-                } else if (line.startsWith(":")) {
-                    attempts = 0; // a keep-alive line from the server
-                } else if (line.isEmpty() && !data.isEmpty()) {
-                    attempts = 0;
-                    if (!deliver(data, reader)) {
-                        return false;
-                    }
-                    data = "";
+            ServerEvents events = new ServerEvents(connection.getInputStream());
+            for (ServerEvents.Event event = events.next(); event != null; event = events.next()) {
+                attempts = 0;
+                if (!event.data().isEmpty() && !deliver(event.data(), reader)) {
+                    return false;
                 }
             }
             throw new IOException("the node ended its response");

@@ -6,7 +6,10 @@ import egoist.cli.ManCommand;
 import egoist.cli.Program;
 import egoist.cli.Version;
 import egoist.protocol.annotation.Internal;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -44,6 +47,8 @@ import picocli.CommandLine.Spec;
             StreamsCommand.class,
             TestCommand.class,
             ConnectCommand.class,
+            PublishCommand.class,
+            SubscribeCommand.class,
             LsdbCommand.class,
             MeasurementsCommand.class,
             GraphCommand.class,
@@ -98,14 +103,14 @@ public final class NodeCommand implements Runnable {
      * @param hangUps the SIGHUP handler for long-running subcommands
      */
     public static CommandLine commandLine(Map<String, String> environment, HangUps hangUps) {
-        return commandLine(environment, hangUps, System.in);
+        return commandLine(environment, hangUps, System.in, new FileOutputStream(FileDescriptor.out));
     }
 
-    /** Creates the command line with another standard input. */
-    static CommandLine commandLine(Map<String, String> environment, HangUps hangUps, InputStream in) {
+    /** Creates the command line with another standard input, and another stream for the messages of a subscription. */
+    static CommandLine commandLine(Map<String, String> environment, HangUps hangUps, InputStream in, OutputStream out) {
         CommandLine commandLine = Program.of(
                 new NodeCommand(),
-                new Commands(environment, hangUps, in),
+                new Commands(environment, hangUps, in, out),
                 "egoist node " + Version.text() + ", Java " + Runtime.version());
         finish(commandLine);
         CommandOverview.install(commandLine);
@@ -118,7 +123,9 @@ public final class NodeCommand implements Runnable {
     /** Adds the exit codes to every help text, and a flag for each setting to commands that take a configuration. */
     private static void finish(CommandLine commandLine) {
         CommandSpec spec = commandLine.getCommandSpec();
-        spec.usageMessage().exitCodeListHeading("%nExit codes:%n").exitCodeList(NodeExitCodes.described());
+        Map<String, String> codes = NodeExitCodes.described();
+        codes.putAll(spec.usageMessage().exitCodeList());
+        spec.usageMessage().exitCodeListHeading("%nExit codes:%n").exitCodeList(codes);
         if (spec.mixins().containsKey(ConfigOptions.MIXIN)) {
             ConfigOptions.addFlags(spec);
         }

@@ -7,6 +7,8 @@ import java.util.Map;
 final class NodeExitCodes {
     static final int NOT_READY = 3;
     static final int UNREACHABLE = 4;
+    /** A subscription had a gap. Only the help of that command lists it. */
+    static final int MISSED = 5;
 
     private NodeExitCodes() {}
 

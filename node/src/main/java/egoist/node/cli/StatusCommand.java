@@ -113,6 +113,12 @@ public final class StatusCommand extends Reading {
         } else {
             wiring(status, unit, out);
         }
+        if (!MessageNotes.topics(status).isEmpty()) {
+            line(out, "topics", MessageNotes.topics(status));
+        }
+        if (!MessageNotes.traffic(status).isEmpty()) {
+            line(out, "messages", MessageNotes.traffic(status));
+        }
         String ends = status.path("certificateEnds").asString("");
         if (!ends.isEmpty() && Instant.parse(ends).isBefore(Instant.now().plus(SOON))) {
             line(out, "expires", ends + " (certificate); renew it with 'egoist node ca renew'");

@@ -5,7 +5,6 @@ import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -27,8 +26,6 @@ import tools.jackson.databind.JsonNode;
         footer = {"  egoist node streams", "  egoist node streams --failed"})
 @SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class StreamsCommand extends Reading {
-    private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
-    private static final double STEP = 1024;
 
     @Option(names = "--failed", description = "Print recently failed streams and flows and the reasons instead.")
     private boolean failed;
@@ -79,22 +76,12 @@ public final class StreamsCommand extends Reading {
                         + (one.path("inStream").asBoolean(false) ? ", over TCP" : ""),
                 Texts.duration(Duration.between(Instant.parse(one.path("since").asString()), Instant.now())
                         .toSeconds()),
-                bytes(one.path("sentBytes").asLong()),
-                bytes(one.path("receivedBytes").asLong()),
+                Texts.bytes(one.path("sentBytes").asLong()),
+                Texts.bytes(one.path("receivedBytes").asLong()),
                 Texts.micros(one.path("rttMicros")),
                 relayed && one.has("directMicros") ? Texts.micros(one.path("directMicros")) + " direct" : "",
                 one.has("loss") ? RouteTexts.loss(one.path("loss")) : "",
                 one.has("bytesPerSecond") ? RouteTexts.rate(one.path("bytesPerSecond")) : "",
                 one.path("why").valueStream().map(JsonNode::asString).collect(Collectors.joining(", ")));
-    }
-
-    private static String bytes(long count) {
-        double value = count;
-        int unit = 0;
-        while (value >= STEP && unit < UNITS.length - 1) {
-            value /= STEP;
-            unit++;
-        }
-        return String.format(Locale.ROOT, unit == 0 || value >= 100 ? "%.0f %s" : "%.1f %s", value, UNITS[unit]);
     }
 }

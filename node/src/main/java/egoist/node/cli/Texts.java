@@ -11,6 +11,8 @@ import tools.jackson.databind.JsonNode;
 final class Texts {
     private static final int BRIEF = 8;
     private static final String NONE = "-";
+    private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
+    private static final double STEP = 1024;
     private static final DateTimeFormatter MOMENT = DateTimeFormatter.ofPattern(
                     "uuuu-MM-dd'T'HH:mm:ss.SSSX", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
@@ -31,6 +33,17 @@ final class Texts {
             case "kbit/s" -> String.format(Locale.ROOT, "%.1f Mbit/s", value);
             default -> String.format(Locale.ROOT, "%.3f", value);
         };
+    }
+
+    /** Formats a number of bytes, such as {@code 1.3 MB}. */
+    static String bytes(long count) {
+        double value = count;
+        int unit = 0;
+        while (value >= STEP && unit < UNITS.length - 1) {
+            value /= STEP;
+            unit++;
+        }
+        return String.format(Locale.ROOT, unit == 0 || value >= 100 ? "%.0f %s" : "%.1f %s", value, UNITS[unit]);
     }
 
     static String micros(JsonNode micros) {

@@ -1,6 +1,7 @@
 package egoist.node.cli;
 
 import java.nio.file.Path;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
@@ -19,7 +20,12 @@ final class TokenOption {
 
     /** Sends an authorised POST request to an API path of a node, and returns the response. */
     JsonNode post(ClientOptions node, String path) {
+        return node.post(path, access(node).get());
+    }
+
+    /** Returns the source of a node's address and token. */
+    Supplier<ApiAccess> access(ClientOptions node) {
         String variable = node.variable(VARIABLE);
-        return node.post(path, tokenFile != null || variable == null ? tokenFile : Path.of(variable));
+        return node.access(tokenFile != null || variable == null ? tokenFile : Path.of(variable));
     }
 }

@@ -42,6 +42,7 @@ final class NodeChecks {
         checks.stream(root, "relay", text -> StreamRules.relay(text, false));
         checks.stream(root, "allow-tests", StreamRules.NONE::allowingTests);
         checks.stream(root, "topics", TopicRules::parse);
+        checks.problems.addAll(MessageKeys.problems(root));
         return checks.problems;
     }
 

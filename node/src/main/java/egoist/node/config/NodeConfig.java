@@ -8,6 +8,7 @@ import egoist.node.NodeLimits;
 import egoist.node.NodeSettings;
 import egoist.node.stream.rule.StreamRules;
 import egoist.node.stream.rule.TopicRules;
+import egoist.node.topic.MessageSettings;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.annotation.Internal;
 import java.io.IOException;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param hidden whether other members must ask this node to call back
  * @param httpProxy the proxy through which the node dials other nodes, or null
  * @param topics the topics that the node delivers to its applications
+ * @param messages how the node forwards messages, and their limits
  * @hidden
  */
 @Internal
@@ -60,7 +62,8 @@ public record NodeConfig(
         List<Setting> settings,
         NodeSettings.Hidden hidden,
         @Nullable HttpProxy httpProxy,
-        TopicRules topics) {
+        TopicRules topics,
+        MessageSettings messages) {
 
     /** Creates the configuration of a node without topics. */
     public NodeConfig(
@@ -101,7 +104,8 @@ public record NodeConfig(
                 settings,
                 hidden,
                 httpProxy,
-                TopicRules.NONE);
+                TopicRules.NONE,
+                MessageSettings.DEFAULT);
     }
 
     /** Creates the configuration of a node without an HTTP proxy. */
@@ -293,6 +297,7 @@ public record NodeConfig(
                 .withLimits(limits)
                 .withJournal(journal)
                 .withHidden(hidden)
-                .withHttpProxy(httpProxy);
+                .withHttpProxy(httpProxy)
+                .withMessages(messages);
     }
 }

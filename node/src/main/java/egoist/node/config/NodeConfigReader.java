@@ -133,7 +133,8 @@ public final class NodeConfigReader {
                 root.settings(),
                 NodeSettings.Hidden.valueOf(top.choice("hidden").toUpperCase(Locale.ROOT)),
                 httpProxy(root.section("http-proxy").parameters()),
-                TopicRules.parse(top.text("topics"))));
+                TopicRules.parse(top.text("topics")),
+                MessageKeys.settings(root)));
     }
 
     private static @Nullable HttpProxy httpProxy(Parameters given) {

@@ -173,6 +173,10 @@ public final class NodeFormat {
                         "topics that local programs may subscribe to, and whose messages they get, such as news from n1 n2,"
                                 + " metrics from all")),
                 Key.block(
+                        MessageKeys.BLOCK,
+                        MessageKeys.block(),
+                        "how published messages are forwarded, and their limits"),
+                Key.block(
                         "protocol",
                         Shape.Block.of(protocol()),
                         "protocol timers and options; a scenario accepts the same block"),
@@ -323,7 +327,7 @@ public final class NodeFormat {
                 Parameter.text(
                         "token-file",
                         "",
-                        "file with the token that authorises state-changing requests; api.token in data-dir if empty"),
+                        "file with the token that authorises state-changing requests and subscriptions; api.token in data-dir if empty"),
                 Parameter.text(
                         "names", "", "additional host names under which the API may be requested, comma separated"),
                 Parameter.flag("remote", false, "allow api.listen to be an address other than loopback")));

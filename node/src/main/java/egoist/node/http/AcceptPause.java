@@ -37,7 +37,7 @@ final class AcceptPause extends Handler {
     public void publish(LogRecord line) {
         if (!(line.getThrown() instanceof IOException error)
                 || Arrays.stream(error.getStackTrace())
-                        .noneMatch(frame -> frame.getMethodName().equals("accept"))) {
+                        .noneMatch(frame -> frame.getMethodName().equals("accept") && frame.getClassName().contains("ServerSocketChannel"))) {
             return;
         }
         long now = System.nanoTime();

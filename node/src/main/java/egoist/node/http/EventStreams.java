@@ -6,20 +6,14 @@ import egoist.node.view.Feed;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 
 /**
  * Serves the node's events as server-sent events. Each client has a thread that waits on the {@link Feed}. A client
  * that reconnects sends the number of the last event it saw, and receives the later events that are still stored.
  */
 final class EventStreams implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(EventStreams.class);
     private static final int MAX_READERS = 16;
     /** The number of past events that a new client receives. */
     private static final int HISTORY = 500;
@@ -34,10 +28,10 @@ final class EventStreams implements AutoCloseable {
 
     private final String run = UUID.randomUUID().toString();
     private final Feed feed;
-    private final Semaphore permits = new Semaphore(MAX_READERS);
-    private final Set<Thread> readers = ConcurrentHashMap.newKeySet();
+    private final LongRequests readers;
 
-    EventStreams(Feed feed) {
+    EventStreams(Feed feed, ThreadPoolExecutor workers) {
+        this.readers = new LongRequests(workers, MAX_READERS);
         this.feed = feed;
     }
 
@@ -50,26 +44,13 @@ final class EventStreams implements AutoCloseable {
     }
 
     /**
-     * Starts serving events on a new thread. Returns false if there are too many clients or no thread can be created.
+     * Serves events until the response ends. Returns false if there are too many clients or no thread can be created.
      */
-    boolean open(HttpExchange exchange) {
-        if (!permits.tryAcquire()) {
-            return false;
-        }
-        Thread reader = new Thread(() -> serve(exchange), "pages-events");
-        reader.setDaemon(true);
-        readers.add(reader);
-        try {
-            reader.start();
-            return true;
-        } catch (OutOfMemoryError e) { // the system cannot create another thread
-            readers.remove(reader);
-            permits.release();
-            return false;
-        }
+    boolean open(HttpExchange exchange) throws IOException {
+        return readers.run(() -> serve(exchange));
     }
 
-    private void serve(HttpExchange exchange) {
+    private void serve(HttpExchange exchange) throws IOException, InterruptedException {
         try (exchange) {
             exchange.getResponseHeaders().set("Content-Type", "text/event-stream; charset=utf-8");
             exchange.getResponseHeaders().set("Cache-Control", "no-store");
@@ -93,13 +74,6 @@ final class EventStreams implements AutoCloseable {
                     write(out, ": still here\n\n");
                 }
             }
-        } catch (IOException e) {
-            LOG.debug("a reader of events disconnected", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } finally {
-            readers.remove(Thread.currentThread());
-            permits.release();
         }
     }
 
@@ -124,14 +98,6 @@ final class EventStreams implements AutoCloseable {
     @Override
     public void close() {
         feed.close();
-        try {
-            if (permits.tryAcquire(MAX_READERS, CLOSING_MILLIS, TimeUnit.MILLISECONDS)) {
-                permits.release(MAX_READERS); // so that a second call does not wait
-                return;
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        readers.forEach(Thread::interrupt);
+        readers.finish(CLOSING_MILLIS);
     }
 }

@@ -61,6 +61,7 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
     private final OverlayMetrics overlay;
     private final StreamMetrics streams;
     private final RouteMetrics routes;
+    private final MessageMetrics messages;
     /**
      * The counters that are already registered with Prometheus. A counter is registered when its label value first
      * appears.
@@ -73,6 +74,7 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
         this.overlay = new OverlayMetrics(view, paths, registry);
         this.streams = new StreamMetrics(view, registry);
         this.routes = new RouteMetrics(view, registry);
+        this.messages = new MessageMetrics(view, registry);
         this.roundTrips = histogram("egoist.ping.rtt", "measured round trips to all members");
         this.gain = histogram(
                 "egoist.route.gain",
@@ -311,6 +313,7 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
         overlay.registerNeighbors();
         streams.registerReasons();
         routes.update();
+        messages.update();
         counters(
                 "egoist.rejected",
                 "rejected input and internal failures, by reason",

@@ -1,6 +1,5 @@
 package egoist.node.http;
 
-import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import egoist.config.Nearest;
 import egoist.node.FileTrouble;
@@ -9,7 +8,6 @@ import egoist.node.view.NodeStatus;
 import egoist.node.view.NodeView;
 import egoist.node.view.OverlayPicture;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +15,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +36,7 @@ final class Router {
      * The API paths that change the node's state. A request for one of them must use POST and present the API token.
      */
     private static final Set<String> POST_PATHS =
-            Set.of("/v1/leave", "/v1/reload", "/v1/loglevel", "/v1/forget", "/v1/test");
+            Set.of("/v1/leave", "/v1/reload", "/v1/loglevel", "/v1/forget", "/v1/test", TopicRoutes.PUBLISH);
 
     private final NodeView view;
     private final Feed feed;
@@ -47,6 +47,12 @@ final class Router {
     private final Documents documents;
     private final StreamDocuments streamed;
     private final Map<String, Page> pages = new LinkedHashMap<>();
+    private final Map<String, Takeover> takeovers = new LinkedHashMap<>();
+
+    /** The handler of a path that reads the request's body or streams its response, and so ends the exchange itself. */
+    private interface Takeover {
+        void accept(HttpExchange exchange, Map<String, String> query) throws IOException;
+    }
 
     /** The handler of one path. */
     private interface Page {
@@ -58,6 +64,8 @@ final class Router {
             NodeView view,
             Feed feed,
             EventStreams streams,
+            TopicRoutes topics,
+            TopicDocuments messages,
             NodeMetrics metrics,
             About about,
             Token token,
@@ -80,7 +88,7 @@ final class Router {
         pages.put("/healthz", query -> healthz());
         pages.put("/readyz", query -> readyz());
         pages.put("/metrics", query -> Reply.text(200, PROMETHEUS, metrics.scrape()));
-        pages.put("/v1/status", query -> Reply.json(documents.status()));
+        pages.put("/v1/status", query -> Reply.json(messages.addTo(documents.status())));
         pages.put("/v1/members", query -> Reply.json(documents.members()));
         pages.put("/v1/revocations", query -> Reply.json(RevocationsPage.of(view)));
         pages.put("/v1/neighbors", query -> Reply.json(documents.neighbors()));
@@ -89,6 +97,9 @@ final class Router {
         pages.put("/v1/routes", query -> routes());
         pages.put("/v1/why", this::why);
         pages.put("/v1/streams", query -> Reply.json(streamed.streams(documents.snapshot())));
+        pages.put("/v1/topics", query -> Reply.json(messages.topics(documents.snapshot())));
+        takeovers.put(TopicRoutes.PUBLISH, topics::publish);
+        takeovers.put(TopicRoutes.SUBSCRIBE, topics::subscribe);
         RouteTestPages tests = new RouteTestPages(view);
         pages.put("/v1/test", query -> {
             OverlayPicture snapshot = documents.snapshot();
@@ -109,36 +120,47 @@ final class Router {
         pages.put("/v1/loglevel", query -> outcome(about.orders().logLevel(query.getOrDefault("level", ""))));
     }
 
-    void handle(HttpExchange exchange) {
+    /** Answers a request. After an exception, the server closes the connection. */
+    void handle(HttpExchange exchange) throws IOException {
         try {
-            if (!EventStreams.isWanted(exchange) || !refuse(exchange, "GET").isEmpty()) {
-                send(exchange, reply(exchange));
-            } else if (!streams.open(exchange)) {
-                send(
-                        exchange,
-                        Reply.error(503, "too many clients of the event stream; request the events as JSON instead"));
+            Reply reply = reply(exchange);
+            if (reply != null) {
+                reply.sendTo(exchange);
             }
-        } catch (IOException e) {
-            LOG.debug("an API client disconnected", e);
-            exchange.close();
         } catch (RuntimeException | Error e) {
             LOG.error("failed to respond to {}", exchange.getRequestURI().getPath(), e);
-            exchange.close();
+            throw new IOException(e);
         }
     }
 
-    private Reply reply(HttpExchange exchange) {
+    /** Returns the response, or null if the handler answers by itself. */
+    private @Nullable Reply reply(HttpExchange exchange) throws IOException {
         try {
             String path = exchange.getRequestURI().getPath();
             Page page = pages.get(path);
-            if (page == null) {
-                String near = Nearest.of(path, pages.keySet())
+            Takeover takeover = takeovers.get(path);
+            if (page == null && takeover == null) {
+                List<String> paths = Stream.concat(pages.keySet().stream(), takeovers.keySet().stream())
+                        .toList();
+                String near = Nearest.of(path, paths)
                         .map(name -> "; did you mean " + name + "?")
                         .orElse("");
-                return Reply.error(404, "no such page" + near + "; there are: " + String.join(" ", pages.keySet()));
+                return Reply.error(404, "no such page" + near + "; there are: " + String.join(" ", paths));
             }
-            List<Reply> refusal = refuse(exchange, POST_PATHS.contains(path) ? "POST" : "GET");
-            return refusal.isEmpty() ? page.answer(query(exchange.getRequestURI())) : refusal.get(0);
+            List<Reply> refusal = refuse(exchange, path);
+            if (!refusal.isEmpty()) {
+                return refusal.get(0);
+            }
+            if (EventStreams.isWanted(exchange)) {
+                return streams.open(exchange)
+                        ? null
+                        : Reply.error(503, "too many clients of the event stream; request the events as JSON instead");
+            }
+            if (page != null) {
+                return page.answer(query(exchange.getRequestURI()));
+            }
+            Objects.requireNonNull(takeover).accept(exchange, query(exchange.getRequestURI()));
+            return null;
         } catch (RequestException e) {
             return e.reply();
         } catch (RuntimeException e) {
@@ -151,7 +173,8 @@ final class Router {
      * Checks the Host header, the method and the token. Returns a list with the error response, or an empty list if
      * the request is allowed.
      */
-    private List<Reply> refuse(HttpExchange exchange, String method) {
+    private List<Reply> refuse(HttpExchange exchange, String path) {
+        String method = POST_PATHS.contains(path) ? "POST" : "GET";
         if (!hosts.allow(exchange.getRequestHeaders().getFirst("Host"))) {
             return List.of(Reply.error(421, hosts.text()));
         }
@@ -161,31 +184,13 @@ final class Router {
             exchange.getResponseHeaders().set("Allow", method.equals("GET") ? "GET, HEAD" : method);
             return List.of(Reply.error(405, "this path requires the method " + method));
         }
-        if (method.equals("POST") && !token.allows(exchange.getRequestHeaders().getFirst("Authorization"))) {
+        // A web page cannot send this header to another origin, because no response here allows it.
+        boolean needsToken = method.equals("POST") || path.equals(TopicRoutes.SUBSCRIBE);
+        if (needsToken && !token.allows(exchange.getRequestHeaders().getFirst("Authorization"))) {
             exchange.getResponseHeaders().set("WWW-Authenticate", "Bearer");
             return List.of(Reply.error(401, "this needs the token of the node, as 'Authorization: Bearer ...'"));
         }
         return List.of();
-    }
-
-    private void send(HttpExchange exchange, Reply reply) throws IOException {
-        Headers headers = exchange.getResponseHeaders();
-        headers.set("Content-Type", reply.type());
-        headers.set("Cache-Control", "no-store");
-        headers.set("X-Content-Type-Options", "nosniff");
-        headers.set("Referrer-Policy", "no-referrer");
-        headers.set(
-                "Content-Security-Policy",
-                "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src data:;"
-                        + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'");
-        boolean head = exchange.getRequestMethod().equals("HEAD");
-        exchange.sendResponseHeaders(reply.status(), head ? -1 : reply.body().length);
-        if (!head) {
-            try (OutputStream out = exchange.getResponseBody()) {
-                out.write(reply.body());
-            }
-        }
-        exchange.close();
     }
 
     private static Map<String, String> query(URI uri) {
@@ -281,12 +286,17 @@ final class Router {
         return Reply.json(Documents.events(feed.after(Long.parseLong(since), MAX_EVENTS)));
     }
 
-    private Reply leave(Map<String, String> query) {
-        String restart = query.getOrDefault("restart", "false");
-        if (!List.of("", "true", "false").contains(restart)) {
-            throw new RequestException(400, "'restart=' must be true or false");
+    /** Returns a parameter that is true or false. Its name alone means true. */
+    static boolean flag(Map<String, String> query, String key) {
+        String value = query.getOrDefault(key, "false");
+        if (!List.of("", "true", "false").contains(value)) {
+            throw new RequestException(400, "'" + key + "=' must be true or false");
         }
-        boolean restarts = !restart.equals("false");
+        return !value.equals("false");
+    }
+
+    private Reply leave(Map<String, String> query) {
+        boolean restarts = flag(query, "restart");
         view.leave(restarts);
         return Reply.json(202, Documents.document().put("leaving", true).put("restart", restarts));
     }

@@ -2,6 +2,7 @@ package egoist.node.http;
 
 import com.sun.net.httpserver.HttpServer;
 import egoist.node.Endpoint;
+import egoist.node.http.internal.MessageHop;
 import egoist.node.http.internal.SlowClientLimits;
 import egoist.node.view.Feed;
 import egoist.node.view.LastPicture;
@@ -12,6 +13,7 @@ import egoist.node.view.PathHistory;
 import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -46,19 +48,24 @@ public final class StatusServer implements AutoCloseable {
     private final ScheduledFuture<?> polling;
     private final ScheduledFuture<?> gainRecording;
     private final EventStreams streams;
+    private final TopicRoutes topics;
+    private final TopicDocuments messages;
     private final NodeMetrics metrics;
     private final LastPicture overlay;
     private final PathHistory paths = new PathHistory();
 
-    private StatusServer(HttpServer server, NodeView view, About about, Token token, HostNames hosts) {
+    private StatusServer(
+            HttpServer server, NodeView view, About about, Token token, HostNames hosts, Duration responseTime) {
         Feed feed = new Feed(FEED_CAPACITY);
         this.overlay = new LastPicture(view);
         OverlayWatch watch = new OverlayWatch(view, feed);
         this.server = server;
         this.metrics = new NodeMetrics(view, overlay, about, paths);
-        this.streams = new EventStreams(feed);
         this.workers = new ThreadPoolExecutor(
                 THREADS, THREADS, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(BACKLOG), threads("pages-"));
+        this.streams = new EventStreams(feed, workers);
+        this.topics = new TopicRoutes(view, responseTime, workers);
+        this.messages = new TopicDocuments(view);
         this.watcher = Executors.newSingleThreadScheduledExecutor(threads("pages-watch-"));
         // Start all workers now, because the JDK's server does not recover if creating a thread fails later.
         workers.prestartAllCoreThreads();
@@ -67,6 +74,8 @@ public final class StatusServer implements AutoCloseable {
                 view,
                 feed,
                 streams,
+                topics,
+                messages,
                 metrics,
                 about,
                 token,
@@ -81,7 +90,7 @@ public final class StatusServer implements AutoCloseable {
      * Starts the server.
      *
      * @param about the version, configuration and reload operations that the API exposes
-     * @param token the token required for state-changing requests
+     * @param token the token required for state-changing requests and subscriptions
      * @throws IOException if the address cannot be used; the message names it
      */
     public static StatusServer start(Endpoint listen, NodeView view, About about, Token token) throws IOException {
@@ -90,6 +99,13 @@ public final class StatusServer implements AutoCloseable {
 
     /** Starts a server that also accepts {@code names} in the Host header. */
     public static StatusServer start(Endpoint listen, NodeView view, About about, Token token, Collection<String> names)
+            throws IOException {
+        return start(listen, view, about, token, names, TopicRoutes.RESPONSE_TIME);
+    }
+
+    /** Starts a server whose responses to publishers and subscribers take at most {@code responseTime}. */
+    static StatusServer start(
+            Endpoint listen, NodeView view, About about, Token token, Collection<String> names, Duration responseTime)
             throws IOException {
         AcceptPause.set();
         InetSocketAddress address = listen.resolve();
@@ -104,7 +120,7 @@ public final class StatusServer implements AutoCloseable {
         }
         StatusServer status;
         try {
-            status = new StatusServer(server, view, about, token, new HostNames(names));
+            status = new StatusServer(server, view, about, token, new HostNames(names), responseTime);
         } catch (RuntimeException e) {
             server.start(); // only a started server releases its port when stopped
             server.stop(0);
@@ -119,8 +135,14 @@ public final class StatusServer implements AutoCloseable {
         return server.getAddress().getPort();
     }
 
+    /** Shows on the live map how one message spread. */
+    public void showSpread(List<MessageHop> hops) {
+        messages.showSpread(hops);
+    }
+
     private void look(OverlayWatch watch) {
         try {
+            topics.expire();
             OverlayPicture now = overlay.now();
             long nowMillis = System.currentTimeMillis();
             watch.look(now);
@@ -154,6 +176,7 @@ public final class StatusServer implements AutoCloseable {
         gainRecording.cancel(false);
         watcher.shutdownNow();
         streams.close();
+        topics.close();
         finishRequests();
         boolean interrupted = Thread.interrupted(); // otherwise the server would not wait until its port is released
         server.stop(0);

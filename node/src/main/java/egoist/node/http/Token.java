@@ -13,7 +13,7 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The secret that state-changing API requests must present. It is never logged.
+ * The secret that state-changing API requests and subscriptions must present. It is never logged.
  *
  * @hidden
  */

@@ -7,10 +7,12 @@
  *       {@code SlowClientLimits} and {@code AcceptPause} harden the JDK's server.
  *   <li>Content: {@code Documents}, {@code StreamDocuments} and {@code MeasurementsPage} build JSON; the
  *       {@code Metrics} classes serve Prometheus; {@code EventStreams} and {@code MapPage} serve events and the map.
+ *   <li>Messages: {@code TopicRoutes} passes requests to {@code Publications} and {@code TopicStreams};
+ *       {@code HeldSubscriptions} lets a subscriber continue on a new connection.
  * </ul>
  *
- * <p>Four worker threads handle requests, one thread polls the node every second, and each client of the event stream
- * has its own thread. They access the node only through {@link egoist.node.view.NodeView} and
+ * <p>Four worker threads handle requests, one thread polls the node every second, and each publisher, subscriber and client
+ * of the event stream has its own thread. They access the node only through {@link egoist.node.view.NodeView} and
  * {@link egoist.node.http.Orders}.
  */
 @NullMarked

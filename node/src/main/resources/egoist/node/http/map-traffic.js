@@ -1,5 +1,5 @@
 "use strict";
-/* The tables of services, forwards, routes and open streams and UDP flows below the live map, from /v1/streams. */
+/* The tables of services, forwards, routes and open streams and UDP flows below the live map, from /v1/streams, and of messages, from /v1/topics. */
 window.Traffic = (() => {
   const MAX_ROWS = 100;
 
@@ -35,6 +35,7 @@ window.Traffic = (() => {
 
   function rate(bytesPerSecond) {
     const kbits = bytesPerSecond * 8 / 1000;
+    if (kbits > 0 && kbits < 1) return "< 1 kbit/s";
     return kbits < 1000 ? Math.round(kbits) + " kbit/s" : (kbits / 1000).toFixed(kbits < 100000 ? 1 : 0) + " Mbit/s";
   }
 
@@ -115,5 +116,14 @@ window.Traffic = (() => {
     fill("streams", newest.map(streamRow), open.length);
   }
 
-  return { show, roundTrip };
+  function showMessages({ topics, partners }) {
+    const count = value => value.toLocaleString("en");
+    fill("topics", topics.slice(0, MAX_ROWS).map(one =>
+      [one.topic, one.from ?? "not listed", one.subscribers, count(one.published), count(one.delivered), count(one.refused)]), topics.length, "first");
+    const busiest = [...partners].sort((a, b) => b.bytesIn + b.bytesOut - a.bytesIn - a.bytesOut).slice(0, MAX_ROWS);
+    fill("partners", busiest.map(one =>
+      [label(one) + (one.connected ? "" : " (not connected)"), bytes(one.bytesOut), bytes(one.bytesIn), bytes(one.queuedBytes)]), partners.length, "busiest");
+  }
+
+  return { show, showMessages, roundTrip, rate };
 })();

@@ -5,10 +5,16 @@
   const FRESH_MS = 8000;
   const LABELS_UP_TO = 80;
   const COSTS_UP_TO = 14;
+  const SPREAD_MS = 3000;
+  const RATE_MS = 4000;
   const element = id => document.getElementById(id);
 
   let graph = { nodes: [], links: [], unit: "us" };
   let streams = { streams: [], flows: [], ways: [], measured: [] };
+  let spread = [];
+  let spreadSince = 0;
+  let counted = null; // the bytes of each partner at some time, from which the rates are computed
+  let rates = []; // { from, to, bytesPerSecond }
   let places = new Map();
   let picked = null;
   let started = null;
@@ -49,7 +55,7 @@
 
   function markers(svg) {
     const defs = shape("defs", {}, svg);
-    for (const kind of ["", "own", "picked", "fresh", "dropped", "stream"]) {
+    for (const kind of ["", "own", "picked", "fresh", "dropped", "stream", "message"]) {
       const marker = shape("marker", { id: "arrow" + kind, viewBox: "0 0 8 8", refX: 7, refY: 4, markerWidth: 7, markerHeight: 7,
         markerUnits: "userSpaceOnUse", orient: "auto" }, defs);
       shape("path", { d: "M0,0.5 L8,4 L0,7.5 z", class: "arrow " + kind }, marker);
@@ -124,6 +130,7 @@
       shape("path", { d: line.d, class: "link stream", "marker-end": "url(#arrowstream)" }, lines);
       if (leg.micros >= 0) shape("text", { x: line.label.x, y: line.label.y + 4, class: "cost" }, labels).textContent = Traffic.roundTrip(leg.micros);
     }
+    drawMessages(fitted, radius, lines, labels);
     for (const node of graph.nodes) drawNode(node, fitted.get(node.id), radius, dots, width, height);
     element("empty").textContent = "No links are known yet.";
     element("empty").hidden = graph.links.length > 0;
@@ -132,6 +139,46 @@
       const again = [...dots.children].find(dot => dot.dataset.id === focused);
       if (again) again.focus();
     }
+  }
+
+  /** Draws the tree of one message in slow motion, if the node knows it, or else this node's traffic with its partners. */
+  function drawMessages(fitted, radius, lines, labels) {
+    const arrivals = new Map(spread.map(hop => [hop.to, hop.arrivalMicros]));
+    const slowdown = SPREAD_MS / Math.max(1, ...arrivals.values());
+    const hops = spread.length ? spread : rates;
+    for (const hop of hops) {
+      const from = fitted.get(hop.from), to = fitted.get(hop.to);
+      if (!from || !to) continue;
+      const line = curve(from, to, radius, 60); // beside the link and the route
+      const path = shape("path", { d: line.d, class: "link message", "marker-end": "url(#arrowmessage)", pathLength: 1 }, lines);
+      if (spread.length) {
+        const sent = arrivals.get(hop.from) ?? 0;
+        path.classList.add("spreading");
+        path.style.animationDelay = sent * slowdown - (Date.now() - spreadSince) + "ms";
+        path.style.animationDuration = Math.max(1, (hop.arrivalMicros - sent) * slowdown) + "ms";
+      }
+      if (hops.length <= COSTS_UP_TO) {
+        const text = spread.length ? "+" + Traffic.roundTrip(hop.arrivalMicros) : Traffic.rate(hop.bytesPerSecond);
+        shape("text", { x: line.label.x, y: line.label.y + 4, class: "cost message" }, labels).textContent = text;
+      }
+    }
+    element("messageKey").hidden = hops.length === 0;
+    element("spreadKey").hidden = spread.length === 0;
+  }
+
+  /** Each partner gets one arrow, in the direction of more bytes: the other direction carries at least notices. */
+  function noteMessages(messages, self) {
+    if (JSON.stringify(messages.spread) !== JSON.stringify(spread)) spreadSince = Date.now();
+    spread = messages.spread;
+    const now = performance.now();
+    if (counted && now - counted.at < RATE_MS) return;
+    rates = !counted ? [] : messages.partners.map(one => {
+      const before = counted.partners.find(other => other.id === one.id) || { bytesIn: 0, bytesOut: 0 };
+      const into = one.bytesIn - before.bytesIn, out = one.bytesOut - before.bytesOut;
+      const bytesPerSecond = Math.max(into, out) * 1000 / (now - counted.at);
+      return into > out ? { from: one.id, to: self, bytesPerSecond } : { from: self, to: one.id, bytesPerSecond };
+    }).filter(one => one.bytesPerSecond > 0);
+    counted = { at: now, partners: messages.partners };
   }
 
   /** The legs of the routes of streams and flows from this node, by "from to". The second leg takes the rest of the route's round trip. */
@@ -256,6 +303,7 @@
       ["members", status.members], ["unreachable", status.cost.unreachable],
       [`mean ${costHeading()}, overlay`, cost(status.cost.meanPath)], [`mean ${costHeading()}, direct`, cost(status.cost.meanDirect)],
       ["links out / in", status.outLinks + " / " + status.inLinks], ["streams", streams.streams.length + streams.flows.length],
+      ["messages out / in", status.messages.published.toLocaleString("en") + " / " + status.messages.received.toLocaleString("en")],
     ];
     box.replaceChildren(...rows.map(([title, value]) => {
       const item = make("div");
@@ -311,8 +359,9 @@
   async function refresh() {
     pending = null;
     try {
-      const [fresh, status, carried] = await Promise.all([ask("/v1/graph"), ask("/v1/status"), ask("/v1/streams")]);
+      const [fresh, status, carried, messages] = await Promise.all(["graph", "status", "streams", "topics"].map(page => ask("/v1/" + page)));
       streams = carried;
+      noteMessages(messages, status.id);
       const known = new Set(fresh.nodes.map(node => node.id));
       const shapeOf = one => one.nodes.map(node => node.id) + "|" + one.links.map(link => link.from + link.to).sort();
       const moved = shapeOf(graph) !== shapeOf(fresh);
@@ -324,6 +373,7 @@
       detail();
       table();
       Traffic.show(streams);
+      Traffic.showMessages(messages);
       if (started !== status.started) listen(); // after a restart, the numbers of events start again
       started = status.started;
       document.documentElement.dataset.ready = "true";

@@ -58,6 +58,20 @@ class StreamsCommandTest {
     }
 
     @Test
+    void theStatusMentionsMessagesOnlyIfThereAreAny() {
+        assertTrue(run("status").stream().noneMatch(line -> line.startsWith("messages") || line.startsWith("topics")));
+        node.carryMessages();
+        List<String> status = run("status");
+        assertEquals(
+                List.of(
+                        "topics | news; 1 subscriber",
+                        "messages 42 published, 3405 received, 7 missed; 880 KiB in, 783 KiB out, 48.8 KiB kept"),
+                status.stream()
+                        .filter(line -> line.startsWith("messages") || line.startsWith("topics"))
+                        .toList());
+    }
+
+    @Test
     void eachStreamIsListedWithItsRoute() {
         assertEquals(
                 List.of(

@@ -2,6 +2,7 @@ package egoist.node.cli;
 
 import egoist.node.Await;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
@@ -15,7 +16,11 @@ public final class TestCommands {
     }
 
     public static CommandLine commandLine(Map<String, String> environment, InputStream in) {
-        return NodeCommand.commandLine(environment, new HangUps(), in)
+        return commandLine(environment, in, OutputStream.nullOutputStream());
+    }
+
+    public static CommandLine commandLine(Map<String, String> environment, InputStream in, OutputStream out) {
+        return NodeCommand.commandLine(environment, new HangUps(), in, out)
                 .setDefaultValueProvider(argument -> argument instanceof OptionSpec option
                                 && option.longestName().equals("--timeout")
                         ? Long.toString(Await.DEADLINE.toSeconds())

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import egoist.node.Endpoint;
+import egoist.node.http.internal.MessageHop;
 import egoist.node.stream.rule.StreamRules;
 import egoist.node.view.FakeNode;
 import egoist.node.view.NodeEvent;
@@ -117,11 +118,19 @@ class MapPageTest {
             assertNotEquals(light, background(browser));
             browser.picture(PICTURES.resolve("dark.png"));
 
+            node.carryMessages();
             node.carryFlows(2, 4);
             node.measureRoutes(2, 4);
             browser.await("document.querySelectorAll('#streams tbody tr').length === 2");
             assertTrue(rows(browser, "streams").startsWith("127.0.0.1:40124|n4:53/udp|direct over TCP, 30 ms|"));
 
+            browser.await("document.querySelectorAll('svg path.link.message').length === 2");
+            assertEquals("news|n1 n2|1|12|3,400|5;logs|not listed|0|30|0|0", rows(browser, "topics"));
+            assertEquals("n1|2.0 kB|900 kB|0 B;n2|800 kB|1.0 kB|16 kB", rows(browser, "partners"));
+
+            server.showSpread(List.of(
+                    new MessageHop(FakeNode.id(3), FakeNode.id(4), 10_000),
+                    new MessageHop(FakeNode.id(4), FakeNode.id(5), 25_000)));
             browser.open(address, 390, 844, "light");
             browser.await(
                     "document.documentElement.dataset.ready === 'true' && document.querySelectorAll('svg .node').length > 0");
@@ -140,6 +149,11 @@ class MapPageTest {
                                             + ".every(box => box.left >= 10 && box.right <= 380)")
                             .asBoolean(),
                     "no label is cut off");
+            assertEquals(
+                    "+10 ms,+25 ms",
+                    browser.value(
+                                    "[...document.querySelectorAll('svg text.message')].map(text => text.textContent).join()")
+                            .asString());
             browser.picture(PICTURES.resolve("narrow.png"));
             assertEquals(List.of(), browser.complaints);
             assertTrue(

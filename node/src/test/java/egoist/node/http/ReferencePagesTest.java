@@ -75,6 +75,7 @@ class ReferencePagesTest {
         Token token = Token.keptIn(directory.resolve("api.token"));
         FakeNode node = FakeNode.ring(6);
         node.measureRoutes(2, 4);
+        node.carryMessages();
         try (StatusServer server = StatusServer.start(new Endpoint("127.0.0.1", 0), node, about, token)) {
             URI uri = URI.create("http://127.0.0.1:" + server.port() + path);
             return HttpClient.newHttpClient()

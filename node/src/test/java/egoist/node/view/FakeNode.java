@@ -2,6 +2,8 @@ package egoist.node.view;
 
 import egoist.node.LinkRules;
 import egoist.node.stream.rule.StreamRules;
+import egoist.node.stream.rule.TopicRules;
+import egoist.node.topic.Topics;
 import egoist.protocol.PeerStatus;
 import egoist.protocol.message.Leaving;
 import egoist.protocol.overlay.Wiring;
@@ -35,6 +37,24 @@ public final class FakeNode implements NodeView {
     private volatile Carried carried = Carried.NOTHING;
     private final List<Measurements> measurements = new CopyOnWriteArrayList<>();
     private int polls;
+    private volatile TopicRules topicRules = TopicRules.NONE;
+    private final FakeTopics topics = new FakeTopics();
+
+    /** Lists a topic, and adds traffic from n1 and to n2. */
+    public void carryMessages() {
+        topicRules = TopicRules.parse("news from n1 n2");
+        topics.carry(id(1), id(2));
+    }
+
+    @Override
+    public TopicRules topicRules() {
+        return topicRules;
+    }
+
+    @Override
+    public Topics topics() {
+        return topics;
+    }
 
     /** Sets the name of a node. */
     public void call(int number, String name) {

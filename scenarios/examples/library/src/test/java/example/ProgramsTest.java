@@ -43,4 +43,9 @@ class ProgramsTest {
     void embeds() throws Exception {
         assertEquals("linked to first", printed(Embed::main));
     }
+
+    @Test
+    void publishes() throws Exception {
+        assertEquals("first says hello", printed(Publish::main));
+    }
 }

@@ -1,4 +1,4 @@
-/** The limits of the JDK's HTTP server, shared by the node's API and the sample service of {@code node dev}. Not API. */
+/** What the HTTP server shares with the commands of {@code egoist node}, such as its limits. Not API. */
 @NullMarked
 package egoist.node.http.internal;
 

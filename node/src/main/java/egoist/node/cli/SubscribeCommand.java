@@ -1,0 +1,121 @@
+package egoist.node.cli;
+
+import egoist.cli.ExitCodes;
+import egoist.cli.UserError;
+import java.io.OutputStream;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Prints the messages on a topic. */
+@Command(
+        name = "subscribe",
+        description = {
+            "Prints the messages that members publish on a topic from now on, one on each line. The setting 'topics'"
+                    + " must list the topic. Missed messages are reported on standard error.",
+            "The command outlasts a restart of the node, and ends when the node has been unreachable for a minute."
+        },
+        mixinStandardHelpOptions = true,
+        exitCodeList =
+                NodeExitCodes.MISSED + ":the command ended as requested, but messages were or may have been missed",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  egoist node subscribe news",
+            "  egoist node subscribe news --format json --for 60",
+            "  egoist node subscribe builds --count 1 --format raw > build.tar"
+        })
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
+final class SubscribeCommand implements Callable<Integer> {
+    private final OutputStream out;
+
+    @Mixin
+    private TopicOptions topic;
+
+    @Option(
+            names = "--format",
+            paramLabel = "text|json|raw",
+            defaultValue = "text",
+            description =
+                    "text escapes line breaks, control characters and bytes that are not UTF-8; json adds the"
+                            + " source and the gaps; raw writes only the bytes, without separators (default: ${DEFAULT-VALUE}).")
+    private MessagePrinter.Format format;
+
+    @Option(
+            names = {"-n", "--count"},
+            paramLabel = "N",
+            description = "Stop after this many messages.")
+    private @Nullable Long count;
+
+    @Option(
+            names = "--for",
+            paramLabel = "SECONDS",
+            description = "Stop after this many seconds; fails if --count has not been reached by then.")
+    private @Nullable Long seconds;
+
+    @Option(
+            names = {"-q", "--quiet"},
+            description = "Write only gaps and errors to standard error.")
+    private boolean quiet;
+
+    SubscribeCommand(OutputStream out) {
+        this.out = out;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        long limit = positive("--count", count);
+        long duration = positive("--for", seconds);
+        Consumer<String> notes = quiet ? text -> {} : topic::note;
+        MessagePrinter printer = new MessagePrinter(out, format, limit, notes, topic::note);
+        Reconnection reconnection = TopicOptions.reconnection(notes);
+        TopicFollower follower = new TopicFollower(topic.node(), topic.name(), reconnection);
+        follow(follower, printer, duration);
+        if (printer.isPipeClosed()) {
+            return ExitCodes.OK;
+        }
+        if (!printer.hasSubscribed() || reconnection.isFailing()) {
+            throw new UserError(NodeExitCodes.UNREACHABLE, "the node was unavailable when the time was up");
+        }
+        if (count != null && printer.messages() < limit) {
+            throw new UserError(
+                    ExitCodes.ERROR,
+                    printer.messages() + " of " + limit + " messages arrived within " + duration + " s");
+        }
+        return printer.hasMissed() ? NodeExitCodes.MISSED : ExitCodes.OK;
+    }
+
+    private static long positive(String option, @Nullable Long value) {
+        if (value != null && value < 1) {
+            throw new UserError(option + " must be at least 1, not " + value);
+        }
+        return value == null ? Long.MAX_VALUE : value;
+    }
+
+    /** Reads on another thread, because a blocked read cannot be ended at a given time. */
+    private static void follow(TopicFollower follower, MessagePrinter printer, long seconds)
+            throws InterruptedException {
+        FutureTask<Boolean> task = new FutureTask<>(() -> {
+            follower.follow(printer);
+            return true;
+        });
+        Thread thread = new Thread(task, "subscription");
+        thread.setDaemon(true);
+        thread.start();
+        try {
+            task.get(seconds, TimeUnit.SECONDS);
+        } catch (TimeoutException e) {
+            task.cancel(false);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
+        } finally {
+            printer.stop();
+        }
+    }
+}

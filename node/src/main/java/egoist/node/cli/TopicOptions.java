@@ -1,0 +1,51 @@
+package egoist.node.cli;
+
+import egoist.cli.UserError;
+import egoist.node.stream.rule.TopicRules;
+import java.io.PrintWriter;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** What the commands that publish and subscribe share: the topic, the node and its token. */
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
+final class TopicOptions {
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
+
+    @Mixin
+    private ClientOptions node;
+
+    @Mixin
+    private TokenOption token;
+
+    @Parameters(index = "0", paramLabel = "TOPIC", description = "Name of the topic; upper and lower case differ.")
+    private String topic;
+
+    String name() {
+        try {
+            return TopicRules.checkTopic(topic);
+        } catch (IllegalArgumentException e) {
+            throw new UserError(String.valueOf(e.getMessage()));
+        }
+    }
+
+    Supplier<ApiAccess> node() {
+        return token.access(node);
+    }
+
+    static Reconnection reconnection(Consumer<String> notes) {
+        return new Reconnection(() -> TimeUnit.SECONDS.sleep(1), notes);
+    }
+
+    /** Writes a line to standard error. */
+    void note(String text) {
+        PrintWriter err = command.commandLine().getErr();
+        err.println("egoist node: " + text);
+        err.flush();
+    }
+}

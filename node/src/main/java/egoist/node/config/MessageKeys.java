@@ -1,0 +1,104 @@
+package egoist.node.config;
+
+import egoist.config.ConfigCodes;
+import egoist.config.Key;
+import egoist.config.Problem;
+import egoist.config.Section;
+import egoist.config.Shape;
+import egoist.node.topic.MessageSettings;
+import egoist.protocol.parameter.Parameter;
+import egoist.protocol.parameter.Parameters;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The block {@code messages} of a node's configuration: its keys, their checks, and the settings that they make. */
+final class MessageKeys {
+    static final String BLOCK = "messages";
+
+    private static final long MEBIBYTE = 1 << 20;
+    private static final long KILOBIT = 1000;
+    private static final int MIN_KBITS = (int) (MessageSettings.MIN_BITS_PER_SECOND / KILOBIT);
+    private static final int MAX_KBITS = 100_000_000;
+
+    private MessageKeys() {}
+
+    static Shape.Block block() {
+        MessageSettings usual = MessageSettings.DEFAULT;
+        return new Shape.Block(List.of(
+                Key.of(Parameter.duration(
+                        "retention",
+                        usual.retention().toSeconds() + "s",
+                        "1s",
+                        "1h",
+                        "how long a message is kept for partners that have missed it")),
+                memory("source-memory", usual.sourceBytes(), "memory for the kept messages of one source"),
+                memory("memory", usual.totalBytes(), "memory for the kept messages of all sources"),
+                memory(
+                        "subscriber-memory",
+                        usual.subscriberBytes(),
+                        "memory for the unread messages of all subscribers"),
+                rate(
+                        "source-rate",
+                        usual.sourceBitsPerSecond(),
+                        MIN_KBITS,
+                        "maximum rate of one source, also of this node"),
+                rate("rate", usual.totalBitsPerSecond(), MIN_KBITS, "maximum rate of incoming messages of all sources"),
+                rate(
+                        "uplink",
+                        usual.uplinkBitsPerSecond(),
+                        0,
+                        "maximum rate of outgoing messages, or 0 to leave that to TCP")));
+    }
+
+    private static Key memory(String name, long bytes, String description) {
+        return Key.of(Parameter.integer(
+                name,
+                (int) (bytes / MEBIBYTE),
+                (int) (MessageSettings.MIN_BYTES / MEBIBYTE),
+                65_536,
+                description + ", in MiB"));
+    }
+
+    private static Key rate(String name, long bitsPerSecond, int min, String description) {
+        return Key.of(
+                Parameter.integer(name, (int) (bitsPerSecond / KILOBIT), min, MAX_KBITS, description + ", in kbit/s"));
+    }
+
+    static List<Problem> problems(Section root) {
+        List<Problem> problems = new ArrayList<>();
+        if (root.sound(BLOCK)) {
+            Section block = root.section(BLOCK);
+            checkShare(block, "source-memory", "memory", problems);
+            checkShare(block, "source-rate", "rate", problems);
+            int uplink = block.parameters().integer("uplink");
+            if (uplink > 0 && uplink < MIN_KBITS) {
+                problems.add(block.problem(
+                        ConfigCodes.NOT_TOGETHER, "uplink", "must be 0, or at least " + MIN_KBITS + " kbit/s"));
+            }
+        }
+        return problems;
+    }
+
+    private static void checkShare(Section block, String ofOne, String ofAll, List<Problem> problems) {
+        int one = block.parameters().integer(ofOne);
+        int all = block.parameters().integer(ofAll);
+        if (one > all) {
+            problems.add(block.problem(
+                    ConfigCodes.NOT_TOGETHER,
+                    block.origin(ofAll).isDefault() ? ofOne : ofAll,
+                    "messages." + ofOne + " (" + one + ") must not exceed messages." + ofAll + " (" + all + ")"));
+        }
+    }
+
+    static MessageSettings settings(Section root) {
+        Parameters given = root.section(BLOCK).parameters();
+        return MessageSettings.DEFAULT
+                .withRetention(Duration.of(given.micros("retention"), ChronoUnit.MICROS))
+                .withMemory(given.integer("source-memory") * MEBIBYTE, given.integer("memory") * MEBIBYTE)
+                .withSubscriberBytes(given.integer("subscriber-memory") * MEBIBYTE)
+                .withRates(given.integer("source-rate") * KILOBIT, given.integer("rate") * KILOBIT)
+                .withUplink(given.integer("uplink") * KILOBIT);
+    }
+}

@@ -1,0 +1,116 @@
+package egoist.node.http;
+
+import egoist.node.topic.MessageTraffic;
+import egoist.node.view.NodeView;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+
+/**
+ * The Prometheus metrics of messages. Only the topics in the node's own rules have series, so neither other members nor
+ * local publishers can add any.
+ */
+final class MessageMetrics {
+    private final NodeView view;
+    private final MeterRegistry registry;
+    private final Map<String, List<Meter>> topicMeters = new HashMap<>();
+    private final Set<String> reasons = new HashSet<>();
+    private volatile MessageTraffic traffic = MessageTraffic.NONE;
+    private volatile Map<String, MessageTraffic.Topic> topics = Map.of();
+
+    MessageMetrics(NodeView view, MeterRegistry registry) {
+        this.view = view;
+        this.registry = registry;
+        Tags none = Tags.empty();
+        counter("egoist.messages.published", "messages that this node has published", none, MessageTraffic::published);
+        counter(
+                "egoist.messages.received",
+                "messages of other members that reached this node, on any topic",
+                none,
+                MessageTraffic::received);
+        counter(
+                "egoist.message.publish.wait.seconds",
+                "time for which publishers on this node were slowed",
+                none,
+                now -> now.publishWaitMicros() / 1e6);
+        counter(
+                "egoist.messages.missed",
+                "messages that this node has given up on, on any topic",
+                none,
+                MessageTraffic::missed);
+        counter("egoist.message.requests", "requests for missing messages", none, MessageTraffic::requestsOut);
+        counter("egoist.message.duplicates", "chunks that arrived more than once", none, MessageTraffic::duplicates);
+        String bytes = "bytes of messages, notices and requests, counted above TLS";
+        counter("egoist.message.bytes", bytes, Tags.of("dir", "in"), MessageTraffic::bytesIn);
+        counter("egoist.message.bytes", bytes, Tags.of("dir", "out"), MessageTraffic::bytesOut);
+        String chunks = "chunks of messages, including duplicates";
+        counter("egoist.message.chunks", chunks, Tags.of("dir", "in"), MessageTraffic::chunksIn);
+        counter("egoist.message.chunks", chunks, Tags.of("dir", "out"), MessageTraffic::chunksOut);
+        Gauge.builder("egoist.message.retained.bytes", () -> traffic.retainedBytes())
+                .description("memory that holds messages for partners that may have missed them")
+                .register(registry);
+    }
+
+    /** Takes the snapshot that the next scrape reports, and follows changes of the rules. */
+    synchronized void update() {
+        traffic = view.topics().traffic();
+        topics = traffic.topics().stream().collect(Collectors.toMap(MessageTraffic.Topic::name, topic -> topic));
+        Set<String> listed = view.topicRules().sources().keySet();
+        for (String topic : Set.copyOf(topicMeters.keySet())) {
+            if (!listed.contains(topic)) {
+                topicMeters.getOrDefault(topic, List.of()).forEach(registry::remove);
+                topicMeters.remove(topic);
+            }
+        }
+        listed.forEach(topic -> topicMeters.computeIfAbsent(topic, this::register));
+        for (String reason : traffic.dropped().keySet()) {
+            if (reasons.add(reason)) {
+                counter(
+                        "egoist.message.dropped",
+                        "packets of messages that this node discarded, by reason",
+                        Tags.of("reason", reason),
+                        now -> now.dropped().getOrDefault(reason, 0L));
+            }
+        }
+    }
+
+    private List<Meter> register(String topic) {
+        return List.of(
+                outcome(topic, "delivered", MessageTraffic.Topic::delivered),
+                outcome(topic, "refused", MessageTraffic.Topic::refused),
+                outcome(topic, "discarded", MessageTraffic.Topic::discarded),
+                Gauge.builder("egoist.topic.subscribers", () -> value(topic, MessageTraffic.Topic::subscribers))
+                        .tags("topic", topic)
+                        .description("open subscriptions to a listed topic")
+                        .register(registry));
+    }
+
+    private Meter outcome(String topic, String outcome, ToDoubleFunction<MessageTraffic.Topic> count) {
+        return counter(
+                "egoist.topic.messages",
+                "messages on a listed topic: delivered, refused because of their source, or discarded for a slow subscriber",
+                Tags.of("topic", topic, "outcome", outcome),
+                now -> value(topic, count));
+    }
+
+    private double value(String topic, ToDoubleFunction<MessageTraffic.Topic> count) {
+        MessageTraffic.Topic counters = topics.get(topic);
+        return counters == null ? 0 : count.applyAsDouble(counters);
+    }
+
+    private Meter counter(String name, String description, Tags tags, ToDoubleFunction<MessageTraffic> count) {
+        return FunctionCounter.builder(name, this, self -> count.applyAsDouble(self.traffic))
+                .tags(tags)
+                .description(description)
+                .register(registry);
+    }
+}

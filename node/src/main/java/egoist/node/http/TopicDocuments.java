@@ -1,0 +1,84 @@
+package egoist.node.http;
+
+import egoist.node.http.internal.MessageHop;
+import egoist.node.stream.rule.TopicRules;
+import egoist.node.topic.MessageTraffic;
+import egoist.node.view.NodeView;
+import egoist.node.view.OverlayPicture;
+import java.util.List;
+import java.util.TreeMap;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The JSON documents about a node's messages. They hold counters, and never the messages themselves. */
+final class TopicDocuments {
+    private final NodeView view;
+    private volatile List<MessageHop> spread = List.of();
+
+    TopicDocuments(NodeView view) {
+        this.view = view;
+    }
+
+    void showSpread(List<MessageHop> hops) {
+        spread = List.copyOf(hops);
+    }
+
+    /** Adds the totals and the listed topics to the status. */
+    ObjectNode addTo(ObjectNode status) {
+        totals(status.putObject("messages"), view.topics().traffic());
+        view.topicRules().sources().keySet().forEach(status.putArray("topics")::add);
+        return status;
+    }
+
+    ObjectNode topics(OverlayPicture snapshot) {
+        MessageTraffic traffic = view.topics().traffic();
+        TopicRules rules = view.topicRules();
+        ObjectNode document = Documents.document();
+        totals(document.putObject("messages"), traffic);
+        ArrayNode topics = document.putArray("topics");
+        for (MessageTraffic.Topic topic : traffic.topics()) {
+            ObjectNode node = topics.addObject()
+                    .put("topic", topic.name())
+                    .put("published", topic.published())
+                    .put("delivered", topic.delivered())
+                    .put("refused", topic.refused())
+                    .put("discarded", topic.discarded())
+                    .put("subscribers", topic.subscribers());
+            rules.from(topic.name()).ifPresent(from -> node.put("from", from.toString()));
+        }
+        ArrayNode partners = document.putArray("partners");
+        for (MessageTraffic.Partner partner : traffic.partners()) {
+            StreamDocuments.named(partners.addObject(), snapshot, partner.id())
+                    .put("connected", partner.connected())
+                    .put("bytesIn", partner.bytesIn())
+                    .put("bytesOut", partner.bytesOut())
+                    .put("queuedBytes", partner.queuedBytes());
+        }
+        ArrayNode hops = document.putArray("spread");
+        spread.forEach(hop ->
+                hops.addObject().put("from", hop.from()).put("to", hop.to()).put("arrivalMicros", hop.arrivalMicros()));
+        return document;
+    }
+
+    private static void totals(ObjectNode node, MessageTraffic traffic) {
+        node.put("published", traffic.published())
+                .put("publishedBytes", traffic.publishedBytes())
+                .put("publishWaitMicros", traffic.publishWaitMicros())
+                .put("received", traffic.received())
+                .put("receivedBytes", traffic.receivedBytes())
+                .put("missed", traffic.missed())
+                .put("bytesIn", traffic.bytesIn())
+                .put("bytesOut", traffic.bytesOut())
+                .put("chunksIn", traffic.chunksIn())
+                .put("chunksOut", traffic.chunksOut())
+                .put("duplicates", traffic.duplicates())
+                .put("requests", traffic.requestsOut())
+                .put("retainedBytes", traffic.retainedBytes())
+                .put(
+                        "subscribers",
+                        traffic.topics().stream()
+                                .mapToInt(MessageTraffic.Topic::subscribers)
+                                .sum());
+        new TreeMap<>(traffic.dropped()).forEach(node.putObject("dropped")::put);
+    }
+}

@@ -1,0 +1,116 @@
+package egoist.node.http;
+
+import com.google.protobuf.UnsafeByteOperations;
+import egoist.node.topic.TopicGap;
+import egoist.node.topic.TopicItem;
+import egoist.node.topic.TopicMessage;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Writes the server-sent events of one subscription. The data of each is a JSON object on one line. */
+final class TopicEvents {
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
+            .disable(StreamWriteFeature.FLUSH_PASSED_TO_STREAM)
+            .build();
+
+    private final OutputStream out;
+    private final String topic;
+
+    TopicEvents(OutputStream out, String topic) {
+        this.out = new BufferedOutputStream(out);
+        this.topic = topic;
+    }
+
+    /** Reports that the subscription is open, and whose messages it gets. */
+    void subscribed(String from) throws IOException {
+        text("retry: 1000\n");
+        event(data("subscribed").put("from", from));
+    }
+
+    /** Sets the id of the next event, which the client sends back when it reconnects. */
+    void id(String id) throws IOException {
+        text("id: " + id + "\n");
+    }
+
+    void item(TopicItem item) throws IOException {
+        if (item instanceof TopicMessage message) {
+            message(message);
+        } else if (item instanceof TopicGap gap) {
+            ObjectNode data = data("gap").put("source", gap.source()).put("sourceName", gap.sourceName());
+            if (gap.missed() != TopicGap.UNKNOWN) {
+                data.put("missed", gap.missed());
+            }
+            event(data.put(
+                    "reason", gap.reason().name().toLowerCase(Locale.ROOT).replace('_', '-')));
+        }
+    }
+
+    /** Reports that any messages of any source may have been missed. */
+    void gap(String reason) throws IOException {
+        event(data("gap").put("reason", reason));
+    }
+
+    void end(String reason) throws IOException {
+        event(data("end").put("reason", reason));
+    }
+
+    void keepAlive() throws IOException {
+        text(": still here\n\n");
+    }
+
+    void flush() throws IOException {
+        out.flush();
+    }
+
+    /** Ends the response. */
+    void finish() throws IOException {
+        out.close();
+    }
+
+    /** Streams the payload, whose escaped text can have six times its size. */
+    private void message(TopicMessage message) throws IOException {
+        text("data: ");
+        byte[] payload = message.payload();
+        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), out)) {
+            json.writeStartObject()
+                    .writeStringProperty("type", "message")
+                    .writeStringProperty("topic", topic)
+                    .writeStringProperty("source", message.source())
+                    .writeStringProperty("sourceName", message.sourceName())
+                    .writeNumberProperty("incarnation", message.incarnation())
+                    .writeNumberProperty("number", message.number());
+            if (UnsafeByteOperations.unsafeWrap(payload).isValidUtf8()) {
+                json.writeName("text").writeUTF8String(payload, 0, payload.length);
+            } else {
+                json.writeBinaryProperty("base64", payload);
+            }
+            json.writeEndObject();
+        } catch (JacksonIOException e) {
+            throw e.getCause();
+        }
+        text("\n\n");
+    }
+
+    private ObjectNode data(String type) {
+        return JsonNodeFactory.instance.objectNode().put("type", type).put("topic", topic);
+    }
+
+    private void event(ObjectNode data) throws IOException {
+        text("event: " + data.path("type").asString() + "\ndata: " + data + "\n\n");
+    }
+
+    private void text(String text) throws IOException {
+        out.write(text.getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,155 @@
+package egoist.node.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.node.Await;
+import egoist.node.http.LoneNode;
+import egoist.node.stream.rule.TopicRules;
+import egoist.node.topic.MessageSettings;
+import egoist.node.topic.Topics;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Runs {@code publish} and {@code subscribe} against a real node. */
+@Timeout(300)
+class PublishSubscribeTest {
+    @TempDir
+    private Path folder;
+
+    private LoneNode lone;
+
+    @AfterEach
+    void stop() {
+        lone.close();
+    }
+
+    /** A command that runs on its own thread. */
+    private final class Run {
+        private final StringWriter err = new StringWriter();
+        private final FutureTask<Integer> code;
+
+        Run(byte[] input, OutputStream out, String arguments) {
+            Map<String, String> environment =
+                    Map.of("EGOIST_API", lone.api.toString(), "EGOIST_API_TOKEN_FILE", lone.tokenFile.toString());
+            code = new FutureTask<>(() -> TestCommands.commandLine(environment, new ByteArrayInputStream(input), out)
+                    .setErr(new PrintWriter(err, true))
+                    .execute(arguments.split(" ")));
+            new Thread(code, arguments).start();
+        }
+
+        void assertEnds(int expected, String message) throws Exception {
+            assertEquals(expected, code.get(), err.toString());
+            assertTrue(err.toString().contains(message), err.toString());
+        }
+    }
+
+    private Run publish(byte[] input, String arguments) {
+        return new Run(input, OutputStream.nullOutputStream(), "publish " + arguments);
+    }
+
+    private Run subscribe(OutputStream out, String options) throws Exception {
+        Run run = new Run(new byte[0], out, "subscribe news " + options);
+        Await.until("the subscription", () -> run.err.toString().contains("subscribed to news from n1"), () -> run.err);
+        return run;
+    }
+
+    @Test
+    void linesArriveOnceAndInOrderAcrossManyShortResponses() throws Exception {
+        lone = new LoneNode(folder, MessageSettings.DEFAULT.withRates(2_000_000, 2_000_000), Duration.ofMillis(20));
+        String lines =
+                IntStream.range(0, 5000).mapToObj(i -> "Zürich " + i + "\n").collect(Collectors.joining());
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        Run subscriber = subscribe(out, "--count 5000");
+        publish(lines.replace("\n", "\r\n").getBytes(UTF_8), "news --lines").assertEnds(0, "");
+        subscriber.assertEnds(0, "");
+        assertEquals(lines, out.toString(UTF_8));
+    }
+
+    @Test
+    void theLargestMessageArrivesByteForByteAndALargerOneIsRefused() throws Exception {
+        lone = new LoneNode(folder);
+        byte[] message = new byte[Topics.MAX_MESSAGE_BYTES];
+        new SplittableRandom(1).nextBytes(message);
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        Run subscriber = subscribe(out, "-n 1 --format raw");
+        publish(new byte[message.length + 1], "news").assertEnds(1, "nothing was published");
+        publish(message, "news").assertEnds(0, "");
+        subscriber.assertEnds(0, "");
+        assertArrayEquals(message, out.toByteArray());
+    }
+
+    @Test
+    void aRestartIsOutlastedAndReportedAsAGap() throws Exception {
+        lone = new LoneNode(folder);
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        Run subscriber = subscribe(out, "-n 2 --format json");
+        lone.node().publish("news", "before".getBytes(UTF_8));
+        Await.until("the first message", () -> out.size() > 0, () -> subscriber.err);
+        lone.close();
+        lone.start();
+        lone.awaitSubscribers(1);
+        lone.node().publish("news", new byte[0]);
+        subscriber.assertEnds(NodeExitCodes.MISSED, "gap: may have missed messages: this node has restarted");
+        assertEquals(
+                List.of("before", "node-restarted", ""),
+                out.toString(UTF_8)
+                        .lines()
+                        .map(JsonMapper.shared()::readTree)
+                        .map(line ->
+                                line.path(line.has("text") ? "text" : "reason").asString())
+                        .toList());
+    }
+
+    @Test
+    void aClosedPipeEndsQuietlyAndAWithdrawnTopicIsAnError() throws Exception {
+        lone = new LoneNode(folder);
+        Run piped = subscribe(
+                new OutputStream() {
+                    @Override
+                    public void write(int b) throws IOException {
+                        throw new IOException("Broken pipe");
+                    }
+                },
+                "-n 9");
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        Run staying = subscribe(out, "-n 9");
+        lone.node().publish("news", "hello\n".getBytes(UTF_8));
+        piped.assertEnds(0, "");
+        lone.node().follow(TopicRules.parse("mews from all"));
+        staying.assertEnds(1, "add 'news from all'");
+        assertEquals("hello\n", out.toString(UTF_8));
+        new Run(new byte[0], out, "subscribe news").assertEnds(2, "did you mean mews?");
+    }
+
+    @Test
+    void errorsHaveTheirExitCodes() throws Exception {
+        lone = new LoneNode(folder);
+        subscribe(OutputStream.nullOutputStream(), "-n 1 --for 2").assertEnds(1, "0 of 1 messages arrived within 2 s");
+        publish(new byte[0], "news/#").assertEnds(2, "no wildcards");
+        Files.writeString(lone.tokenFile, "another");
+        publish(new byte[0], "news").assertEnds(1, "refuses the token");
+        lone.close();
+        publish(new byte[0], "news").assertEnds(NodeExitCodes.UNREACHABLE, "no node answers");
+    }
+}

@@ -1,0 +1,268 @@
+package egoist.node.http;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.node.Await;
+import egoist.node.Effort;
+import egoist.node.stream.rule.TopicRules;
+import egoist.node.topic.Topics;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Publishes and subscribes over plain sockets. HTTP/1.0 spares the test the decoding of chunks. */
+@Timeout(300)
+class TopicApiTest {
+    private static final String PUBLISH = "POST /v1/publish?topic=news";
+    private static final String SUBSCRIBE = "GET /v1/subscribe?topic=news";
+
+    private LoneNode lone;
+    private String token;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        lone = new LoneNode(folder);
+        token = "Authorization: " + Token.read(lone.tokenFile).header();
+    }
+
+    @AfterEach
+    void stop() {
+        lone.close();
+    }
+
+    private Socket send(String request, String body, String... headers) throws IOException {
+        Socket socket = new Socket(lone.api.host(), lone.api.port());
+        socket.setSoTimeout(Await.DEADLINE_MILLIS);
+        String all = String.join("\r\n", headers);
+        String host = all.contains("Host:") ? "" : "Host: localhost\r\n";
+        String length = all.contains("Content-Length:") || all.contains("chunked")
+                ? ""
+                : "Content-Length: " + body.length() + "\r\n";
+        socket.getOutputStream()
+                .write((request + " HTTP/1.0\r\n" + host + length + all + (all.isEmpty() ? "" : "\r\n") + "\r\n" + body)
+                        .getBytes(ISO_8859_1));
+        return socket;
+    }
+
+    private String ask(String request, String body, String... headers) throws IOException {
+        try (Socket socket = send(request, body, headers)) {
+            return new String(socket.getInputStream().readAllBytes(), UTF_8);
+        }
+    }
+
+    private static void assertAnswer(int status, String text, String response) {
+        assertTrue(response.startsWith("HTTP/1.1 " + status) && response.contains(text), response);
+    }
+
+    private long published() {
+        return lone.node().topics().traffic().published();
+    }
+
+    /** A client of the event stream. */
+    private final class Client implements AutoCloseable {
+        private final Socket socket;
+        private final BufferedReader lines;
+        private String id = "";
+
+        Client(String lastId) throws IOException {
+            socket = lastId.isEmpty()
+                    ? send(SUBSCRIBE, "", token)
+                    : send(SUBSCRIBE, "", token, "Last-Event-ID: " + lastId);
+            lines = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+        }
+
+        JsonNode next(String type) throws IOException {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                if (line.startsWith("id: ")) {
+                    id = line.substring(4);
+                } else if (line.startsWith("data: ")) {
+                    JsonNode data = JsonMapper.shared().readTree(line.substring(6));
+                    assertEquals(type, data.path("type").asString(), line);
+                    return data;
+                }
+            }
+            throw new AssertionError("the response ended before the event " + type);
+        }
+
+        String text() throws IOException {
+            return next("message").path("text").asString();
+        }
+
+        @Override
+        public void close() throws IOException {
+            socket.close();
+        }
+    }
+
+    @Test
+    void neitherRouteWorksWithoutTheTokenOrForAnotherWebPage() throws Exception {
+        for (String request : List.of(PUBLISH, SUBSCRIBE)) {
+            assertAnswer(401, "token", ask(request, ""));
+            assertAnswer(401, "token", ask(request, "", "Authorization: Bearer wrong"));
+            assertAnswer(421, "", ask(request, "", token, "Host: rebound.example"));
+            String preflight = ask(request.replaceFirst("\\w+", "OPTIONS"), "", "Origin: http://other.example");
+            assertAnswer(405, "", preflight);
+            assertFalse(preflight.contains("Access-control"), preflight);
+        }
+        assertAnswer(405, "POST", ask("GET /v1/publish?topic=news", "", token));
+        assertEquals(0, published());
+    }
+
+    @Test
+    void messagesArriveAsTextOrBase64WithTheirSource() throws Exception {
+        try (Client client = new Client("")) {
+            assertEquals("n1", client.next("subscribed").path("from").asString());
+            assertAnswer(200, "\"published\":1", ask(PUBLISH, "one\n\nevent: end\r", token));
+            assertAnswer(200, "\"published\":1", ask(PUBLISH, "", token));
+            assertAnswer(200, "\"published\":3", ask(PUBLISH + "&lines", "a\r\n\n\u00ff\0", token));
+            JsonNode first = client.next("message");
+            assertEquals("one\n\nevent: end\r", first.path("text").asString());
+            assertEquals(lone.node().id().toString(), first.path("source").asString());
+            assertEquals("n1", first.path("sourceName").asString());
+            assertEquals(1, first.path("number").asLong());
+            assertEquals(List.of("", "a", ""), List.of(client.text(), client.text(), client.text()));
+            assertEquals("/wA=", client.next("message").path("base64").asString());
+
+            assertAnswer(
+                    200,
+                    "egoist_topic_messages_total{outcome=\"delivered\",topic=\"news\"} 5.0",
+                    ask("GET /metrics", ""));
+            assertAnswer(200, "\"delivered\":5", ask("GET /v1/topics", ""));
+            lone.node().follow(TopicRules.NONE);
+            client.next("end");
+            assertAnswer(403, "add 'news from all'", ask(SUBSCRIBE, "", token, "Last-Event-ID: " + client.id));
+            assertFalse(ask("GET /metrics", "").contains("news"), "only listed topics have series");
+        }
+    }
+
+    @Test
+    void aBadRequestPublishesNothing() throws Exception {
+        String tooLarge = "x".repeat(Topics.MAX_MESSAGE_BYTES + 1);
+        assertAnswer(413, "4 MiB", ask(PUBLISH, tooLarge, token));
+        assertAnswer(413, "4 MiB", ask(PUBLISH + "&lines", "a\nb\n" + tooLarge, token));
+        String chunked = "400004\r\nabc" + tooLarge + "\r\n0\r\n\r\n";
+        assertAnswer(413, "4 MiB", ask(PUBLISH, chunked, token, "Transfer-Encoding: chunked"));
+        assertAnswer(400, "did you mean 'lines='", ask(PUBLISH + "&line", "", token));
+        assertAnswer(400, "'topic=' is needed", ask("POST /v1/publish", "", token));
+        assertAnswer(400, "no wildcards", ask(SUBSCRIBE + ".*", "", token));
+        assertAnswer(415, "", ask(PUBLISH, "", token, "Content-Encoding: gzip"));
+        try (Socket cut = send(PUBLISH + "&lines", "a\nb\n", token, "Content-Length: 9")) {
+            cut.shutdownOutput();
+            assertEquals(-1, cut.getInputStream().read());
+        }
+        assertEquals(0, published());
+    }
+
+    @Test
+    void aClientThatReconnectsContinuesExactlyOrLearnsOfTheGap() throws Exception {
+        try (Client first = new Client("")) {
+            first.next("subscribed");
+            ask(PUBLISH + "&lines", "a\nb\nc\n", token);
+            assertEquals("a", first.text());
+            try (Client second = new Client(first.id)) { // while the node still serves the first connection
+                second.next("subscribed");
+                assertEquals(List.of("b", "c"), List.of(second.text(), second.text()));
+                ask(PUBLISH, "x".repeat(600_000), token);
+                ask(PUBLISH, "d", token);
+                assertEquals(600_000, second.text().length());
+                assertEquals("d", second.text());
+            }
+            try (Client late = new Client(first.id)) {
+                assertEquals("disconnected", late.next("gap").path("reason").asString());
+                late.next("subscribed");
+                assertEquals("d", late.text());
+            }
+            lone.close();
+            lone.start();
+            try (Client restarted = new Client(first.id)) {
+                assertEquals(
+                        "node-restarted", restarted.next("gap").path("reason").asString());
+            }
+        }
+    }
+
+    /** The JDK's server accepts only 64 connections, and counts a broken one until it has noticed that. */
+    @Test
+    void clientsThatVanishLeaveRoomForOthers() throws Exception {
+        String id = "";
+        for (int i = 0; i < 80; i++) {
+            try (Client client = new Client(id)) {
+                client.next("subscribed");
+                id = client.id;
+                client.socket.setSoLinger(true, 0);
+            }
+            lone.node().publish("news", new byte[10]);
+            send(PUBLISH, "a", token, "Content-Length: 9").close();
+            assertAnswer(200, "ok", ask("GET /healthz", ""));
+        }
+    }
+
+    @Test
+    void subscriptionsWithoutAReaderExpireOrMakeRoom() throws Exception {
+        AtomicLong nanos = new AtomicLong();
+        try (HeldSubscriptions held = new HeldSubscriptions(lone.node().topics(), nanos::get)) {
+            HeldSubscriptions.Lease first = held.open("news");
+            HeldSubscriptions.Lease second = held.open("news");
+            for (int i = 2; i < HeldSubscriptions.MAX; i++) {
+                held.open("news");
+            }
+            assertThrows(IllegalStateException.class, () -> held.open("news"));
+            held.release(first, 60);
+            held.release(second, 10);
+            held.open("news");
+            assertNull(held.resume(second.key(), "news"));
+            assertNull(held.resume(first.key(), "other"));
+            nanos.set(TimeUnit.SECONDS.toNanos(59));
+            held.expire();
+            assertNotNull(held.resume(first.key(), "news"));
+            held.release(first, 1);
+            nanos.set(TimeUnit.SECONDS.toNanos(60));
+            held.expire();
+            assertFalse(first.held().subscription().isOpen());
+        }
+        lone.awaitSubscribers(0);
+    }
+
+    @Test
+    void randomParametersAndIdsAreAnsweredWithoutAnInternalError() throws Exception {
+        String run;
+        try (Client client = new Client("")) {
+            client.next("subscribed");
+            run = client.id.substring(0, 8);
+        }
+        String[] parts = {
+            "topic=", "news", "&", "lines", "=", "true", "%", "%00", "%ff", "+", "-", "1", "9".repeat(18), "/"
+        };
+        SplittableRandom random = new SplittableRandom(1);
+        for (int i = 0; i < Effort.cases(60, 5000); i++) {
+            StringBuilder text = new StringBuilder();
+            random.ints(random.nextInt(5), 0, parts.length).forEach(part -> text.append(parts[part]));
+            String response = ask(PUBLISH + text, "", token);
+            assertTrue(response.matches("(?s)HTTP/1.1 (200|400).*"), text + ": " + response);
+            try (Socket socket = send(SUBSCRIBE, "", token, "Last-Event-ID: " + run + "-1-" + text)) {
+                assertEquals(
+                        "HTTP/1.1 200", new String(socket.getInputStream().readNBytes(12), UTF_8), text.toString());
+            }
+        }
+    }
+}
