@@ -6,8 +6,11 @@ import egoist.config.Problem;
 import egoist.config.Section;
 import egoist.config.Shape;
 import egoist.node.topic.MessageSettings;
+import egoist.protocol.forwarding.ForwardingRule;
+import egoist.protocol.forwarding.ForwardingRules;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
+import egoist.protocol.parameter.Registry;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -17,6 +20,7 @@ import java.util.List;
 final class MessageKeys {
     static final String BLOCK = "messages";
 
+    private static final Registry<ForwardingRule> RULES = ForwardingRules.registry();
     private static final long MEBIBYTE = 1 << 20;
     private static final long KILOBIT = 1000;
     private static final int MIN_KBITS = (int) (MessageSettings.MIN_BITS_PER_SECOND / KILOBIT);
@@ -27,6 +31,12 @@ final class MessageKeys {
     static Shape.Block block() {
         MessageSettings usual = MessageSettings.DEFAULT;
         return new Shape.Block(List.of(
+                new Key(
+                        "forwarding",
+                        new Shape.Selected(RULES, "forwarding", List.of()),
+                        ForwardingRules.DEFAULT,
+                        false,
+                        "rule that decides which partners get each message from this node"),
                 Key.of(Parameter.duration(
                         "retention",
                         usual.retention().toSeconds() + "s",
@@ -95,6 +105,7 @@ final class MessageKeys {
     static MessageSettings settings(Section root) {
         Parameters given = root.section(BLOCK).parameters();
         return MessageSettings.DEFAULT
+                .withForwarding(root.section(BLOCK).selection("forwarding").create(RULES))
                 .withRetention(Duration.of(given.micros("retention"), ChronoUnit.MICROS))
                 .withMemory(given.integer("source-memory") * MEBIBYTE, given.integer("memory") * MEBIBYTE)
                 .withSubscriberBytes(given.integer("subscriber-memory") * MEBIBYTE)

@@ -37,7 +37,8 @@ final class AcceptPause extends Handler {
     public void publish(LogRecord line) {
         if (!(line.getThrown() instanceof IOException error)
                 || Arrays.stream(error.getStackTrace())
-                        .noneMatch(frame -> frame.getMethodName().equals("accept") && frame.getClassName().contains("ServerSocketChannel"))) {
+                        .noneMatch(frame -> frame.getMethodName().equals("accept")
+                                && frame.getClassName().contains("ServerSocketChannel"))) {
             return;
         }
         long now = System.nanoTime();

@@ -1,5 +1,6 @@
 package egoist.node.config;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,10 +9,13 @@ import egoist.config.Checked;
 import egoist.config.GivenSetting;
 import egoist.config.InvalidConfigException;
 import egoist.node.Endpoint;
+import egoist.node.stream.rule.TopicRules;
+import egoist.node.topic.MessageSettings;
 import egoist.protocol.PeerConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -44,6 +48,60 @@ class NodeConfigReaderTest {
         assertEquals("best-response", config.recipe().policy());
         assertEquals("delay", config.recipe().metric());
         assertEquals(5, config.recipe().degree());
+    }
+
+    @Test
+    void topicsAreATextAListOrAFlag() throws IOException {
+        TopicRules expected = TopicRules.parse("news from n1 n2, metrics from all");
+        assertEquals(
+                expected,
+                read("topics: [news from n1 n2, metrics from all]", Map.of())
+                        .orThrow()
+                        .topics());
+        assertEquals(
+                expected,
+                read("topics: []", Map.of(), GivenSetting.flag("--topics", "topics", expected.toString()))
+                        .orThrow()
+                        .topics());
+        assertEquals(TopicRules.NONE, read("k: 2", Map.of()).orThrow().topics());
+        assertTrue(told(read("topics: [news from n1, metrics]", Map.of())).contains("'metrics' is not a topic with"));
+    }
+
+    @Test
+    void theKeysOfMessagesMakeTheirSettings() throws IOException {
+        MessageSettings usual = read("k: 2", Map.of()).orThrow().messages();
+        assertEquals(MessageSettings.DEFAULT.withForwarding(usual.forwarding()), usual);
+        assertTrue(usual.forwarding().needsOverlay());
+        MessageSettings given = read(
+                        "messages: {forwarding: {forwarding: gossip, mesh: 3}, retention: 5m, source-memory: 8, memory: 9,"
+                                + " subscriber-memory: 7, source-rate: 200, rate: 300, uplink: 400}",
+                        Map.of())
+                .orThrow()
+                .messages();
+        assertEquals(3, given.forwarding().meshDegree());
+        assertEquals(
+                usual.withForwarding(given.forwarding())
+                        .withRetention(Duration.ofMinutes(5))
+                        .withMemory(8 << 20, 9 << 20)
+                        .withSubscriberBytes(7 << 20)
+                        .withRates(200_000, 300_000)
+                        .withUplink(400_000),
+                given);
+        Map.of(
+                        "memory: 16",
+                        "must not exceed",
+                        "rate: 100",
+                        "must not exceed",
+                        "uplink: 5",
+                        "at least 100",
+                        "forwarding: tre",
+                        "tree",
+                        "memory: x, rate: []",
+                        "memory")
+                .forEach((keys, error) -> assertTrue(
+                        told(assertDoesNotThrow(() -> read("messages: {" + keys + "}", Map.of())))
+                                .contains(error),
+                        keys));
     }
 
     @Test
