@@ -5,6 +5,7 @@ import egoist.protocol.OverlayPeer;
 import egoist.protocol.Timer;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.MessageCodec;
+import egoist.protocol.partial.internal.Roster;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,7 @@ final class DirectDelivery implements Delivery {
     private final TraceHash trace;
     private final Population population;
     private final Network network;
-    private final OnlineRoster roster;
+    private final Roster roster;
     private final Traffic traffic = new Traffic();
 
     private @Nullable Message[] stored = new @Nullable Message[1024];
@@ -38,22 +39,35 @@ final class DirectDelivery implements Delivery {
     private long messages;
     private long strays;
 
-    DirectDelivery(Setting setting, EventQueue queue, TraceHash trace, Population population, Network network) {
+    DirectDelivery(
+            Simulator simulator,
+            Setting setting,
+            EventQueue queue,
+            TraceHash trace,
+            Population population,
+            Network network) {
         this.queue = queue;
         this.trace = trace;
         this.population = population;
         this.network = network;
-        this.roster = new OnlineRoster(setting.peers(), setting.seeds().random("bootstrap"));
+        this.roster = new Roster(
+                new SimEnvironment(simulator, ROSTER, null, null),
+                setting.seeds().random("bootstrap"));
     }
 
     @Override
-    public void start() {}
+    public void start() {
+        roster.start();
+    }
 
     @Override
-    public void expire(Timer timer) {}
+    public void expire(Timer timer) {
+        roster.expire(timer);
+    }
 
     @Override
-    public void send(int from, int to, Message message) {
+    public void send(int sender, int to, Message message) {
+        int from = sender == ROSTER ? Bootstrap.ID : sender;
         int kind = message.kind().ordinal();
         traffic.add(kind, false, Byte.SIZE * MessageCodec.wireBytes(message));
         long now = queue.nowMicros();
@@ -110,10 +124,7 @@ final class DirectDelivery implements Delivery {
         messages++;
         trace.add(queue.nowMicros(), Events.of(Events.slot(event), from));
         if (to == ROSTER) {
-            Message reply = population.present(from) ? roster.reply(from, message) : null;
-            if (reply != null) {
-                send(Bootstrap.ID, from, reply);
-            }
+            roster.receive(from, message);
             return;
         }
         OverlayPeer peer = population.machine(to);
@@ -125,9 +136,7 @@ final class DirectDelivery implements Delivery {
     }
 
     @Override
-    public void forget(int id) {
-        roster.remove(id);
-    }
+    public void forget(int id) {}
 
     @Override
     public Traffic traffic() {

@@ -6,6 +6,8 @@ import egoist.protocol.PeerConfig;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.partial.internal.PartialPeer;
+import egoist.protocol.partial.internal.Workspace;
 import egoist.sim.misbehaviour.Claims;
 import egoist.sim.network.LinkCosts;
 import egoist.sim.random.SeedStreams;
@@ -40,7 +42,23 @@ final class Population {
 
     private int present;
 
-    Population(Simulator simulator, Setting setting, Network network, @Nullable DeferredAnnouncements deferred) {
+    /** The working memory of peers with partial views; null with full views. */
+    private final @Nullable Workspace workspace;
+
+    private final RewiringCounter rewirings;
+
+    /** For each peer with a partial view, how many of the links that it has chosen are in {@link #rewirings}. */
+    private final long[] countedLinks;
+
+    Population(
+            Simulator simulator,
+            Setting setting,
+            Network network,
+            @Nullable DeferredAnnouncements deferred,
+            RewiringCounter rewirings) {
+        this.rewirings = rewirings;
+        this.countedLinks = new long[setting.partialViews() ? setting.peers() : 0];
+        this.workspace = setting.partialViews() ? new Workspace() : null;
         this.deferred = deferred;
         this.table = deferred == null ? null : deferred.table();
         this.config = setting.config();
@@ -124,9 +142,11 @@ final class Population {
         long incarnation = (long) environment.incarnations() * width.roster() + id;
         RandomGenerator random = seeds.random("peer", incarnation);
         PeerConfig own = environment.config(id % 2 == 0 ? config : oddConfig);
-        OverlayPeer peer = table == null
-                ? new Peer(id, own, environment, random)
-                : new Peer(id, own, environment, random, table.row(id));
+        OverlayPeer peer = workspace != null
+                ? new PartialPeer(id, own, environment, random, workspace)
+                : table == null
+                        ? new Peer(id, own, environment, random)
+                        : new Peer(id, own, environment, random, table.row(id));
         environment.begin(peer);
         online[id] = true;
         present++;
@@ -153,6 +173,10 @@ final class Population {
                 return false;
             }
         }
+        if (workspace != null) {
+            countRewirings(id);
+            countedLinks[id] = 0;
+        }
         environments[id].end();
         online[id] = false;
         if (table != null) {
@@ -160,6 +184,23 @@ final class Population {
         }
         present--;
         return true;
+    }
+
+    /** Returns the counter of rewirings, brought up to date. */
+    RewiringCounter rewirings() {
+        for (int id = 0; id < countedLinks.length; id++) {
+            countRewirings(id);
+        }
+        return rewirings;
+    }
+
+    /** A peer with a partial view decides without the simulator, so its changes are read from its own counts. */
+    private void countRewirings(int id) {
+        if (environments[id].peer() instanceof PartialPeer peer) {
+            long chosen = peer.counts().linksChanged();
+            rewirings.note(id, chosen - countedLinks[id]);
+            countedLinks[id] = chosen;
+        }
     }
 
     Wiring wiring(int id) {
@@ -177,7 +218,10 @@ final class Population {
      * Returns the links between online peers at their true costs, omitting links for which {@code truth} has no cost.
      */
     Overlay overlay(LinkCosts truth, long atMicros) {
-        Overlay overlay = new Overlay(environments.length, config.degree());
+        // Among many peers, one hub would make a common stride take gigabytes.
+        Overlay overlay = workspace != null
+                ? Overlay.compact(environments.length, 2 * config.degree())
+                : new Overlay(environments.length, config.degree());
         for (int from = 0; from < environments.length; from++) {
             Wiring wiring = carrying(from);
             for (int i = 0; i < wiring.size(); i++) {

@@ -13,7 +13,10 @@ final class RewiringCounter {
     }
 
     void note(int peer, Wiring before, Wiring after) {
-        int changed = after.linksNotIn(before);
+        note(peer, after.linksNotIn(before));
+    }
+
+    void note(int peer, long changed) {
         if (changed > 0) {
             rewired.set(peer);
             links += changed;

@@ -58,7 +58,7 @@ public record Setting(
 
     /** Returns whether the peers know only a sample of the members. */
     boolean partialViews() {
-        return false;
+        return config.viewing().partial();
     }
 
     IdWidth idWidth() {

@@ -24,7 +24,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A discrete-event simulator that runs {@link Peer}s on a virtual clock. It pops the next event, passes it to the peer
+ * A discrete-event simulator that runs peers with full or partial views on a virtual clock. It pops the next event, passes it to the peer
  * concerned, and queues the events that the peer requests. It is not thread-safe. Two runs with the same arguments are
  * identical event by event, which {@link #traceHash} can verify.
  *
@@ -157,7 +157,7 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
         while (sampleAt <= untilMicros) {
             run(sampleAt);
             observer.sample(sampleAt, this);
-            rewirings.beginPeriod();
+            population.rewirings().beginPeriod();
             sampleAt += sampleEveryMicros;
         }
         run(untilMicros);
@@ -350,8 +350,8 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
     }
 
     /**
-     * Returns the running instance of a peer, which is created anew at each join, or null if the peer is offline. The
-     * caller must not modify it.
+     * Returns the running instance of a peer, which is created anew at each join, or null if the peer is offline or
+     * has a partial view. The caller must not modify it.
      */
     public @Nullable Peer peer(int id) {
         return population.peer(id);
@@ -408,13 +408,13 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
     /** Returns the number of peers whose decisions changed a link since the last sample. */
     @Override
     public int rewiredPeers() {
-        return rewirings.peers();
+        return population.rewirings().peers();
     }
 
     /** Returns the number of new links that decisions chose since the last sample. */
     @Override
     public long linksChanged() {
-        return rewirings.links();
+        return population.rewirings().links();
     }
 
     /** Returns the bits and messages sent so far, by message kind. */

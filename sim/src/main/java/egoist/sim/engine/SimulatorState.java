@@ -17,11 +17,11 @@ record SimulatorState(
         boolean partial = setting.partialViews();
         DeferredAnnouncements deferred =
                 setting.options().quick() && !partial ? new DeferredAnnouncements(setting.peers()) : null;
-        Population population = new Population(simulator, setting, network, deferred);
+        RewiringCounter rewirings = new RewiringCounter(setting.peers());
+        Population population = new Population(simulator, setting, network, deferred, rewirings);
         Delivery delivery = partial
-                ? new DirectDelivery(setting, queue, trace, population, network)
+                ? new DirectDelivery(simulator, setting, queue, trace, population, network)
                 : new MessageDelivery(simulator, setting, queue, trace, population, network, deferred);
-        return new SimulatorState(
-                queue, trace, population, delivery, new DecisionTickets(), new RewiringCounter(setting.peers()), 0);
+        return new SimulatorState(queue, trace, population, delivery, new DecisionTickets(), rewirings, 0);
     }
 }

@@ -8,6 +8,7 @@ import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.overlay.AnnouncementArray;
 import egoist.protocol.overlay.AnnouncementStore;
+import egoist.protocol.partial.internal.PartialPeer;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.ForwardingPolicy;
@@ -137,7 +138,7 @@ public final class Snapshot<T> {
                         PeerConfig.Announcing.class, PeerConfig.Rewiring.class, PeerConfig.Auditing.class, Claims.class)
                 .outside(PeerConfig.Coordinates.class)
                 .stand(Environment.class, List.of(SimEnvironment.class))
-                .stand(OverlayPeer.class, List.of(Peer.class))
+                .stand(OverlayPeer.class, List.of(Peer.class, PartialPeer.class))
                 .stand(RandomGenerator.class, List.of(SplitMix64.class))
                 .stand(Memory.class, memories)
                 .stand(AnnouncementStore.class, List.of(AnnouncementArray.class, LinkStateTable.Row.class))

@@ -59,6 +59,9 @@ public record MemoryEstimate(long bytes, String biggest) {
     private static final double BYTES_PER_GAME_LINK = 18;
 
     private static final double BYTES_PER_SAMPLE = 8;
+    /** The size above which full views need gigabytes. */
+    private static final int MANY_PEERS = 10_000;
+
     private static final double MIB = 1 << 20;
 
     private record Size(Point point, int peers) {}
@@ -124,11 +127,19 @@ public record MemoryEstimate(long bytes, String biggest) {
         return new MemoryEstimate(
                 sum,
                 largest.size() + " simulations at once, the largest " + first.label() + " k=" + first.degree() + " n="
-                        + first.peers() + " of " + mebibytes(bytes(grid, first)));
+                        + first.peers() + " of " + mebibytes(bytes(grid, first))
+                        + (outgrowsFullViews(grid, first) ? ", which 'protocol.view: partial' would reduce" : ""));
+    }
+
+    private static boolean outgrowsFullViews(Grid grid, Cell cell) {
+        Scenario scenario = grid.scenario(cell);
+        return !scenario.partialViews() && !scenario.floods() && cell.peers() > MANY_PEERS;
     }
 
     private static long bytes(Grid grid, Cell cell) {
-        return simulationBytes(cell.peers(), grid.links(cell));
+        return grid.scenario(cell).partialViews()
+                ? new PartialViewModel(grid, cell).bytes()
+                : simulationBytes(cell.peers(), grid.links(cell));
     }
 
     /**

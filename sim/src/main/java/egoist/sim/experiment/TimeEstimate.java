@@ -97,16 +97,20 @@ public record TimeEstimate(double seconds, int known, long cores) {
     /** Returns the number of cores that the cells can keep busy. A cell has not been measured on more than two. */
     private static long usableCores(Grid grid, List<Cell> cells) {
         return cells.stream()
-                .mapToLong(cell ->
-                        grid.scenario(cell).largeGame(cell.peers()) && !new LargeGameModel(grid, cell).sharesWork()
-                                ? 1
-                                : 2)
+                .mapToLong(cell -> grid.scenario(cell).partialViews()
+                                || (grid.scenario(cell).largeGame(cell.peers())
+                                        && !new LargeGameModel(grid, cell).sharesWork())
+                        ? 1
+                        : 2)
                 .sum();
     }
 
     private static double model(Grid grid, Cell cell) {
         Scenario scenario = grid.scenario(cell);
         double peers = cell.peers();
+        if (scenario.partialViews()) {
+            return MIN_SECONDS + new PartialViewModel(grid, cell).seconds();
+        }
         if (scenario.simulated()) {
             double hours = scenario.timing().durationMicros() / HOUR_MICROS;
             double size = peers / HOUR_PEERS;

@@ -27,7 +27,7 @@ public final class Engines {
      * instead of the fast path, which skips events without effect. The phrase is empty if there are no such parts.
      */
     public static String plain(Scenario scenario) {
-        if (scenario.mode() != Mode.PROTOCOL) {
+        if (scenario.mode() != Mode.PROTOCOL || scenario.partialViews()) {
             return "";
         }
         if (!scenario.quick()) {

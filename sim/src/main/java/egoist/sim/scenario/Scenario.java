@@ -284,7 +284,7 @@ public record Scenario(
 
     /** Returns whether peers exchange messages and each knows only a sample of the members. */
     public boolean partialViews() {
-        return simulated && setting("protocol.view").equals("partial");
+        return simulated && protocol.choice("view").equals("partial");
     }
 
     /** Returns whether a cell with this number of peers is measured from sampled sources. */

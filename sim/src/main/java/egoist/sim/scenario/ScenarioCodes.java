@@ -42,9 +42,9 @@ public final class ScenarioCodes {
         sample before the end.\
         """);
 
-    static final Code TOO_MANY_PEERS = new Code("E105", "more peers than the network has room for", """
+    static final Code TOO_MANY_PEERS = new Code("E105", "more peers than the network or the mode has room for", """
         The latency model has a maximum number of peers; a matrix of measurements, for example, has as many rows as hosts were
-        measured. The limit is given with the error.\
+        measured. Mode protocol takes 65,535 peers, or a million with 'protocol.view: partial'. The limit is given with the error.\
         """);
 
     static final Code NEEDS_PROTOCOL_MODE = new Code("E106", "a setting that needs mode protocol", """
@@ -174,6 +174,14 @@ public final class ScenarioCodes {
         links; they need a limit above 12.\
         """);
 
+    static final Code NEEDS_FULL_VIEW = new Code("E160", "a setting that needs full views", """
+        With 'protocol.view: partial', a peer knows a small sample of the members and receives no link state. A policy
+        that reads all links or all members, audits and false announcements therefore need 'protocol.view: full'. So
+        does mode live, because real nodes keep full views. In a sweep, 'where' leaves out the runs that cannot work:
+            sweep: {protocol.view: [full, partial]}
+            where: protocol.view = full or policy != best-response\
+        """);
+
     static final Code NO_SUCH_AXIS = new Code("E110", "a key that cannot be swept", """
         peers, k and metric accept several values directly: 'k: 2..8'. Set the number of seeds with 'seeds', and list
         policies under 'policies'. name, description, assert, sweep and where do not affect the simulation. The name
@@ -255,6 +263,7 @@ public final class ScenarioCodes {
                 BAD_GROUP,
                 GROUPS_DO_NOT_FIT,
                 NO_ROOM,
+                NEEDS_FULL_VIEW,
                 NO_SUCH_AXIS,
                 TOO_MANY_POINTS,
                 NO_CONDITION,

@@ -186,6 +186,7 @@ public final class ScenarioReader {
         problems.addAll(new WorldChecks(scenario, point).problems(section.value()));
         problems.addAll(GroupWorldChecks.problems(scenario, section.value(), point));
         problems.addAll(ApplicationChecks.problems(scenario, section.value()));
+        problems.addAll(ViewChecks.problems(scenario, section.value(), point));
         checkAssertedPolicies(scenario, section.value(), problems);
         return problems.isEmpty() ? Checked.of(scenario) : Checked.failed(problems);
     }

@@ -27,6 +27,11 @@ import java.util.stream.Stream;
 final class UnusedRules {
     private static final Set<String> BUILT_IN_METRICS = Set.of("delay", "load", "bandwidth");
 
+    /** The keys of the protocol that a peer with a partial view reads. */
+    private static final String PARTIAL_KEYS =
+            "defaults|view|view-size|shuffle|boot-delay|join-retry|join-retry-max|ping-timeout|smoothing|keep-alive"
+                    + "|keep-alive-misses|max-in-links|epoch|epoch-jitter";
+
     private final Scenario scenario;
     private final Map<String, String> values;
     private final List<Rule> rules = new ArrayList<>();
@@ -53,6 +58,7 @@ final class UnusedRules {
     static List<Rule> of(Scenario scenario) {
         UnusedRules rules = new UnusedRules(scenario);
         rules.mode();
+        rules.view();
         rules.network();
         rules.misbehaviour();
         rules.protocol();
@@ -152,6 +158,18 @@ final class UnusedRules {
                 "a run without coordinates",
                 "(groups\\.[^.]+\\.)?misbehaviour.displace",
                 "set 'protocol.source: coordinates'");
+    }
+
+    private void view() {
+        unless(scenario.partialViews(), "'view: full'", "protocol.(view-size|shuffle)", "set 'protocol.view: partial'");
+        unless(
+                !scenario.partialViews(),
+                "'view: partial'",
+                "decision|engine|protocol.(?!(" + PARTIAL_KEYS + ")$).*",
+                "");
+        if (scenario.partialViews()) {
+            partly("the choice of links with 'view: partial'", "preferences", "it gives all targets the same weight");
+        }
     }
 
     private void protocol() {

@@ -44,7 +44,9 @@ public final class PolicyNotes {
                     "The policies differ in direction. These use a link both ways, so it counts twice and a peer opens half as many: "
                             + bothWays + ". The others open k links and use them one way.");
         }
-        addKnowledge(scenario, notes);
+        if (!scenario.partialViews()) {
+            addKnowledge(scenario, notes);
+        }
         for (Scenario.Chosen<WiringPolicy> policy : scenario.everyPolicy()) {
             String note = profile(policy).note().apply(policy.selection().values());
             if (!note.isEmpty()) {
@@ -58,7 +60,11 @@ public final class PolicyNotes {
                     + " means 90 % of the total weight.");
         }
         String rivals = labels(scenario, policy -> profile(policy).has(Trait.OTHER_SYSTEM));
-        if (scenario.simulated() && !rivals.isEmpty()) {
+        if (scenario.partialViews()) {
+            notes.add(
+                    "With partial views, costs are those of shortest paths, which flooded messages follow. Peers have no"
+                            + " routes to single peers.");
+        } else if (scenario.simulated() && !rivals.isEmpty()) {
             notes.add(
                     "The control traffic of " + rivals + " is measured inside Egoist's protocol. It includes link state"
                             + " and pings to all peers, which the original systems do not send.");
@@ -128,6 +134,7 @@ public final class PolicyNotes {
             }
             if (limit != TwoWayLinks.ANY_LINKS
                     && scenario.simulated()
+                    && !scenario.partialViews()
                     && limit < Collections.max(scenario.peers())
                     && !groupsDiffer(scenario, k)) {
                 addExcess(policy, policy.made().degree(k, peers, 1), notes);

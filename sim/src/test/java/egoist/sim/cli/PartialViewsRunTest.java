@@ -1,0 +1,139 @@
+package egoist.sim.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.cli.ExitCodes;
+import egoist.sim.report.results.ResultFolder;
+import egoist.sim.result.ResultColumn;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The commands of the simulator work on runs with {@code protocol.view: partial}. */
+class PartialViewsRunTest {
+    private static final String SCENARIO = """
+        mode: protocol
+        protocol: {view: partial}
+        peers: 24
+        k: 4
+        policies: [bounded-best-response]
+        seeds: 1
+        duration: 6m
+        warmup: 3m
+        """;
+
+    @TempDir
+    private Path folder;
+
+    private Run command(String name, String... settings) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of(name.split(" ")));
+        arguments.add(Files.writeString(folder.resolve("s.yaml"), SCENARIO).toString());
+        if (name.startsWith("run")) {
+            arguments.addAll(List.of("--out", out().toString()));
+        }
+        for (String setting : settings) {
+            arguments.addAll(List.of("--set", setting));
+        }
+        return Run.egoist(arguments.toArray(String[]::new));
+    }
+
+    private Path out() {
+        return folder.resolve("out");
+    }
+
+    private List<Double> figures(ResultColumn column) {
+        return ResultFolder.open(out()).summary().stream()
+                .map(row -> row.value(column))
+                .toList();
+    }
+
+    @Test
+    void theViewIsAnAxisOfARunThatCanBeTracedVerifiedAndReported() throws IOException {
+        command("run", "protocol={}", "sweep.protocol.view=full,partial", "churn={model: exponential, session: 10m}")
+                .expect(ExitCodes.OK);
+        String measures = Files.readString(out().resolve("measures.csv"));
+        for (String row : measures.lines().skip(1).toList()) {
+            boolean linkState = row.matches(".*(announcement|paper-|routed-efficiency|undelivered).*");
+            assertFalse(row.contains("shuffle") && row.contains("full"), row);
+            assertFalse(linkState && row.contains("partial"), row);
+        }
+        assertTrue(measures.contains("shuffle") && measures.contains("announcement"), measures);
+        assertTrue(figures(ResultColumn.UNREACHABLE_SHARE).stream().allMatch(share -> share < 0.1));
+        String story = Run.egoist("trace", out().toString(), "--peer", "3", "--at", "protocol.view=partial")
+                .expect(ExitCodes.OK)
+                .out();
+        assertTrue(story.contains("bounded-best-response"), story);
+        Run.egoist("verify", out().toString()).expect(ExitCodes.OK);
+        Run.egoist("report", out().toString()).expect(ExitCodes.OK);
+    }
+
+    @Test
+    void aSampleOfAllPeersGivesTheExactCost() throws IOException {
+        String churn = "churn={model: exponential, session: 3m, absence: 1m}";
+        command("run", churn, "sweep.game.exact-up-to=2,100").expect(ExitCodes.OK);
+        for (ResultColumn column : List.of(ResultColumn.COST, ResultColumn.PATH_COST, ResultColumn.UNREACHABLE_SHARE)) {
+            assertEquals(figures(column).get(0), figures(column).get(1), 1e-3, column.name());
+        }
+        assertTrue(Files.readString(out().resolve("measures.csv")).contains("sampled-sources"));
+    }
+
+    @Test
+    void aSpeedUpShortensEveryPeriodOfThePeer() throws IOException {
+        command("run", "sweep.speed-up=1,2").expect(ExitCodes.OK);
+        List<Double> traffic = figures(ResultColumn.BITS);
+        assertEquals(2, traffic.get(1) / traffic.get(0), 0.3);
+    }
+
+    @Test
+    void aMillionPeersHaveAnEstimateThatIsNearlyLinear() throws IOException {
+        String estimate = command("run --dry-run", "peers=1000000").out();
+        long mebibytes = Long.parseLong(estimate.replaceFirst("(?s).*memory +about (\\d+) MiB.*", "$1"));
+        assertTrue(mebibytes > 1_000 && mebibytes < 20_000, estimate);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "policies=best-response|best-response cannot run: it needs",
+                "groups.g={count: 1, policy: best-response}|best-response cannot run: it needs",
+                "groups.g={count: 1, policy: eclipse-attacker}|eclipse-attacker cannot run",
+                "groups.g={count: 1, misbehaviour: {hide: 0.5}}|peers cannot misbehave",
+                "misbehaviour={share: 0.1, cost-factor: 2}|peers cannot misbehave",
+                "misbehaviour.audit=far-end|an audit checks",
+                "protocol.audit=far-end|audit",
+                "metric=bandwidth|delay",
+                "mode=live|real nodes"
+            })
+    void whatNeedsLinkStateIsRefusedWithTheReason(String setting, String reason) throws IOException {
+        Run run = command("validate", setting).expect(ExitCodes.USAGE);
+        String text = run.out() + run.err();
+        assertTrue(text.contains("E160") && text.contains(reason), text);
+    }
+
+    @Test
+    void aConditionMayLeaveOutWhatWouldBeRefused() throws IOException {
+        command(
+                        "validate",
+                        "policies=best-response,close-random",
+                        "sweep.protocol.view=full,partial",
+                        "where=protocol.view = full or policy = close-random")
+                .expect(ExitCodes.OK);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"65535", "65536"})
+    void tooManyPeersForFullViewsSuggestPartialOnes(int peers) throws IOException {
+        Run run = command("run", "protocol.view=full", "peers=" + peers).expect(ExitCodes.USAGE);
+        assertTrue(run.err().contains("'protocol.view: partial'"), run.err());
+    }
+}

@@ -1,0 +1,184 @@
+package egoist.sim.experiment;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.random.SplitMix64;
+import egoist.sim.Effort;
+import egoist.sim.checkpoint.CheckpointFile;
+import egoist.sim.group.internal.Group;
+import egoist.sim.group.internal.Membership;
+import egoist.sim.report.CellRows;
+import egoist.sim.scenario.Scenario;
+import egoist.sim.scenario.ScenarioReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Scenarios that combine partial views with other features at random keep the peers' limits, and give the same result
+ * when they are stopped and resumed on more threads.
+ */
+class PartialCombinationsTest {
+    @TempDir
+    private Path folder;
+
+    private SplitMix64 random = new SplitMix64(0);
+
+    private record Outcome(Replication result, Membership groups) {}
+
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Integer.getInteger("egoist.combinations", Effort.cases(6, 500)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void keepsItsPromises(long seed) throws IOException {
+        random = new SplitMix64(SplitMix64.mix(seed));
+        String text = scenario(seed);
+        Scenario scenario = new ScenarioReader()
+                .read(Files.writeString(folder.resolve("s.yaml"), text), List.of())
+                .orThrow();
+        Grid grid = Grid.of(scenario);
+        Cell cell = grid.cells().get(0);
+        Experiment experiment = new Experiment(grid, List.of(cell));
+        Outcome whole = Objects.requireNonNull(
+                experiment.run(cell, () -> false, (result, world) -> new Outcome(result, experiment.groups(cell))));
+        checkLinks(scenario, cell, whole, text);
+
+        AtomicInteger seconds = new AtomicInteger(1 + random.nextInt(200));
+        assertNull(resumable(grid, cell, 1).run(cell, () -> seconds.decrementAndGet() < 0), text);
+        Replication resumed = Objects.requireNonNull(resumable(grid, cell, 2).run(cell, () -> false));
+        assertEquals(whole.result.traceHash(), resumed.traceHash(), text);
+        assertEquals(CellRows.of(whole.result), CellRows.of(resumed), text);
+    }
+
+    private Experiment resumable(Grid grid, Cell cell, int threads) {
+        return new Experiment(grid, List.of(cell), threads, new CellWatch() {
+            @Override
+            public CheckpointFile checkpoint(Cell which) {
+                return new CheckpointFile(folder.resolve("one.checkpoint"), "test");
+            }
+
+            @Override
+            public void notWritten(Cell which, IOException cause) {
+                throw new AssertionError(cause);
+            }
+
+            @Override
+            public void notUsed(Cell which, IOException cause) {
+                throw new AssertionError(cause);
+            }
+        });
+    }
+
+    private static void checkLinks(Scenario scenario, Cell cell, Outcome run, String text) {
+        Wiring[] wirings = run.result.wirings();
+        for (int peer = 0; peer < wirings.length; peer++) {
+            int self = peer;
+            Group group = run.groups.groups().get(run.groups.of(peer));
+            WiringPolicy policy = group.policy() == null
+                    ? scenario.policies().get(0).made()
+                    : group.policy().made();
+            String where = "peer " + peer + " of " + group.name() + "\n" + text;
+            assertTrue(wirings[peer].size() <= policy.degree(group.degree(cell.degree()), wirings.length, peer), where);
+            assertFalse(!group.acceptsLinks() && Arrays.stream(wirings).anyMatch(other -> other.contains(self)), where);
+        }
+        assertTrue(Arrays.stream(wirings).filter(wiring -> wiring.size() > 0).count() > wirings.length / 3, text);
+    }
+
+    private String scenario(long seed) throws IOException {
+        Files.writeString(
+                folder.resolve("sessions.csv"),
+                IntStream.range(0, 50)
+                        .mapToObj(node -> "n" + node + "," + node + "," + (100 + 2 * node) + "\nn" + node + ","
+                                + (110 + 2 * node) + ",900\n")
+                        .collect(Collectors.joining("", "node,up_s,down_s\n", "")));
+        return "mode: protocol\nseeds: 1\nduration: 240s\nwarmup: 120s\nsample: 40s\nseed: " + seed
+                + "\npeers: " + (20 + random.nextInt(30)) + "\nk: " + (3 + random.nextInt(4))
+                + "\nprotocol: {view: partial" + sometimes(3, ", view-size: 8") + sometimes(4, ", epoch: 30s") + "}"
+                + "\npolicies: [" + policy() + "]"
+                + "\nnetwork: {latency: " + oneOf("geographic", "euclidean", "barabasi-albert")
+                + sometimes(3, ", loss: 0.03") + sometimes(3, ", jitter: heavy-tailed") + "}"
+                + "\ngroups:\n  a: {share: 25%" + group() + "}\n  b: {count: 2" + group() + "}"
+                + sometimes(2, "\nchurn: " + churn())
+                + sometimes(2, "\nfaults: [{from: 70s, until: 130s, fault: " + fault() + "}]")
+                + sometimes(2, "\ngame: {exact-up-to: 2, sources: 8}")
+                + sometimes(4, "\npreferences: zipf")
+                + sometimes(4, "\njoin-over: 60s")
+                + sometimes(
+                        2,
+                        "\napplications: ["
+                                + oneOf(
+                                        "{application: propagation, sources: 2}",
+                                        "graph",
+                                        "updates",
+                                        "disjoint-paths",
+                                        "multipath")
+                                + "]")
+                + "\n";
+    }
+
+    private String group() {
+        return sometimes(4, ", accepts-links: false")
+                + sometimes(3, ", k: " + (2 + random.nextInt(5)))
+                + sometimes(2, ", policy: " + policy())
+                + sometimes(5, ", access: 30ms")
+                + sometimes(6, ", weight: 5")
+                + sometimes(6, ", churn: " + churn());
+    }
+
+    private String policy() {
+        return oneOf(
+                "bounded-best-response",
+                "{policy: bounded-best-response, landmarks: 8, most-links: 9}",
+                "k-random",
+                "k-closest",
+                "close-random",
+                "x-bot",
+                "t-man",
+                "bitcoin",
+                "gossipsub-unscored");
+    }
+
+    private String churn() {
+        return random.nextInt(4) == 0
+                ? "{model: trace, file: sessions.csv}"
+                : "{model: " + oneOf("exponential", "pareto", "weibull") + ", session: 4m, absence: 20s}";
+    }
+
+    private String fault() {
+        return oneOf(
+                "loss",
+                "partition, peers: 40%",
+                "cut, peers: 20%",
+                "slow, peers: 20%",
+                "reorder",
+                "duplicate",
+                "pause, peers: 20%",
+                "drift, peers: 30%, ppm: -50000",
+                "hidden, peers: 50%");
+    }
+
+    private String oneOf(String... texts) {
+        return texts[random.nextInt(texts.length)];
+    }
+
+    private String sometimes(int oneIn, String text) {
+        return random.nextInt(oneIn) == 0 ? text : "";
+    }
+}
