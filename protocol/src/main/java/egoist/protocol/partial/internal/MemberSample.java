@@ -25,7 +25,7 @@ final class MemberSample {
         return (long) peer << AGE_BITS;
     }
 
-    private static int peer(long entry) {
+    static int peer(long entry) {
         return (int) (entry >>> AGE_BITS);
     }
 

@@ -32,13 +32,16 @@ final class Roots {
     private long changedMicros;
 
     Roots(Self self) {
-        // The leading bits of a float keep the least hashes apart, however many peers there are.
-        float hash = (SplitMix64.mix(self.id + 1L) >>> 1) + 1f;
-        this.own = self.listed ? Float.floatToIntBits(hash) >>> (AGE_BITS - 1) : NONE;
+        this.own = self.listed ? hash(self.id) : NONE;
         this.stepMicros = Math.max(1, self.config.partnership().keepAliveMicros() / STEPS_PER_PERIOD);
         this.upstream = own;
         this.downstream = own;
         this.changedMicros = self.now();
+    }
+
+    /** Returns the leading 24 bits of a float, which keep the least hashes apart however many peers there are. */
+    static int hash(int peer) {
+        return Float.floatToIntBits((SplitMix64.mix(peer + 1L) >>> 1) + 1f) >>> (AGE_BITS - 1);
     }
 
     /** Forgets the roots that have not been confirmed for long, and returns the value for keep-alives. */

@@ -74,10 +74,13 @@ final class Shuffler {
     /** The oldest entry leaves the view, so a peer that has died is forgotten without a timeout. */
     private void shuffle(long roots) {
         if (view.size() > 0) {
-            int other = view.removeOldest();
-            long[] offered = view.drawEntries(EXCHANGED - 1, self.random);
-            self.environment.send(other, new Shuffle(EXCHANGED, self.listed, offered, roots));
+            shuffleWith(view.removeOldest(), roots);
         }
+    }
+
+    private void shuffleWith(int other, long roots) {
+        long[] offered = view.drawEntries(EXCHANGED - 1, self.random);
+        self.environment.send(other, new Shuffle(EXCHANGED, self.listed, offered, roots));
     }
 
     void onShuffle(int from, Shuffle shuffle, long roots) {
@@ -85,12 +88,18 @@ final class Shuffler {
         if (request) {
             long[] offered = view.drawEntries(shuffle.wanted(), self.random);
             self.environment.send(from, new Shuffle(0, self.listed, offered, roots));
-        } else if (from == asked) {
-            asked = self.id;
         }
         // In a small overlay, a view would run empty if the peers that replied stayed out of it.
         boolean enters = shuffle.listed() && (request || 2 * view.size() < view.capacity());
         view.merge(shuffle.entries(), enters ? from : -1);
+        if (!request && from == asked) {
+            asked = self.id;
+            // These entries may be the only ones from beyond a partition, and would take minutes to become the oldest.
+            int first = shuffle.entries().length == 0 ? self.id : MemberSample.peer(shuffle.entries()[0]);
+            if (first != self.id) {
+                shuffleWith(first, roots);
+            }
+        }
     }
 
     void leave() {
