@@ -9,6 +9,7 @@ import egoist.node.topic.Subscription;
 import egoist.node.topic.TopicItem;
 import egoist.node.topic.TopicMessage;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Random;
 
 /** A node's subscription to the topic of the tests, from all members. */
@@ -28,6 +29,13 @@ record Inbox(Node node, Subscription subscription) {
         byte[] bytes = new byte[size];
         new Random(seed).nextBytes(bytes);
         return bytes;
+    }
+
+    /** Returns the counters that only a bug in one of the nodes can raise. */
+    List<String> failures() {
+        return node.traffic().rejected().keySet().stream()
+                .filter(reason -> reason.matches("(peer|thread)-failed|message-(forged|malformed)"))
+                .toList();
     }
 
     TopicItem item() throws InterruptedException {

@@ -98,6 +98,7 @@ class MessageFailuresTest {
         published.keySet().retainAll(survivors);
         for (Inbox inbox : inboxes) {
             assertComplete(inbox, published);
+            assertEquals(List.of(), inbox.failures());
         }
         List<MessageTraffic> traffic =
                 inboxes.stream().map(inbox -> inbox.node().topics().traffic()).toList();

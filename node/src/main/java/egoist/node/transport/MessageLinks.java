@@ -158,6 +158,11 @@ public final class MessageLinks {
         return context.directory().local(id);
     }
 
+    /** Returns the number of local ids in use. */
+    public int ids() {
+        return context.directory().size();
+    }
+
     public GlobalId global(int local) {
         return context.directory().global(local);
     }

@@ -32,7 +32,7 @@ final class LinkWatch {
 
     View snapshot(Peer peer) {
         BitSet now = new BitSet();
-        for (int id = 0; id < peer.ids(); id++) {
+        for (int id = 0; id < links.ids(); id++) {
             now.set(id, links.carriesMessages(links.global(id)) && links.admits(links.global(id)));
         }
         now.set(peer.id());

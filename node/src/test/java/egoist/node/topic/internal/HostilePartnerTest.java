@@ -2,6 +2,7 @@ package egoist.node.topic.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import com.google.protobuf.ByteString;
 import egoist.node.Await;
@@ -147,6 +148,7 @@ class HostilePartnerTest {
             assertEquals("restarted", next(news));
             assertInstanceOf(TopicGap.class, news.poll(Await.DEADLINE));
             assertEquals("last", next(news));
+            assertNull(node.traffic().rejected().get("peer-failed"));
         }
     }
 }
