@@ -10,6 +10,7 @@ import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.ArrayDeque;
 import java.util.IdentityHashMap;
 import java.util.List;
 
@@ -38,6 +39,8 @@ public final class GraphCodec {
             kryo.register(object.getClass(), outside);
         }
         types.classes().forEach(kryo::register);
+        // Kryo fills a collection through its methods, so its constructor must not be skipped.
+        kryo.register(ArrayDeque.class).setInstantiator(ArrayDeque::new);
     }
 
     /** Writes {@code root} and all objects reachable from it. */

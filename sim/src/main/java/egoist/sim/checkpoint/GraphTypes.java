@@ -7,6 +7,7 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -16,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * The classes that an object graph may contain, found by following field types from the root classes. New fields are
@@ -26,6 +28,9 @@ import java.util.Set;
  */
 @Internal
 public final class GraphTypes {
+    /** The collections besides lists that may be saved. Their order does not depend on hash codes. */
+    private static final Set<Class<?>> COLLECTIONS = Set.of(BitSet.class, ArrayDeque.class, TreeMap.class);
+
     private final Map<Class<?>, List<Class<?>>> implementations = new HashMap<>();
     private final Set<Class<?>> outside = new LinkedHashSet<>();
     private final Set<Class<?>> found = new LinkedHashSet<>();
@@ -82,7 +87,7 @@ public final class GraphTypes {
     }
 
     private void followClass(Class<?> type, String where) {
-        boolean simple = type.isPrimitive() || type == String.class;
+        boolean simple = type.isPrimitive() || type == String.class || type == Integer.class || type == Long.class;
         if (simple || outside.stream().anyMatch(each -> each.isAssignableFrom(type))) {
             return;
         }
@@ -95,7 +100,7 @@ public final class GraphTypes {
         } else if (type == List.class) {
             found.addAll(
                     List.of(ArrayList.class, List.of().getClass(), List.of(1).getClass()));
-        } else if (type == BitSet.class || type.isEnum()) {
+        } else if (COLLECTIONS.contains(type) || type.isEnum()) {
             found.add(type);
         } else if (type.isArray()) {
             found.add(type);

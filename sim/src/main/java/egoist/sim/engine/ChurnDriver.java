@@ -11,13 +11,20 @@ final class ChurnDriver {
     private final EventQueue queue;
     private final Population population;
     private final Delivery delivery;
+    private final @Nullable MessageSpreading spreading;
     /**
      * The schedule of upcoming joins and departures, which this class keeps current for the fast path (the engine's
      * shortcuts for predictable messages); null if the fast path is off.
      */
     private final @Nullable ChurnSchedule schedule;
 
-    ChurnDriver(List<ChurnEvent> churn, EventQueue queue, Population population, Delivery delivery) {
+    ChurnDriver(
+            List<ChurnEvent> churn,
+            EventQueue queue,
+            Population population,
+            Delivery delivery,
+            @Nullable MessageSpreading spreading) {
+        this.spreading = spreading;
         this.churn = churn;
         this.queue = queue;
         this.population = population;
@@ -62,6 +69,9 @@ final class ChurnDriver {
         OverlayPeer peer = population.begin(id);
         if (peer != null) {
             delivery.forget(id);
+            if (spreading != null) {
+                spreading.joined(id);
+            }
             peer.start();
         }
         settled(id);
@@ -74,6 +84,9 @@ final class ChurnDriver {
     void depart(int id, boolean gracefully) {
         if (population.depart(id, gracefully)) {
             delivery.forget(id);
+            if (spreading != null) {
+                spreading.left(id);
+            }
             settled(id);
         }
     }

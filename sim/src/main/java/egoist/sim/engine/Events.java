@@ -21,6 +21,8 @@ final class Events {
      */
     static final int CHURN = 34;
 
+    // The codes 35 to 38 belong to MessageSpreading.
+
     private Events() {}
 
     /** Encodes the arrival of the message that {@link InFlight} stores in a slot. The two ids take 16 bits each. */

@@ -3,16 +3,19 @@ package egoist.sim.engine;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.engine.internal.RunConditions;
+import egoist.sim.messages.internal.MessagePlan;
 import egoist.sim.network.LinkCosts;
 import egoist.sim.network.TrueCosts;
 import egoist.sim.network.World;
 import egoist.sim.random.SeedStreams;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The inputs of a simulation. They determine the whole run.
  *
  * @param truth the true cost of each possible link; visible to observers but never to peers
  * @param oddConfig for peers with an odd id: {@code config}, or the same with another degree
+ * @param messages the messages that peers publish; null if there are none
  * @hidden
  */
 @Internal
@@ -23,7 +26,20 @@ public record Setting(
         LinkCosts truth,
         SeedStreams seeds,
         SimulatorOptions options,
-        PeerConfig oddConfig) {
+        PeerConfig oddConfig,
+        @Nullable MessagePlan messages) {
+    /** Creates a setting without messages. */
+    public Setting(
+            PeerConfig config,
+            int peers,
+            Underlay underlay,
+            LinkCosts truth,
+            SeedStreams seeds,
+            SimulatorOptions options,
+            PeerConfig oddConfig) {
+        this(config, peers, underlay, truth, seeds, options, oddConfig, null);
+    }
+
     /** Creates a setting in which all peers have the same configuration. */
     public Setting(
             PeerConfig config,
@@ -44,7 +60,12 @@ public record Setting(
     public Setting withOddDegree(int degree) {
         return degree == config.degree()
                 ? this
-                : new Setting(config, peers, underlay, truth, seeds, options, config.withDegree(degree));
+                : new Setting(config, peers, underlay, truth, seeds, options, config.withDegree(degree), messages);
+    }
+
+    /** Returns a copy of this setting in which peers publish messages, or none if the plan is null. */
+    public Setting withMessages(@Nullable MessagePlan plan) {
+        return new Setting(config, peers, underlay, truth, seeds, options, oddConfig, plan);
     }
 
     /**

@@ -14,6 +14,7 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.sim.engine.internal.ObservedPeers;
 import egoist.sim.engine.internal.PeerView;
+import egoist.sim.measure.Measured;
 import egoist.sim.measure.internal.DeliveryCosts;
 import egoist.sim.network.LinkCosts;
 import egoist.sim.network.World;
@@ -55,6 +56,7 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
     private final TraceHash trace;
     private final Population population;
     private final Delivery delivery;
+    private final @Nullable MessageSpreading spreading;
     private final ChurnDriver churnDriver;
     private final DecisionTickets tickets;
     private final DecisionExecutor decisions;
@@ -110,7 +112,8 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
         this.trace = state.trace();
         this.population = state.population();
         this.delivery = state.delivery();
-        this.churnDriver = new ChurnDriver(options.churn(), queue, population, delivery);
+        this.spreading = state.spreading();
+        this.churnDriver = new ChurnDriver(options.churn(), queue, population, delivery, spreading);
         this.tickets = state.tickets();
         this.decisions = new DecisionExecutor(policy, options.threads(), tickets);
         this.rewirings = state.rewirings();
@@ -119,7 +122,7 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
 
     /** Returns all mutable state, for a checkpoint. */
     SimulatorState state() {
-        return new SimulatorState(queue, trace, population, delivery, tickets, rewirings, events);
+        return new SimulatorState(queue, trace, population, delivery, tickets, rewirings, spreading, events);
     }
 
     /** Returns the network model, which is derived from the setting and not saved in checkpoints. */
@@ -234,12 +237,17 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
             case Events.DECIDED -> decisions.peer(value);
             case Events.FIRST_JOIN -> value;
             case Events.CHURN -> churnDriver.peer(value);
-            default -> width.peer(event);
+            // The spreading of messages handles pauses itself.
+            default -> MessageSpreading.handles(slot) ? width.roster() : width.peer(event);
         };
     }
 
     private void handleControl(int slot, long event) {
         int value = Events.value(event);
+        if (spreading != null && MessageSpreading.handles(slot)) {
+            spreading.handle(slot, value);
+            return;
+        }
         switch (slot) {
             case Events.DECIDED -> decided(value);
             case Events.FIRST_JOIN -> churnDriver.join(value);
@@ -301,7 +309,8 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
                 problem.algebra(),
                 (from, to) -> truth.cost(from, to, now),
                 options.claims()::relays);
-        return problem.withCosts(real, problem.linkCosts());
+        WiringProblem timed = problem.withCosts(real, problem.linkCosts());
+        return spreading == null ? timed : spreading.withDeliveries(timed);
     }
 
     boolean opensBothWays(int id) {
@@ -318,6 +327,9 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
 
     void floodTargetsChanged(int id) {
         delivery.floodTargetsChanged(id);
+        if (spreading != null) {
+            spreading.linksChanged(id);
+        }
     }
 
     double load(int id) {
@@ -403,6 +415,12 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
     @Override
     public Carriage carriage() {
         return new LiveOverlay(this);
+    }
+
+    /** Returns the measures of the published messages. It must be called once, at the end of the run. */
+    @Override
+    public List<Measured> measures() {
+        return spreading == null ? List.of() : spreading.finish();
     }
 
     /** Returns the number of peers whose decisions changed a link since the last sample. */

@@ -1,5 +1,8 @@
 package egoist.sim.engine;
 
+import egoist.sim.messages.internal.MessagePlan;
+import org.jspecify.annotations.Nullable;
+
 /** All mutable state of a simulation. Everything else can be rebuilt from its {@link Setting}. */
 record SimulatorState(
         EventQueue queue,
@@ -8,6 +11,7 @@ record SimulatorState(
         Delivery delivery,
         DecisionTickets tickets,
         RewiringCounter rewirings,
+        @Nullable MessageSpreading spreading,
         long events) {
 
     /** Returns the initial state. */
@@ -22,6 +26,9 @@ record SimulatorState(
         Delivery delivery = partial
                 ? new DirectDelivery(simulator, setting, queue, trace, population, network)
                 : new MessageDelivery(simulator, setting, queue, trace, population, network, deferred);
-        return new SimulatorState(queue, trace, population, delivery, new DecisionTickets(), rewirings, 0);
+        MessagePlan plan = setting.messages();
+        MessageSpreading spreading =
+                plan == null ? null : new MessageSpreading(plan, setting, queue, population, network);
+        return new SimulatorState(queue, trace, population, delivery, new DecisionTickets(), rewirings, spreading, 0);
     }
 }

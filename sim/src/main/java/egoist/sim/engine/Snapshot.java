@@ -5,6 +5,8 @@ import egoist.protocol.OverlayPeer;
 import egoist.protocol.Peer;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.forwarding.ForwardingRule;
+import egoist.protocol.forwarding.internal.SpreadEnvironment;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.overlay.AnnouncementArray;
 import egoist.protocol.overlay.AnnouncementStore;
@@ -12,10 +14,12 @@ import egoist.protocol.partial.internal.PartialPeer;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.ForwardingPolicy;
+import egoist.protocol.policy.internal.ObservedDeliveries;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.checkpoint.GraphCodec;
 import egoist.sim.checkpoint.GraphTypes;
 import egoist.sim.group.internal.MixedPolicy;
+import egoist.sim.messages.internal.MessagePlan;
 import egoist.sim.misbehaviour.Claims;
 import egoist.sim.random.SeedStreams;
 import java.io.IOException;
@@ -114,6 +118,10 @@ public final class Snapshot<T> {
                 Memory.NONE));
         external.addAll(simulator.groupConfigs().all());
         external.addAll(simulator.groupConfigs().ownPartnerships());
+        MessagePlan messages = setting.messages();
+        if (messages != null) {
+            external.add(messages.load().rule());
+        }
         return new GraphCodec(types(), external);
     }
 
@@ -122,7 +130,7 @@ public final class Snapshot<T> {
      * policy.
      */
     private GraphTypes types() {
-        List<Class<?>> memories = new ArrayList<>();
+        List<Class<?>> memories = new ArrayList<>(List.of(ObservedDeliveries.class));
         WiringPolicy policy = setting.config().policy();
         for (WiringPolicy part : MixedPolicy.parts(policy)) {
             for (Class<?> inner : ForwardingPolicy.unwrap(part).getClass().getDeclaredClasses()) {
@@ -136,9 +144,10 @@ public final class Snapshot<T> {
                 .outside(PeerConfig.Joining.class, PeerConfig.Probing.class, PeerConfig.Partnership.class)
                 .outside(
                         PeerConfig.Announcing.class, PeerConfig.Rewiring.class, PeerConfig.Auditing.class, Claims.class)
-                .outside(PeerConfig.Coordinates.class)
+                .outside(ForwardingRule.class, PeerConfig.Coordinates.class)
                 .stand(Environment.class, List.of(SimEnvironment.class))
                 .stand(OverlayPeer.class, List.of(Peer.class, PartialPeer.class))
+                .stand(SpreadEnvironment.class, List.of(SpreadingPeer.class))
                 .stand(RandomGenerator.class, List.of(SplitMix64.class))
                 .stand(Memory.class, memories)
                 .stand(AnnouncementStore.class, List.of(AnnouncementArray.class, LinkStateTable.Row.class))

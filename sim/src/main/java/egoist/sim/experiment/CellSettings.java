@@ -7,6 +7,7 @@ import egoist.sim.engine.Setting;
 import egoist.sim.engine.SimulatorOptions;
 import egoist.sim.fault.FaultModels;
 import egoist.sim.measure.CostTable;
+import egoist.sim.messages.internal.MessagePlan;
 import egoist.sim.misbehaviour.Claims;
 import egoist.sim.network.internal.PeerResolver;
 import egoist.sim.scenario.Scenario;
@@ -15,7 +16,8 @@ import egoist.sim.scenario.Scenario;
  * The inputs of a cell whose peers exchange messages. They are the same in the modes protocol and live.
  *
  * @param actual the run that the scenario describes
- * @param honest the same run without misbehaviour and without the audits against it
+ * @param honest the same run without misbehaviour and without the audits against it. It has messages only if they
+ *     affect the links
  */
 record CellSettings(Setting actual, Setting honest) {
     static CellSettings of(Scenario scenario, Cell cell, Worlds.Shared shared, int threads) {
@@ -39,9 +41,21 @@ record CellSettings(Setting actual, Setting honest) {
                 .withQuick(scenario.quick());
         Claims claims = shared.groups.claims(scenario.misbehaviour(), cell.peers(), shared.seeds);
         PeerConfig audited = scenario.misbehaviour().audited(config);
+        MessagePlan messages = scenario.publishes()
+                ? new MessagePlan(
+                        scenario.messages(),
+                        shared.world,
+                        shared.groups,
+                        shared.seeds,
+                        timing.warmupMicros(),
+                        timing.durationMicros())
+                : null;
         return new CellSettings(
                 Setting.of(audited, shared.world, shared.seeds, options.withClaims(claims))
-                        .withOddDegree(oddDegree),
-                Setting.of(config, shared.world, shared.seeds, options).withOddDegree(oddDegree));
+                        .withOddDegree(oddDegree)
+                        .withMessages(messages),
+                Setting.of(config, shared.world, shared.seeds, options)
+                        .withOddDegree(oddDegree)
+                        .withMessages(policy.observesDeliveries() ? messages : null));
     }
 }

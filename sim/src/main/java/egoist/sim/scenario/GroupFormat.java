@@ -61,13 +61,13 @@ final class GroupFormat {
                         null,
                         0.1,
                         1e6,
-                        "uplink rate of the group's peers in Mbit/s, for the application propagation")),
+                        "uplink rate of the group's peers in Mbit/s, for messages and the application propagation")),
                 optional(Parameter.number(
                         "downlink-mbps",
                         null,
                         0.1,
                         1e6,
-                        "downlink rate of the group's peers in Mbit/s, for the application propagation")),
+                        "downlink rate of the group's peers in Mbit/s, for messages and the application propagation")),
                 optional(Parameter.duration(
                         "access",
                         null,

@@ -74,6 +74,12 @@ final class PeerNotes {
                 .filter(Propagation.class::isInstance)
                 .flatMap(application -> ((Propagation) application).sending().places().entrySet().stream())
                 .forEach(named -> regions("'" + named.getKey() + "'", named.getValue(), world));
+        if (scenario.publishes()) {
+            scenario.messages()
+                    .sending()
+                    .places()
+                    .forEach((key, named) -> regions("'messages." + key + "'", named, world));
+        }
     }
 
     private void group(Group group, SeedWorld world) {

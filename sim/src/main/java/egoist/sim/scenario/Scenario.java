@@ -15,6 +15,7 @@ import egoist.sim.data.FileSummary;
 import egoist.sim.fault.Fault;
 import egoist.sim.game.GameConfig;
 import egoist.sim.group.internal.Groups;
+import egoist.sim.messages.internal.MessageLoad;
 import egoist.sim.misbehaviour.Misbehaviour;
 import egoist.sim.network.Network;
 import egoist.sim.policy.internal.PolicyProfile;
@@ -60,6 +61,7 @@ import org.immutables.value.Value;
  * @param text the text of the file, without overrides
  * @param settings every effective value and its origin
  * @param groups the groups of peers with their own settings
+ * @param messages the {@code messages:} block; see {@link #publishes}
  * @hidden
  */
 @Internal
@@ -93,7 +95,8 @@ public record Scenario(
         List<FileSummary> data,
         String text,
         List<Setting> settings,
-        Groups groups) {
+        Groups groups,
+        MessageLoad messages) {
 
     /**
      * An entry that the scenario selects from a registry, such as a policy or a metric, together with the object
@@ -140,6 +143,70 @@ public record Scenario(
         files = List.copyOf(files);
         data = List.copyOf(data);
         settings = List.copyOf(settings);
+    }
+
+    /** Creates a scenario without messages. */
+    public Scenario(
+            String name,
+            String description,
+            List<Assertion> assertions,
+            boolean simulated,
+            boolean floods,
+            List<Integer> peers,
+            List<Integer> degrees,
+            List<Chosen<Metric>> metrics,
+            List<Chosen<WiringPolicy>> policies,
+            Preference preference,
+            long penalty,
+            int seeds,
+            long seed,
+            Network network,
+            GameConfig game,
+            Parameters protocol,
+            Timing timing,
+            boolean quick,
+            ChurnModel churn,
+            List<Fault> faults,
+            Misbehaviour misbehaviour,
+            List<Application> applications,
+            List<Axis> axes,
+            Condition where,
+            List<Path> files,
+            List<FileSummary> data,
+            String text,
+            List<Setting> settings,
+            Groups groups) {
+        this(
+                name,
+                description,
+                assertions,
+                simulated,
+                floods,
+                peers,
+                degrees,
+                metrics,
+                policies,
+                preference,
+                penalty,
+                seeds,
+                seed,
+                network,
+                game,
+                protocol,
+                timing,
+                quick,
+                churn,
+                faults,
+                misbehaviour,
+                applications,
+                axes,
+                where,
+                files,
+                data,
+                text,
+                settings,
+                groups,
+                MessageLoad.NONE);
     }
 
     /** Creates a scenario without groups. */
@@ -231,6 +298,11 @@ public record Scenario(
                 .map(Chosen::label)
                 .findFirst()
                 .orElse("");
+    }
+
+    /** Returns whether peers publish messages. They never do in a game. */
+    public boolean publishes() {
+        return simulated && messages.publishes();
     }
 
     /** Returns the policies to compare, followed by those that groups name. */

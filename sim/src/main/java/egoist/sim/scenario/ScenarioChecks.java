@@ -54,6 +54,7 @@ final class ScenarioChecks {
         coordinates(scenario, "protocol", problems);
         FaultChecks.check(scenario, problems);
         FloodChecks.check(scenario, problems);
+        MessagesBlock.check(scenario, problems);
         LiveChecks.check(scenario, problems);
         misbehaviour(scenario, problems);
         GroupChecks.check(scenario, problems);

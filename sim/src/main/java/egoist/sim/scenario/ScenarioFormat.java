@@ -165,6 +165,7 @@ public final class ScenarioFormat {
                         registries.applications().names().iterator().next(),
                         false,
                         "applications to evaluate on the final wirings; results go to measures.csv"),
+                MessagesBlock.key(),
                 Key.block(
                         "misbehaviour",
                         Shape.Block.of(Misbehaviour.parameters()),

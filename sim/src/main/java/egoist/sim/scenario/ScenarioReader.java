@@ -187,6 +187,7 @@ public final class ScenarioReader {
         problems.addAll(GroupWorldChecks.problems(scenario, section.value(), point));
         problems.addAll(ApplicationChecks.problems(scenario, section.value()));
         problems.addAll(ViewChecks.problems(scenario, section.value(), point));
+        problems.addAll(MessagesBlock.problems(scenario, section.value()));
         checkAssertedPolicies(scenario, section.value(), problems);
         return problems.isEmpty() ? Checked.of(scenario) : Checked.failed(problems);
     }
@@ -249,7 +250,8 @@ public final class ScenarioReader {
                         .toList(),
                 text,
                 settings,
-                groups);
+                groups,
+                MessagesBlock.read(section));
     }
 
     private List<Application> applications(Section section) {

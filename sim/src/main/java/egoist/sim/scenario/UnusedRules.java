@@ -60,6 +60,7 @@ final class UnusedRules {
         rules.mode();
         rules.view();
         rules.network();
+        rules.messages();
         rules.misbehaviour();
         rules.protocol();
         rules.policies();
@@ -124,6 +125,18 @@ final class UnusedRules {
                     "it needs 'choose: virtual'");
         }
         unless(!is("network.latency.choose", "first"), "'choose: first'", "network.latency.(coverage|apart)", "");
+    }
+
+    private void messages() {
+        unless(
+                scenario.simulated(),
+                "mode game",
+                "messages",
+                "the application propagation spreads messages on its final links");
+        unless(scenario.publishes(), "a run without messages", "messages\\.(?!rate).*", "set 'messages.rate'");
+        if (scenario.publishes()) {
+            partly("the choice of the messages' sources", "preferences", "all sources publish equally often");
+        }
     }
 
     private void misbehaviour() {
@@ -234,7 +247,7 @@ final class UnusedRules {
         boolean sized = scenario.applications().stream()
                 .anyMatch(each -> each instanceof Propagation propagation && propagation.kbytes() > 0);
         unless(
-                sized,
+                sized || scenario.publishes(),
                 "a run without the size of a message",
                 "groups\\.[^.]+\\.(up|down)link-mbps",
                 "set 'applications: {application: propagation, message-kbytes: ...}'");

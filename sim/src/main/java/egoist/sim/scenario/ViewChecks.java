@@ -10,6 +10,7 @@ import egoist.protocol.policy.FullMesh;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.engine.Simulator;
 import egoist.sim.group.internal.Group;
+import egoist.sim.messages.internal.MessageLoad;
 import egoist.sim.sweep.Point;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -94,6 +95,13 @@ final class ViewChecks {
         }
         settings(protocol);
         policies();
+        if (scenario.publishes() && scenario.messages().rule().needsOverlay()) {
+            refuse(
+                    section.section(MessageLoad.KEY),
+                    ForwardingKey.NAME,
+                    "this forwarding rule cannot run: it needs the links of all peers",
+                    "choose another rule, such as 'messages.forwarding: gossip'");
+        }
         if (scenario.misbehaviour().audit() != PeerConfig.Audit.NONE) {
             refuse(section.section("misbehaviour"), "audit", "an audit checks announced link state", "remove 'audit'");
         }

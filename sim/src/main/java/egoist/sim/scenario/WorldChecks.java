@@ -3,6 +3,7 @@ package egoist.sim.scenario;
 import egoist.config.ConfigCodes;
 import egoist.config.KeyPath;
 import egoist.config.Nearest;
+import egoist.config.Origin;
 import egoist.config.Problem;
 import egoist.config.Section;
 import egoist.protocol.metric.Metric;
@@ -12,6 +13,7 @@ import egoist.sim.application.propagation.Propagation;
 import egoist.sim.churn.ChurnModel;
 import egoist.sim.churn.internal.NodeChurn;
 import egoist.sim.group.internal.Group;
+import egoist.sim.messages.internal.MessageLoad;
 import egoist.sim.network.Network;
 import egoist.sim.network.Place;
 import egoist.sim.network.Placement;
@@ -100,10 +102,27 @@ final class WorldChecks {
                 propagation
                         .sending()
                         .places()
-                        .forEach((key, named) -> rates(key, named, section, application, problems));
+                        .forEach((key, named) -> rates(
+                                named,
+                                section.origin("applications", application, key),
+                                KeyPath.ROOT
+                                        .child("applications")
+                                        .child(application)
+                                        .child(key),
+                                problems));
             } else if (scenario.applications().get(i) instanceof Eclipse eclipse) {
                 attackers(eclipse.group(), section, i, problems);
             }
+        }
+        if (scenario.publishes()) {
+            scenario.messages()
+                    .sending()
+                    .places()
+                    .forEach((key, named) -> rates(
+                            named,
+                            section.section(MessageLoad.KEY).origin(key),
+                            KeyPath.ROOT.child(MessageLoad.KEY).child(key),
+                            problems));
         }
         if (scenario.where() == Condition.ALL) {
             for (int i = 0; i < scenario.policies().size(); i++) {
@@ -119,7 +138,7 @@ final class WorldChecks {
      * Checks that the regions and places in a list of uplink or downlink rates exist. A region may have no peers, since a small
      * sample can miss it.
      */
-    private void rates(String key, List<String> named, Section section, int application, List<Problem> problems) {
+    private void rates(List<String> named, Origin origin, KeyPath path, List<Problem> problems) {
         if (named.isEmpty()) {
             return;
         }
@@ -147,8 +166,8 @@ final class WorldChecks {
                 help.add(known.isEmpty() ? "this network has no locations for its peers" : "allowed: " + allowed);
                 problems.add(Problem.of(
                         ScenarioCodes.NO_SUCH_PLACE,
-                        section.origin("applications", application, key),
-                        KeyPath.ROOT.child("applications").child(application).child(key),
+                        origin,
+                        path,
                         "no peer is located in '" + name + "'",
                         help.toArray(String[]::new)));
             }

@@ -87,7 +87,7 @@ public final class CellKeys {
     private String settings(Scenario scenario) throws IOException {
         StringBuilder text = new StringBuilder(build).append('\n').append(data.text(scenario.files()));
         for (Setting setting : scenario.settings()) {
-            if (!GRID_SETTINGS.matcher(setting.path()).matches() && !addsNothing(setting)) {
+            if (!GRID_SETTINGS.matcher(setting.path()).matches() && !addsNothing(scenario, setting)) {
                 text.append(setting.path()).append('=').append(setting.value()).append('\n');
             }
         }
@@ -98,8 +98,9 @@ public final class CellKeys {
      * Returns whether a setting can be left out, so that scenarios of earlier versions keep their keys. The effect of
      * {@code protocol.defaults} is in the values of the other settings.
      */
-    private static boolean addsNothing(Setting setting) {
-        return setting.path().equals("protocol.defaults")
+    private static boolean addsNothing(Scenario scenario, Setting setting) {
+        return (!scenario.publishes() && setting.path().startsWith("messages."))
+                || setting.path().equals("protocol.defaults")
                 || (setting.path().equals(SpeedUp.KEY) && Double.parseDouble(setting.value()) == 1);
     }
 

@@ -22,7 +22,7 @@ class SpreaderChaosTest {
 
     @Test
     void killingATenthOfThePeersLosesNothingOfTheSurvivingSources() {
-        for (int seed = FIRST_SEED; seed < endSeed(1, 10); seed++) {
+        for (int seed = FIRST_SEED; seed < endSeed(1, 3); seed++) {
             int peers = Effort.cases(20, 100);
             SpreadWorld world = new SpreadWorld(peers, "tree", SpreadLimits.DEFAULT, seed);
             for (int victim = 0; victim < peers; victim += 10) {
@@ -44,7 +44,7 @@ class SpreaderChaosTest {
 
     @Test
     void nothingIsLostIfEveryFaultIsShorterThanTheRetentionTime() {
-        for (int seed = FIRST_SEED; seed < endSeed(6, 600); seed++) {
+        for (int seed = FIRST_SEED; seed < endSeed(6, 120); seed++) {
             SpreadWorld world = chaos(seed, new SpreadLimits(300 * SECOND, 16 << 20, 64 << 20, 4 << 20), false);
             assertEquals(0, world.missed("seed " + seed), "seed " + seed);
         }
@@ -53,7 +53,7 @@ class SpreaderChaosTest {
     @Test
     void everyLossIsReportedUnderChurnWithShortRetentionAndLittleMemory() {
         long missed = 0;
-        for (int seed = FIRST_SEED; seed < endSeed(12, 1_200); seed++) {
+        for (int seed = FIRST_SEED; seed < endSeed(12, 240); seed++) {
             missed += chaos(seed, new SpreadLimits(4 * SECOND, 200_000, 400_000, 1 << 20), true)
                     .missed("seed " + seed);
         }

@@ -1,0 +1,232 @@
+package egoist.sim.engine;
+
+import egoist.protocol.forwarding.ForwardingRule;
+import egoist.protocol.forwarding.internal.Packet;
+import egoist.protocol.forwarding.internal.SpreadLimits;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.Discovering;
+import egoist.protocol.random.SplitMix64;
+import egoist.sim.measure.Measured;
+import egoist.sim.messages.internal.DeliveryLog;
+import egoist.sim.messages.internal.MessagePlan;
+import egoist.sim.messages.internal.MessageSchedule;
+import egoist.sim.misbehaviour.Claims;
+import egoist.sim.network.internal.SendingModel;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Publishes a scenario's messages and carries their packets. Each online peer has a {@link SpreadingPeer} beside it,
+ * from the first message that it meets. Packets pass through the {@link SendingModel}; control traffic does not, because
+ * a node never makes it wait behind messages.
+ */
+final class MessageSpreading {
+    /** Event type code: the next message is due. */
+    static final int PUBLISH = 35;
+    /** Event type code: the model of sending has a step due. */
+    static final int TRANSMIT = 36;
+    /** Event type code: the timer of the peer in the event's value may be due. */
+    static final int EXPIRE = 37;
+    /** Event type code: the peer in the event's value has other partners, or resumes after a pause. */
+    static final int RESUME = 38;
+
+    private static final long OFFLINE = -1;
+    /** The number of times that TCP sends a packet before the connection counts as broken. */
+    private static final int ATTEMPTS = 6;
+
+    private static final long MIN_RETRANSMIT_MICROS = 1_000;
+
+    final EventQueue queue;
+    final Population population;
+    final DeliveryLog log;
+    final ForwardingRule rule;
+    final SpreadLimits limits;
+    final Claims claims;
+    final TopologyCache topologies = new TopologyCache();
+
+    private final Network network;
+    private final MessageSchedule schedule;
+    private final SendingModel<Envelope> model;
+    /** The peers whose policies score real deliveries. */
+    private final BitSet scoring = new BitSet();
+
+    private final long fromMicros;
+    private final int bytes;
+    private final long seed;
+    private final long[] joinedMicros;
+    private final int[] incarnations;
+    private final @Nullable SpreadingPeer[] peers;
+    /** The time of the earliest queued {@link #TRANSMIT} event. */
+    private long transmitMicros = SendingModel.IDLE;
+
+    /** A packet on its way. */
+    record Envelope(int from, int incarnation, int to, Packet packet) {}
+
+    MessageSpreading(MessagePlan plan, Setting setting, EventQueue queue, Population population, Network network) {
+        this.queue = queue;
+        this.population = population;
+        this.network = network;
+        this.claims = setting.options().claims();
+        this.fromMicros = plan.load().fromMicros();
+        WiringPolicy policy = setting.config().policy();
+        for (int id = 0; policy.observesDeliveries() && id < setting.peers(); id++) {
+            Discovering needs = Discovering.in(policy.forPeer(id));
+            scoring.set(
+                    id,
+                    needs != null && needs.discovery(setting.config().degree()).deliveries());
+        }
+        this.rule = plan.load().rule();
+        this.limits = plan.load().limits();
+        this.bytes = plan.load().bytes();
+        this.schedule = plan.schedule();
+        this.log = plan.log();
+        this.model = new SendingModel<>(plan.sending());
+        this.seed = plan.seeds().seed("forwarding", 0);
+        this.peers = new @Nullable SpreadingPeer[population.size()];
+        this.incarnations = new int[population.size()];
+        this.joinedMicros = new long[population.size()];
+        Arrays.fill(joinedMicros, OFFLINE);
+        scheduleNext();
+    }
+
+    /** Returns whether an event type code is one of this class. */
+    static boolean handles(int code) {
+        return code >= PUBLISH && code <= RESUME;
+    }
+
+    void joined(int id) {
+        joinedMicros[id] = queue.nowMicros();
+        incarnations[id]++;
+        log.joined(id, queue.nowMicros());
+    }
+
+    void left(int id) {
+        if (joinedMicros[id] != OFFLINE) {
+            joinedMicros[id] = OFFLINE;
+            peers[id] = null;
+            model.disconnect(queue.nowMicros(), id);
+            log.left(id, queue.nowMicros());
+        }
+    }
+
+    /** Reports that a peer's links have changed. They are read after the peer has finished its current input. */
+    void linksChanged(int id) {
+        SpreadingPeer peer = peers[id];
+        if (peer != null && peer.markStale()) {
+            queue.push(queue.nowMicros(), Events.of(RESUME, id));
+        }
+    }
+
+    /** Returns the problem with real deliveries, if its peer's policy scores them and publishing has started. */
+    WiringProblem withDeliveries(WiringProblem problem) {
+        boolean real = scoring.get(problem.self()) && queue.nowMicros() >= fromMicros;
+        return real ? online(problem.self()).withDeliveries(problem) : problem;
+    }
+
+    void handle(int code, int id) {
+        switch (code) {
+            case PUBLISH -> publish();
+            case TRANSMIT -> transmit();
+            default -> {
+                SpreadingPeer peer = peers[id];
+                if (peer != null && !postponed(peer)) {
+                    peer.catchUp();
+                }
+            }
+        }
+        if (model.nextMicros() < transmitMicros) {
+            transmitMicros = Math.max(model.nextMicros(), queue.nowMicros());
+            queue.push(transmitMicros, Events.of(TRANSMIT, 0));
+        }
+    }
+
+    /** Returns whether a peer is paused, and makes sure that it catches up afterwards. */
+    private boolean postponed(SpreadingPeer peer) {
+        long until = network.pausedUntilMicros(peer.id, queue.nowMicros());
+        if (until > queue.nowMicros() && until != peer.resumeMicros && until != Long.MAX_VALUE) {
+            peer.resumeMicros = until;
+            queue.push(until, Events.of(RESUME, peer.id));
+        }
+        return until > queue.nowMicros();
+    }
+
+    private SpreadingPeer online(int id) {
+        SpreadingPeer peer = peers[id];
+        if (peer == null) {
+            long own = SplitMix64.mix(seed + id);
+            peer = new SpreadingPeer(this, id, incarnations[id], joinedMicros[id], own, scoring.get(id));
+            peers[id] = peer;
+        }
+        return peer;
+    }
+
+    private void publish() {
+        long now = queue.nowMicros();
+        int source = schedule.take(
+                id -> population.present(id) && !population.leaves(id) && network.pausedUntilMicros(id, now) <= now);
+        if (source != MessageSchedule.NOBODY) {
+            online(source).publish(bytes);
+        }
+        scheduleNext();
+    }
+
+    private void scheduleNext() {
+        if (schedule.nextMicros() != MessageSchedule.END) {
+            queue.push(schedule.nextMicros(), Events.of(PUBLISH, 0));
+        }
+    }
+
+    private void transmit() {
+        long now = queue.nowMicros();
+        transmitMicros = now >= transmitMicros ? SendingModel.IDLE : transmitMicros;
+        for (Envelope envelope = model.poll(now); envelope != null; envelope = model.poll(now)) {
+            SpreadingPeer sender = peers[envelope.from()];
+            if (sender != null && sender.incarnation == envelope.incarnation() && sender.acknowledged(envelope)) {
+                queue.push(now, Events.of(RESUME, sender.id));
+            }
+            if (population.present(envelope.to())) {
+                SpreadingPeer receiver = online(envelope.to());
+                if (postponed(receiver)) {
+                    receiver.hold(envelope);
+                } else {
+                    receiver.receive(envelope);
+                }
+            }
+        }
+    }
+
+    /**
+     * Sends a packet, and returns whether it will arrive. Messages travel over TCP, so a lost packet is sent again after
+     * a round trip and delays those behind it. It is dropped only if all attempts fail, as in a partition.
+     */
+    boolean send(Envelope envelope) {
+        long now = queue.nowMicros();
+        int from = envelope.from();
+        int to = envelope.to();
+        Packet packet = envelope.packet();
+        log.sent(
+                packet instanceof Packet.Piece ? DeliveryLog.Sent.PAYLOAD : DeliveryLog.Sent.NOTICES,
+                packet.wireBytes(),
+                now);
+        // Loss depends on the time, so the chunks of one message must not all use the same.
+        long first = now + (packet instanceof Packet.Piece piece ? piece.index() : 0);
+        long back = Math.max(0, network.faultFreeDelayMicros(to, from));
+        long roundTrip = Math.max(MIN_RETRANSMIT_MICROS, 2 * back);
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            long delay = network.delayMicros(from, to, first + attempt * roundTrip);
+            if (delay != Network.LOST) {
+                model.send(now, from, to, packet.wireBytes(), attempt * roundTrip + delay, back, envelope);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the measures of the messages. It must be called once, at the end of the run. */
+    List<Measured> finish() {
+        return log.finish(queue.nowMicros());
+    }
+}

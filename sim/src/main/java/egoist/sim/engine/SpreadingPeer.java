@@ -1,0 +1,282 @@
+package egoist.sim.engine;
+
+import egoist.protocol.OverlayPeer;
+import egoist.protocol.Peer;
+import egoist.protocol.forwarding.Topology;
+import egoist.protocol.forwarding.internal.Batch;
+import egoist.protocol.forwarding.internal.Packet;
+import egoist.protocol.forwarding.internal.PartnerSet;
+import egoist.protocol.forwarding.internal.SpreadEnvironment;
+import egoist.protocol.forwarding.internal.Spreader;
+import egoist.protocol.metric.PathAlgebra;
+import egoist.protocol.overlay.Wiring;
+import egoist.protocol.partial.internal.PartialPeer;
+import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.ArrivalLog;
+import egoist.protocol.policy.internal.ObservedDeliveries;
+import egoist.protocol.random.SplitMix64;
+import egoist.sim.engine.MessageSpreading.Envelope;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Drives the {@link Spreader} of one incarnation of a simulated peer. */
+final class SpreadingPeer implements SpreadEnvironment {
+    /** The bytes that may be under way to one partner, like the largest send buffer of Linux. */
+    private static final int BUFFER_BYTES = 4 << 20;
+
+    /** The costs of links, and in-links that carry no announcements, are read again after this time. */
+    private static final long REFRESH_MICROS = 1_000_000;
+
+    private static final long NEVER = Long.MAX_VALUE;
+
+    final int id;
+    final int incarnation;
+    /** The end of the latest pause for which an event is queued. */
+    long resumeMicros;
+
+    private final MessageSpreading spreading;
+    private final Spreader spreader;
+    /** The connections with bytes under way. */
+    private final List<Connection> connections = new ArrayList<>(0);
+    /** The packets that arrived during a pause. */
+    private final List<Envelope> held = new ArrayList<>(0);
+
+    /** Whether the peer's policy scores deliveries. */
+    private final boolean scores;
+    /** The deliveries that a peer with a full view scores. One with a partial view keeps its own log. */
+    private final @Nullable ArrivalLog arrivals;
+
+    private Wiring neighbours = Wiring.EMPTY;
+    private long wakeMicros = NEVER;
+    private long refreshMicros;
+    private boolean stale;
+    private transient long topologyDigest;
+    private transient @Nullable Topology topology;
+
+    private static final class Connection {
+        final int partner;
+        int bytes;
+        /** Whether the spreader waits for room. */
+        boolean blocked;
+
+        Connection(int partner) {
+            this.partner = partner;
+        }
+    }
+
+    SpreadingPeer(MessageSpreading spreading, int id, int incarnation, long startedMicros, long seed, boolean scores) {
+        this.spreading = spreading;
+        this.id = id;
+        this.incarnation = incarnation;
+        this.spreader = new Spreader(id, incarnation, startedMicros, spreading.rule, spreading.limits, this, seed);
+        this.scores = scores;
+        this.arrivals = scores && peer() instanceof Peer ? new ArrivalLog() : null;
+    }
+
+    private OverlayPeer peer() {
+        return Objects.requireNonNull(spreading.population.machine(id));
+    }
+
+    /** Records that the partners have changed, and returns whether that is news. */
+    boolean markStale() {
+        boolean news = !stale;
+        stale = true;
+        return news;
+    }
+
+    private void refresh() {
+        if (stale || nowMicros() >= refreshMicros) {
+            stale = false;
+            refreshMicros = nowMicros() + REFRESH_MICROS;
+            OverlayPeer peer = peer();
+            spreader.setPartners(
+                    peer instanceof PartialPeer partial
+                            ? partners(partial)
+                            : ((Peer) peer).partnerSet(partner -> true));
+            if (arrivals != null) {
+                if (peer.wiring().linksNotIn(neighbours) > 0) {
+                    arrivals.skipAll();
+                }
+                neighbours = peer.wiring();
+            }
+        }
+    }
+
+    private PartnerSet partners(PartialPeer peer) {
+        Wiring carrying = peer.carrying();
+        int[] ids = IntStream.concat(
+                        Arrays.stream(carrying.toArray()),
+                        Arrays.stream(peer.allPartners()).filter(partner -> !carrying.contains(partner)))
+                .toArray();
+        int[] costs = Arrays.stream(ids)
+                .map(partner -> Topology.additiveCost(PathAlgebra.ADDITIVE, peer.linkCost(partner)))
+                .toArray();
+        return new PartnerSet(id, ids, Arrays.stream(ids).asLongStream().toArray(), costs, carrying.size());
+    }
+
+    void publish(int bytes) {
+        refresh();
+        if (spreader.publishDelayMicros(bytes) > 0) {
+            spreading.log.throttled(nowMicros());
+            return;
+        }
+        Batch batch = spreader.nextBatch(1, bytes);
+        spreading.log.published(id, incarnation, batch.first(), nowMicros());
+        spreader.publish(batch, List.of());
+    }
+
+    void hold(Envelope envelope) {
+        held.add(envelope);
+    }
+
+    void receive(Envelope envelope) {
+        refresh();
+        Packet packet = envelope.packet();
+        if (packet instanceof Packet.Piece piece
+                && piece.index() == piece.batch().chunks() - 1) {
+            observe(
+                    envelope.from(),
+                    piece.batch().source(),
+                    piece.batch().incarnation(),
+                    piece.batch().first());
+        } else if (packet instanceof Packet.Offer offer) {
+            observe(envelope.from(), offer.source(), offer.incarnation(), offer.first());
+        }
+        spreader.receive(envelope.from(), packet);
+    }
+
+    /** Records that a partner has delivered or offered a message, for a policy that scores its neighbours by that. */
+    private void observe(int from, int source, long run, long number) {
+        if (scores && source != id) {
+            long message = SplitMix64.mix((long) source << Integer.SIZE | run) + number;
+            if (arrivals != null) {
+                arrivals.add(from, message, nowMicros());
+            } else if (peer() instanceof PartialPeer partial) {
+                partial.delivered(from, message);
+            }
+        }
+    }
+
+    /**
+     * Returns a problem with the arrival times of the messages since the last decision. If there were none, the peer has
+     * nothing to score, and may only keep its links.
+     */
+    WiringProblem withDeliveries(WiringProblem problem) {
+        boolean complete = problem.current().size() >= problem.degree();
+        int[] partners = ((Peer) peer()).partnerSet(partner -> true).ids();
+        int[][] lateness = complete && arrivals != null ? arrivals.take(partners, nowMicros()) : new int[0][];
+        WiringProblem scored =
+                problem.after(problem.current(), new ObservedDeliveries(problem.memory(), partners, lateness));
+        return complete && lateness.length == 0
+                ? scored.withCandidates(problem.current().toArray())
+                : scored;
+    }
+
+    /** Handles whatever is due: new partners, the packets of a pause, room in a buffer, and the timer. */
+    void catchUp() {
+        refresh();
+        held.forEach(this::receive);
+        held.clear();
+        for (int i = 0; i < connections.size(); i++) {
+            Connection connection = connections.get(i);
+            if (connection.blocked && connection.bytes < BUFFER_BYTES) {
+                connection.blocked = false;
+                spreader.writable(connection.partner);
+            }
+        }
+        if (nowMicros() >= wakeMicros) {
+            wakeMicros = NEVER;
+            spreader.expire();
+        }
+    }
+
+    private @Nullable Connection connection(int partner) {
+        for (Connection connection : connections) {
+            if (connection.partner == partner) {
+                return connection;
+            }
+        }
+        return null;
+    }
+
+    /** Frees the buffer of a packet that has arrived, and returns whether the spreader waits for that. */
+    boolean acknowledged(Envelope envelope) {
+        Connection connection = envelope.packet() instanceof Packet.Piece ? connection(envelope.to()) : null;
+        if (connection == null) {
+            return false;
+        }
+        connection.bytes -= envelope.packet().wireBytes();
+        if (connection.bytes == 0 && !connection.blocked) {
+            connections.remove(connection);
+        }
+        return connection.blocked;
+    }
+
+    @Override
+    public long nowMicros() {
+        return spreading.queue.nowMicros();
+    }
+
+    @Override
+    public void wake(long atMicros) {
+        wakeMicros = atMicros;
+        spreading.queue.push(atMicros, Events.of(MessageSpreading.EXPIRE, id));
+    }
+
+    @Override
+    public boolean hasRoom(int partner) {
+        Connection connection = connection(partner);
+        if (connection != null && connection.bytes >= BUFFER_BYTES) {
+            connection.blocked = true;
+            return false;
+        }
+        return true;
+    }
+
+    /** A peer that refuses to relay still sends notices, so its partners request messages from it in vain. */
+    @Override
+    public void send(int to, Packet packet) {
+        if (packet instanceof Packet.Piece piece && piece.batch().source() != id && !spreading.claims.relays(id)) {
+            return;
+        }
+        if (spreading.send(new Envelope(id, incarnation, to, packet)) && packet instanceof Packet.Piece) {
+            Connection connection = connection(to);
+            if (connection == null) {
+                connection = new Connection(to);
+                connections.add(connection);
+            }
+            connection.bytes += packet.wireBytes();
+        }
+    }
+
+    @Override
+    public void deliver(Batch batch, List<Object> contents) {
+        spreading.log.delivered(id, batch.source(), batch.incarnation(), batch.first(), nowMicros());
+    }
+
+    @Override
+    public void gap(int source, long run, long first, long end) {
+        spreading.log.missed(id, source, run, first, end, nowMicros());
+    }
+
+    @Override
+    public void arrived(int from, Packet.Piece piece, boolean fresh) {
+        spreading.log.received(id, piece.batch().chunkBytes(piece.index()), fresh, piece.requested(), nowMicros());
+    }
+
+    @Override
+    public Topology topology() {
+        if (!(peer() instanceof Peer full)) {
+            return SpreadEnvironment.super.topology();
+        }
+        if (topology == null || topologyDigest != full.linkStateDigest()) {
+            topologyDigest = full.linkStateDigest();
+            topology = spreading.topologies.of(full, spreading.population.size());
+        }
+        return topology;
+    }
+}

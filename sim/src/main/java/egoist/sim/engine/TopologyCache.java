@@ -1,0 +1,42 @@
+package egoist.sim.engine;
+
+import egoist.protocol.Peer;
+import egoist.protocol.forwarding.Topology;
+import egoist.protocol.message.Announcement;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets peers with the same announcements share one {@link Topology}, so that each tree is computed once instead of at
+ * every peer. It does not affect results, and is not saved in checkpoints.
+ */
+final class TopologyCache {
+    /** While announcements are being flooded, this many different views are in use at once. */
+    private static final int CAPACITY = 32;
+
+    /** The newest first. */
+    private transient @Nullable ArrayDeque<Entry> entries;
+
+    private record Entry(long digest, @Nullable Announcement[] announcements, Topology topology) {}
+
+    Topology of(Peer peer, int peers) {
+        @Nullable Announcement[] announcements = new @Nullable Announcement[peers];
+        for (int origin = 0; origin < peers; origin++) {
+            Announcement newest = peer.announcement(origin);
+            announcements[origin] = newest == null || newest.departed() ? null : newest;
+        }
+        entries = entries == null ? new ArrayDeque<>() : entries;
+        for (Entry entry : entries) {
+            // Equal digests are not enough: a peer that lies sends other links than it stores.
+            if (entry.digest() == peer.linkStateDigest() && Arrays.equals(entry.announcements(), announcements)) {
+                return entry.topology();
+            }
+        }
+        if (entries.size() == CAPACITY) {
+            entries.removeLast();
+        }
+        entries.addFirst(new Entry(peer.linkStateDigest(), announcements, peer.topology(id -> true)));
+        return entries.getFirst().topology();
+    }
+}

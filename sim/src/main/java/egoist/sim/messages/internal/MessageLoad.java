@@ -1,0 +1,117 @@
+package egoist.sim.messages.internal;
+
+import egoist.protocol.forwarding.ForwardingRule;
+import egoist.protocol.forwarding.ForwardingRules;
+import egoist.protocol.forwarding.internal.SpreadLimits;
+import egoist.protocol.parameter.Parameter;
+import egoist.protocol.parameter.Parameters;
+import egoist.sim.network.internal.SendingKeys;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The values of the scenario block {@code messages:}. The rate and the start include the scenario's speed-up.
+ *
+ * @param rate the messages per second of all sources together; 0 if none are published
+ * @param bytes the size of each message
+ * @param sources the greatest number of peers that publish
+ * @param sourceGroup the group from which the sources are drawn; empty for all peers
+ * @param even whether the times between messages are equal, instead of exponentially distributed
+ * @param fromMicros the time at which publishing starts
+ * @param deadlineMicros the time within which a delivery counts
+ */
+public record MessageLoad(
+        double rate,
+        int bytes,
+        int sources,
+        String sourceGroup,
+        boolean even,
+        long fromMicros,
+        long deadlineMicros,
+        ForwardingRule rule,
+        SpreadLimits limits,
+        SendingKeys sending) {
+
+    /** The name of the block. */
+    public static final String KEY = "messages";
+
+    private static final double BYTES_PER_KBYTE = 1e3;
+
+    /** The keys of the block, except {@code forwarding}. */
+    public static final List<Parameter> PARAMETERS = Stream.concat(
+                    Stream.of(
+                            Parameter.number(
+                                    "rate", 0.0, 0, 100_000, "messages per second of all sources together; 0 for none"),
+                            Parameter.number("kbytes", 1.0, 0.001, 4_194, "size of a message in kilobytes"),
+                            Parameter.integer(
+                                    "sources",
+                                    100,
+                                    1,
+                                    1_000_000,
+                                    "number of random peers that publish; all peers if there are no more than this"),
+                            Parameter.text(
+                                    "source-group",
+                                    "",
+                                    "the group from which the sources are drawn; all peers by default"),
+                            Parameter.choice(
+                                    "spacing",
+                                    "random",
+                                    List.of("random", "even"),
+                                    "random: the messages are a Poisson process; even: the times between them are equal"),
+                            Parameter.duration(
+                                    "from",
+                                    "0s",
+                                    "0s",
+                                    "10000d",
+                                    "time at which publishing starts; messages during the warm-up are not measured"),
+                            Parameter.duration(
+                                    "deadline",
+                                    "30s",
+                                    "1ms",
+                                    "30m",
+                                    "time within which a delivery counts; publishing stops this long before the end"),
+                            Parameter.duration(
+                                    "retention", "60s", "1s", "1h", "how long a peer keeps a message for repair")),
+                    SendingKeys.PARAMETERS.stream())
+            .toList();
+
+    /** No messages. */
+    public static final MessageLoad NONE = of(
+            Parameters.defaults(PARAMETERS),
+            ForwardingRules.registry().get(ForwardingRules.DEFAULT).create(Map.of()),
+            1);
+
+    /**
+     * Reads the values of {@link #PARAMETERS}.
+     *
+     * @param speedUp multiplies the rate and divides the start
+     * @throws IllegalArgumentException if a list of rates is malformed
+     */
+    public static MessageLoad of(Parameters values, ForwardingRule rule, double speedUp) {
+        SpreadLimits usual = SpreadLimits.DEFAULT;
+        return new MessageLoad(
+                values.number("rate") * speedUp,
+                (int) Math.round(values.number("kbytes") * BYTES_PER_KBYTE),
+                values.integer("sources"),
+                values.text("source-group"),
+                values.choice("spacing").equals("even"),
+                (long) (values.micros("from") / speedUp),
+                values.micros("deadline"),
+                rule,
+                new SpreadLimits(
+                        values.micros("retention"), usual.sourceBytes(), usual.totalBytes(), usual.bytesPerSecond()),
+                SendingKeys.of(values));
+    }
+
+    /** Returns whether any messages are published. */
+    public boolean publishes() {
+        return rate > 0;
+    }
+
+    /** Returns a copy with another rule object. */
+    public MessageLoad withRule(ForwardingRule other) {
+        return new MessageLoad(
+                rate, bytes, sources, sourceGroup, even, fromMicros, deadlineMicros, other, limits, sending);
+    }
+}

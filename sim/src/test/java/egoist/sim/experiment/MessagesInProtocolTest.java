@@ -1,0 +1,202 @@
+package egoist.sim.experiment;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.config.Checked;
+import egoist.sim.checkpoint.CheckpointFile;
+import egoist.sim.engine.Simulator;
+import egoist.sim.measure.Measured;
+import egoist.sim.scenario.ScenarioReader;
+import egoist.sim.scenario.Sweep;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The block {@code messages:} in mode protocol, and its combinations with other settings. */
+class MessagesInProtocolTest {
+    private static final String BASE = """
+        mode: protocol
+        peers: 16
+        k: 4
+        seeds: 1
+        policies: [{policy: best-response, links: both-ways}]
+        duration: 150s
+        warmup: 80s
+        sample: 10s
+        network: {latency: euclidean, load: constant}
+        messages: {rate: 1, from: 70s}
+        """;
+
+    private static final String[] ROUGH = {
+        "churn={model: exponential, session: 200s, absence: 20s}",
+        "faults=[{fault: partition, peers: '0-4', from: 90s, until: 100s}, {fault: pause, peers: '7', from: 98s, until: 104s},"
+                + " {fault: hidden, peers: '10-13'}, {fault: loss, probability: 0.1, from: 105s, until: 115s}]",
+        "groups={slow: {count: 3, uplink-mbps: 5, policy: perigee-subset}, mute: {count: 1, misbehaviour: {relay: false}}}",
+        "messages={rate: 2, from: 70s, kbytes: 40, slow-start: true, downlink-mbps: 20}"
+    };
+
+    @TempDir
+    private Path folder;
+
+    private Checked<Sweep> read(String... overrides) {
+        return new ScenarioReader().readSweep(folder.resolve("s.yaml"), BASE, List.of(overrides), folder);
+    }
+
+    private Grid grid(String... overrides) {
+        Checked<Sweep> sweep = read(overrides);
+        return Grid.of(Objects.requireNonNull(sweep.value(), sweep.problems().toString()));
+    }
+
+    private static Replication run(Grid grid, int threads, CellWatch watch) {
+        return Objects.requireNonNull(new Experiment(grid, grid.cells(), threads, watch)
+                .run(grid.cells().get(0), () -> false));
+    }
+
+    private Replication run(String... overrides) {
+        return run(grid(overrides), 1, CellWatch.NONE);
+    }
+
+    private static String[] with(String[] overrides, String more) {
+        return Stream.concat(Stream.of(overrides), Stream.of(more)).toArray(String[]::new);
+    }
+
+    private static double value(Replication run, String name, String at) {
+        return run.measures().stream()
+                .filter(each ->
+                        each.name().equals("messages-" + name) && each.at().equals(at))
+                .mapToDouble(Measured::value)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void aTreeDeliversOneCopyAsFastAsAFloodAndLeavesTheControlTrafficAlone() {
+        Replication tree = run();
+        Replication flood = run("messages.forwarding=flood");
+        assertEquals(1, value(tree, "delivered-share", ""));
+        assertEquals(1, value(tree, "copies", ""), 0.05);
+        assertTrue(value(flood, "copies", "") > 2);
+        assertEquals(value(flood, "published", "all"), value(tree, "published", "all"));
+        assertEquals(1, value(tree, "p90-ms", "median") / value(flood, "p90-ms", "median"), 0.05);
+        Replication without = run("messages.rate=0");
+        assertEquals(without.traffic(), tree.traffic());
+        assertEquals(without.figures(), tree.figures());
+        assertFalse(without.measures().toString().contains("messages-"));
+    }
+
+    @Test
+    void twoPeersTakeTheDelayPlusTheTransmissionTime() {
+        Replication run = run(
+                "peers=2",
+                "k=1",
+                "policies=[k-random]",
+                "messages={rate: 0.2, spacing: even, kbytes: 1000, uplink-mbps: 8}");
+        double delayMs = run.overlay().cost(0, 1) / 1000.0;
+        double headersMs = 62 * 0.168;
+        assertEquals(8, value(run, "published", "all"));
+        assertEquals(delayMs + 1000 + headersMs, value(run, "p90-ms", ""), 0.01);
+    }
+
+    @Test
+    void resultsDoNotDependOnTheEngineTheThreadsOrACheckpoint() {
+        Grid grid = grid(ROUGH);
+        Replication usual = run(grid, 1, CellWatch.NONE);
+        assertTrue(value(usual, "delivered-share", "surviving-sources") > 0.95);
+        assertTrue(value(usual, "fetched-share", "") > 0);
+        assertTrue(value(usual, "delivered-share", "group-slow") > 0.9);
+        assertEquals(usual.measures(), run(with(ROUGH, "engine=plain")).measures());
+
+        AtomicLong now = new AtomicLong();
+        AtomicLong resumed = new AtomicLong();
+        CellWatch watch = new CellWatch() {
+            @Override
+            public CheckpointFile checkpoint(Cell cell) {
+                return new CheckpointFile(folder.resolve("checkpoint"), "key");
+            }
+
+            @Override
+            public void advanced(Cell cell, Simulator simulator, long durationMicros) {
+                now.set(simulator.nowMicros());
+            }
+
+            @Override
+            public void resumed(Cell cell, long nowMicros) {
+                resumed.set(nowMicros);
+            }
+
+            @Override
+            public void notWritten(Cell cell, IOException cause) {
+                throw new UncheckedIOException(cause);
+            }
+
+            @Override
+            public void notUsed(Cell cell, IOException cause) {
+                throw new UncheckedIOException(cause);
+            }
+        };
+        // The honest twin of the run reports no progress, so only the run itself is stopped.
+        new Experiment(grid, grid.cells(), 1, watch).run(grid.cells().get(0), () -> now.get() > 100_000_000);
+        Replication continued = run(grid, 2, watch);
+        assertEquals(101_000_000, resumed.get());
+        assertEquals(usual.measures(), continued.measures());
+        assertEquals(usual.traceHash(), continued.traceHash());
+    }
+
+    @Test
+    void aPartitionThatOutlastsTheRetentionTimeIsReportedInGaps() {
+        Replication run = run(
+                "faults=[{fault: partition, peers: '0-7', from: 85s, until: 100s}]",
+                "messages={rate: 2, from: 70s, retention: 4s, deadline: 50s}");
+        assertTrue(value(run, "gap-share", "all") > 0.1);
+        assertEquals(1, value(run, "delivered-share", "") + value(run, "gap-share", "all"), 1e-9);
+    }
+
+    @Test
+    void perigeeScoresRealDeliveriesAndKeepsItsLinksWithoutAny() {
+        String[] perigee = {
+            "policies=[perigee-subset]", "k=8", "protocol.epoch=10s", "messages={rate: 3, forwarding: flood}"
+        };
+        Replication flooded = run(perigee);
+        assertNotEquals(
+                flooded.figures(),
+                run(with(perigee, "messages.forwarding=announce")).figures());
+        assertTrue(flooded.samples().stream().skip(8).anyMatch(sample -> sample.rewiredPeers() > 0));
+        Replication silent = run(with(perigee, "messages.rate=0.000001"));
+        assertTrue(silent.samples().stream().skip(8).allMatch(sample -> sample.rewiredPeers() == 0));
+    }
+
+    @Test
+    void peersWithPartialViewsRunEveryRuleButTree() {
+        String[] partial = {"protocol.view=partial", "policies=[perigee-subset]", "k=8", ROUGH[0]};
+        assertTrue(read(partial).problems().toString().contains("needs the links of all peers"));
+        assertEquals(
+                1, value(run(with(partial, "messages.forwarding=gossip")), "delivered-share", "surviving-sources"));
+    }
+
+    @Test
+    void aSpeedUpKeepsTheNumberOfMessages() {
+        String[] even = {"messages={rate: 1, from: 90s, spacing: even, deadline: 1s}"};
+        assertEquals(59, value(run(even), "published", "all"));
+        assertEquals(58, value(run(with(even, "speed-up=2")), "published", "all"));
+    }
+
+    @Test
+    void impossibleSettingsAreRefused() {
+        assertTrue(read("messages.deadline=70s").problems().toString().contains("no message would be measured"));
+        assertTrue(read("groups={miners: {count: 2}}", "messages.source-group=miner")
+                .problems()
+                .toString()
+                .contains("did you mean 'miners'?"));
+        assertTrue(read("messages.uplinks=mars 3").problems().toString().contains("no peer is located in 'mars'"));
+        assertTrue(read("messages.uplinks=europe").problems().toString().contains("uplinks"));
+    }
+}
