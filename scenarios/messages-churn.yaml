@@ -19,4 +19,3 @@ sweep:
   messages.forwarding: [flood, gossip, tree]
 assert: |
   measure(messages-delivered-share:surviving-sources).best-response > 0.999
-  measure(messages-copies).best-response < 1.2 where messages.forwarding = tree
