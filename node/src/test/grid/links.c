@@ -20,7 +20,7 @@
 #include <time.h>
 #include <unistd.h>
 
-enum { MAX_MACHINES = 8, MTU = 1500, IPV4_HEADER = 20, LAST_OF_DESTINATION = 19 };
+enum { MAX_MACHINES = 16, MTU = 1500, IPV4_HEADER = 20, LAST_OF_DESTINATION = 19 };
 
 struct packet {
     struct packet *next;

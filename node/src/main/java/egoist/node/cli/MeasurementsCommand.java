@@ -45,30 +45,35 @@ public final class MeasurementsCommand implements Callable<Integer> {
     @Option(
             names = "--out",
             paramLabel = "FILE",
-            description = "File for the matrix, such as mine.csv; the names are written to mine.nodes.csv. If"
-                    + " omitted, the matrix is printed.")
+            description =
+                    "File for the matrix, such as mine.csv; the names are written to mine.nodes.csv and the present links to mine.links.csv. If"
+                            + " omitted, the matrix is printed.")
     private @Nullable Path out;
 
     @Override
     public Integer call() throws InterruptedException {
-        RoundTrips trips = RoundTrips.of(collect(node.client()));
+        JsonNode members = collect(node.client());
+        RoundTrips trips = RoundTrips.of(members);
         PrintWriter printed = spec.commandLine().getOut();
         Path file = out;
         if (file == null) {
             printed.print(trips.matrix());
         } else {
             String name = String.valueOf(file.getFileName());
-            Path names = file.resolveSibling(name.replaceFirst("(?i)\\.csv$", "") + ".nodes.csv");
+            String stem = name.replaceFirst("(?i)\\.csv$", "");
+            Path names = file.resolveSibling(stem + ".nodes.csv");
             for (Path target : List.of(file, names)) {
                 if (Files.exists(target)) {
                     throw new UserError(target + " exists already and is not overwritten");
                 }
             }
+            JsonNode graph = node.client().get("/v1/graph");
             write(names, trips.labels());
             write(file, trips.matrix());
             long pairs = trips.size() * (trips.size() - 1L) / 2;
             printed.println(trips.size() + " nodes, " + trips.measured() + " of " + pairs + " round trips; wrote "
                     + file + " and " + names);
+            printed.println(new PresentLinks(members, graph).write(file.resolveSibling(stem + ".links.csv")));
         }
         printed.flush();
         return ExitCodes.OK;
@@ -94,7 +99,7 @@ public final class MeasurementsCommand implements Callable<Integer> {
         return document.path("members");
     }
 
-    private static void write(Path file, String text) {
+    static void write(Path file, String text) {
         try {
             Files.writeString(file, text);
         } catch (IOException e) {

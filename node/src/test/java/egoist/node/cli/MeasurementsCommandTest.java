@@ -87,6 +87,15 @@ class MeasurementsCommandTest {
             CommandRun ready = CommandRun.of("status", "--api", api, "--wait", "120");
             assertEquals(ExitCodes.OK, ready.code(), ready.err());
             Await.until("all round trips", () -> isComplete(matrix(api)), () -> String.join("\n", matrix(api)));
+            CommandRun written = CommandRun.of(
+                    "measurements",
+                    "--api",
+                    api,
+                    "--out",
+                    folder.resolve("dev.csv").toString());
+            assertEquals(ExitCodes.OK, written.code(), written.err());
+            String links = Files.readString(folder.resolve("dev.links.csv"));
+            assertTrue(links.matches("from,to,announced_delay_ms\n(\"n[1-4]\",\"n[1-4]\",[0-9.]+\n)+"), links);
         } finally {
             CommandRun.of("leave", "--api", api, "--token-file", places.group(2));
             overlay.join();

@@ -37,6 +37,7 @@ import picocli.CommandLine.Spec;
             SchemaCommand.class,
             ConfigCommand.class,
             ExplainCommand.class,
+            RecordCommand.class,
             ReplayCommand.class,
             MergeCommand.class,
             VerifyCommand.class,

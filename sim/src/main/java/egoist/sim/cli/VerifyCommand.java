@@ -9,6 +9,7 @@ import egoist.sim.program.OwnPrograms;
 import egoist.sim.report.results.InvalidResultsException;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows;
+import egoist.sim.report.results.internal.FolderModes;
 import egoist.sim.run.Engine;
 import egoist.sim.run.Interruption;
 import egoist.sim.run.Manifest;
@@ -82,6 +83,11 @@ final class VerifyCommand implements Callable<Integer> {
     public Integer call() {
         try {
             ResultFolder before = ResultFolder.open(directory);
+            if (FolderModes.isRecording(before)) {
+                throw new UserError(
+                        directory
+                                + " is the recording of a real overlay, which cannot be repeated; run its scenario.yaml and compare");
+            }
             String status = before.manifest().path("status").asString("");
             if (!status.equals("complete")) {
                 throw new UserError(

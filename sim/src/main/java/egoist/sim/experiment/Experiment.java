@@ -172,6 +172,20 @@ public final class Experiment implements CellRun {
         }
     }
 
+    /**
+     * Measures the samples of a real overlay as a cell, and passes the result and the cell's world to {@code then}.
+     *
+     * @param ownLinks whether the peers' wirings have only the links that they chose
+     */
+    public <R> R measure(
+            Cell cell, List<ObservedPeers> samples, boolean ownLinks, BiFunction<Replication, World, R> then) {
+        Scenario scenario = grid.scenario(cell);
+        Worlds.Shared shared = worlds.of(cell);
+        Observations seen = observations(
+                scenario, cell, shared, scenario.metric(cell.metric()).made());
+        return then.apply(new RecordedCell(scenario, cell, shared, seen).measure(samples, ownLinks), shared.world);
+    }
+
     private int threadsEach() {
         return Math.max(1, threads / Math.max(1, left.get()));
     }
@@ -393,8 +407,7 @@ public final class Experiment implements CellRun {
      * Returns the churn measures of the EGOIST paper (CoNEXT 2008, section 4.4): the churn rate and the efficiency of
      * the overlay. Peers with partial views have no routes, so the measures of their routing are left out.
      */
-    private static List<Measured> underChurn(
-            Scenario scenario, Cell cell, List<ChurnEvent> churn, Observations observations) {
+    static List<Measured> underChurn(Scenario scenario, Cell cell, List<ChurnEvent> churn, Observations observations) {
         if (churn.isEmpty()) {
             return List.of();
         }

@@ -18,17 +18,28 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class Interruption {
     private static final long SHUTDOWN_TIMEOUT_SECONDS = 60;
 
-    private final Engine engine;
+    private final Runnable stop;
+    private final String ifAborted;
     private final AtomicBoolean happened = new AtomicBoolean();
     private final CountDownLatch written = new CountDownLatch(1);
     private Runnable restoreHandler = () -> {};
 
-    private Interruption(Engine engine) {
-        this.engine = engine;
+    private Interruption(Runnable stop, String ifAborted) {
+        this.stop = stop;
+        this.ifAborted = ifAborted;
     }
 
     public static Interruption stops(Engine engine) {
-        Interruption interruption = new Interruption(engine);
+        return stops(engine::stop, "finished cells are kept, and the same command resumes the run");
+    }
+
+    /**
+     * Handles the signals for other work than a run.
+     *
+     * @param ifAborted what a second Ctrl-C means for the results
+     */
+    public static Interruption stops(Runnable stop, String ifAborted) {
+        Interruption interruption = new Interruption(stop, ifAborted);
         Runtime.getRuntime().addShutdownHook(new Thread(interruption::onShutdown, "interruption"));
         interruption.restoreHandler = Signals.onInterrupt(interruption::onInterrupt);
         return interruption;
@@ -37,11 +48,11 @@ public final class Interruption {
     /** Handles Ctrl-C. */
     private void onInterrupt() {
         if (happened.getAndSet(true)) {
-            System.err.println("egoist sim: aborted; finished cells are kept, and the same command resumes the run");
+            System.err.println("egoist sim: aborted; " + ifAborted);
             Runtime.getRuntime().halt(ExitCodes.INTERRUPTED);
         }
         System.err.println("egoist sim: writing the finished results; press Ctrl-C again to abort");
-        engine.stop();
+        stop.run();
     }
 
     /** Runs as a shutdown hook: stops the engine and waits until the results are written. */
@@ -50,7 +61,7 @@ public final class Interruption {
             return;
         }
         happened.set(true);
-        engine.stop();
+        stop.run();
         try {
             if (!written.await(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 System.err.println("egoist sim: gave up waiting for a cell; its results are missing");

@@ -51,6 +51,7 @@ public final class Manifest {
     private final Map<String, String> digests = new LinkedHashMap<>();
     private List<Map<String, Object>> programs = List.of();
     private String engine = "";
+    private boolean recorded;
     private String version = Version.text();
     private String commit = Version.commit();
 
@@ -76,6 +77,11 @@ public final class Manifest {
     /** Records where the run is executed, for example on local threads or on a cluster. */
     void engine(String place) {
         engine = place;
+    }
+
+    /** Marks the results as those of a real overlay. */
+    void recorded() {
+        recorded = true;
     }
 
     /** Copies from the manifest of another run which version of Egoist ran the cells, and with which input files. */
@@ -117,7 +123,9 @@ public final class Manifest {
         document.put("network", network(scenario));
         document.put("axes", sweep.axes());
         if (!sweep.axes().contains(Mode.KEY)) {
-            document.put(FolderModes.FIELD, scenario.mode().toString());
+            document.put(
+                    FolderModes.FIELD,
+                    recorded ? FolderModes.RECORDED : scenario.mode().toString());
         }
         document.put("speed_up", scenario.speedUp().factor());
         document.put("protocol_defaults", scenario.setting("protocol.defaults"));
@@ -139,7 +147,7 @@ public final class Manifest {
         document.put("wall_seconds", Math.round(seconds * 100) / 100.0);
         document.put("data", data(sweep));
         document.put("notes", notes);
-        document.put("policy_notes", spec.policyNotes(sweep));
+        document.put("policy_notes", recorded ? List.of() : spec.policyNotes(sweep));
         if (sweep.scenarios().values().stream().anyMatch(PolicyNotes::weighted)) {
             document.put("weighted_peers", true);
         }

@@ -14,6 +14,7 @@ import egoist.sim.report.internal.GroupFiles;
 import egoist.sim.report.internal.ModeTables;
 import egoist.sim.report.results.InvalidResultsException;
 import egoist.sim.report.results.ResultFolder;
+import egoist.sim.report.results.internal.FolderModes;
 import egoist.sim.report.results.internal.GroupSummary;
 import egoist.sim.report.results.internal.ModeSummary;
 import egoist.sim.result.ResultColumn;
@@ -101,10 +102,33 @@ public final class RunFolder implements AutoCloseable {
                 }
             }
         }
+        if (holdsRecording(directory)) {
+            throw new UserError("--out " + directory
+                    + " holds the recording of a real overlay, which a run would overwrite; give another folder");
+        }
         Files.createDirectories(directory);
         Manifest manifest = new Manifest(directory, spec, sweep, keys);
         manifest.write("running", 0, 0);
         return new RunFolder(directory, sweep, keys, manifest);
+    }
+
+    private static boolean holdsRecording(Path directory) {
+        try {
+            return FolderModes.isRecording(new ResultFolder(directory));
+        } catch (InvalidResultsException e) {
+            return false; // A damaged manifest will be overwritten.
+        }
+    }
+
+    /**
+     * Writes the result files, the manifest and the report of a real overlay, and returns its summary.
+     *
+     * @param complete whether the recording lasted as long as was asked
+     */
+    public static List<Summary.Row> writeRecording(
+            Path directory, RunSpec spec, Sweep sweep, CellRecord record, List<String> notes, boolean complete)
+            throws IOException {
+        return RecordingFolder.write(directory, spec, sweep, record, notes, complete);
     }
 
     /** Describes the cells and checkpoints that another build of Egoist left in a folder; empty if there are none. */

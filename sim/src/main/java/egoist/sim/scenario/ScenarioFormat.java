@@ -118,6 +118,7 @@ public final class ScenarioFormat {
                         null,
                         true,
                         "the wiring policies to compare"),
+                Key.of(TodaysLinks.parameter()),
                 GroupFormat.key(policy, churn(registries, programs), MAX_PEERS),
                 new Key(
                         "sweep",

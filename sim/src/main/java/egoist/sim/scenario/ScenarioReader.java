@@ -188,6 +188,7 @@ public final class ScenarioReader {
         problems.addAll(ApplicationChecks.problems(scenario, section.value()));
         problems.addAll(ViewChecks.problems(scenario, section.value(), point));
         problems.addAll(MessagesBlock.problems(scenario, section.value()));
+        scenario = problems.isEmpty() ? TodaysLinks.added(scenario, section.value(), registries, problems) : scenario;
         checkAssertedPolicies(scenario, section.value(), problems);
         return problems.isEmpty() ? Checked.of(scenario) : Checked.failed(problems);
     }

@@ -18,8 +18,18 @@ final class SweepChecks {
     private static final long MAX_POINTS = 10_000;
 
     /** The keys that cannot be swept, because they already accept a list of values or do not affect the simulation. */
-    private static final Set<String> NOT_SWEPT =
-            Set.of("name", "description", "assert", "peers", "k", "metric", "seeds", "policies", "sweep", "where");
+    private static final Set<String> NOT_SWEPT = Set.of(
+            "name",
+            "description",
+            "assert",
+            "peers",
+            "k",
+            "metric",
+            "seeds",
+            "policies",
+            TodaysLinks.KEY,
+            "sweep",
+            "where");
 
     /**
      * The standard columns of the result files. Each swept setting also becomes a column, so its name must differ from

@@ -83,6 +83,10 @@ public final class Unused {
             }
         }
         List<String> notes = new ArrayList<>(droppedDegrees(base));
+        points.stream()
+                .flatMap(point -> TodaysLinks.notes(point).stream())
+                .distinct()
+                .forEach(notes::add);
         keys.forEach((sentence, paths) -> notes.add(sentence.subject + " does not use " + String.join(", ", paths)
                 + (sentence.advice.isEmpty() ? "" : "; " + sentence.advice)));
         return notes;

@@ -33,7 +33,7 @@ public final class CellKeys {
      * of policies. These settings are not hashed, so that adding a policy or a seed keeps the finished cells valid.
      */
     private static final Pattern GRID_SETTINGS =
-            Pattern.compile("(name|description|assert|peers|k|metric|policies|seeds|sweep|where)([.\\[].*)?");
+            Pattern.compile("(name|description|assert|peers|k|metric|policies|today|seeds|sweep|where)([.\\[].*)?");
 
     private final Grid grid;
     private final String build;

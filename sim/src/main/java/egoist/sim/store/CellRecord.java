@@ -1,8 +1,10 @@
 package egoist.sim.store;
 
 import egoist.protocol.annotation.Internal;
+import egoist.sim.engine.internal.ObservedPeers;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Experiment;
+import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.Replication;
 import egoist.sim.group.internal.Membership;
 import egoist.sim.measure.Measured;
@@ -35,6 +37,14 @@ public record CellRecord(Replication figures, CellRows rows, List<List<String>> 
     /** Runs a cell and returns its record, or null if it was stopped. */
     public static @Nullable CellRecord run(Experiment experiment, Cell cell, BooleanSupplier stopped) {
         return experiment.run(cell, stopped, (replication, world) -> of(replication, world, experiment));
+    }
+
+    /** Returns the record of a real overlay, whose samples are {@linkplain Experiment#measure measured} as a grid's first cell. */
+    public static CellRecord measure(Grid grid, List<ObservedPeers> samples, boolean ownLinks) {
+        List<Cell> cells = grid.cells();
+        Experiment experiment = new Experiment(grid, cells);
+        return experiment.measure(
+                cells.get(0), samples, ownLinks, (replication, world) -> of(replication, world, experiment));
     }
 
     /** Creates the record of a replication and the world that it ran in. */

@@ -60,6 +60,7 @@ public final class FixedWirings implements WiringPolicy, LinksFromFile {
                             List.of("auto", "nodes", "peers"),
                             "whether numbers are nodes of the network's data or ids of peers; auto: nodes if they fit,"
                                     + " and ids in a file that Egoist wrote"),
+                    Parameter.flag("any-degree", false, "accept peers with more than k links, or with none"),
                     RelayLimit.PARAMETER,
                     TableSettings.column("from", "the peers that own the links"),
                     TableSettings.column("to", "their neighbours")),
@@ -68,7 +69,13 @@ public final class FixedWirings implements WiringPolicy, LinksFromFile {
 
     /** The file and the settings that say how to use it. */
     private record Source(
-            LinkFile links, String of, String direction, boolean random, Numbers numbers, RelayLimit relays) {
+            LinkFile links,
+            String of,
+            String direction,
+            boolean random,
+            Numbers numbers,
+            RelayLimit relays,
+            boolean anyDegree) {
         /** Returns whether a run wrote the file, which then has the links that its peers really had. */
         boolean isOfRun() {
             return links.numbers() == Numbers.PEERS && links.columns().contains("seed");
@@ -131,7 +138,8 @@ public final class FixedWirings implements WiringPolicy, LinksFromFile {
                 parameters.choice("links"),
                 parameters.choice("assign").equals("random"),
                 numbers == Numbers.AUTO ? links.numbers() : numbers,
-                RelayLimit.of(parameters.choice("relays"), links, parameters.text("of"), policies));
+                RelayLimit.of(parameters.choice("relays"), links, parameters.text("of"), policies),
+                parameters.flag("any-degree"));
         return new FixedWirings(source, source.isBothWays(), null, 0, new BitSet());
     }
 
@@ -183,7 +191,8 @@ public final class FixedWirings implements WiringPolicy, LinksFromFile {
         for (Ends link : links) {
             int owner = source.skips(link) ? -1 : placed.add(link, ends);
             if (owner >= 0 && placed.size(owner) > degree(request.degree(), peers, owner)) {
-                if (!source.isOfRun() || !source.links.columns().contains("k")) {
+                if (!source.anyDegree
+                        && (!source.isOfRun() || !source.links.columns().contains("k"))) {
                     throw new DataException(link.place() + ": peer " + link.from() + " has more than k = "
                             + request.degree() + " links"
                             + (bothWays ? ", each of which counts twice because it is used in both directions" : "")
@@ -196,6 +205,7 @@ public final class FixedWirings implements WiringPolicy, LinksFromFile {
         // A peer of a run may have been absent or isolated at its end.
         if (unlinked >= 0
                 && !source.random
+                && !source.anyDegree
                 && !(source.isOfRun() && source.links.columns().contains("n"))) {
             String name = request.peers().place(unlinked).name();
             int row = request.peers().row(unlinked);

@@ -15,6 +15,7 @@ import egoist.sim.report.figure.Ruler;
 import egoist.sim.report.figure.SweepMap;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.FolderModes;
 import egoist.sim.report.results.internal.GroupSummary;
 import egoist.sim.report.results.internal.ModeSummary;
 import java.math.BigDecimal;
@@ -104,7 +105,7 @@ final class ReportData {
         manifest.path("notes").forEach(note -> notes.add(note.asString("")));
         manifest.path("policy_notes").forEach(note -> notes.add(note.asString("")));
         meta.put("notes", notes);
-        meta.put("command", Origins.command(manifest, folder.directory()));
+        meta.put("command", FolderModes.isRecording(folder) ? "" : Origins.command(manifest, folder.directory()));
         return meta;
     }
 

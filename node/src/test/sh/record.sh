@@ -1,0 +1,86 @@
+#!/bin/sh
+# Runs ten node processes with a matrix of delays between them, records their overlay through one member, and simulates the recording.
+# Exits with 0 if the simulated cost is within 5 % of the recorded one, with 1 if a check fails, and with 2 if it cannot start.
+#
+#   sudo EGOIST=./egoist node/src/test/sh/record.sh
+#
+# Needs root, /dev/net/tun, iproute2, curl and a C compiler. Everything runs in network namespaces of its own. KEEP=FOLDER keeps the
+# logs and results.
+set -u
+egoist=$(realpath "${EGOIST:-./egoist}")
+emulator=$(realpath "$(dirname "$0")/../grid/links.c")
+# shellcheck source=node/src/test/sh/network.sh
+. "$(dirname "$0")/network.sh"
+numbers='1 2 3 4 5 6 7 8 9 10'
+settle_seconds=30
+record_for=40s
+
+# Prints FROM TO DELAY_MS for each direction. The machines lie in a plane, and each pair has a detour of up to 60 %, as on the Internet.
+delays() {
+  awk 'BEGIN {
+    n = split("0 8 15 42 50 47 85 92 30 70", x); split("10 0 22 5 14 30 8 25 55 50", y)
+    for (a = 1; a <= n; a++) for (b = 1; b <= n; b++) if (a != b)
+      printf "%d %d %.1f\n", a, b, 2 + sqrt((x[a] - x[b]) ^ 2 + (y[a] - y[b]) ^ 2) * (1 + (a * b + a + b) % 7 / 10)
+  }'
+}
+
+build_network() {
+  cc -O2 -o links "$emulator" || exit 2
+  set --
+  for i in $numbers; do
+    add_namespace "n$i"
+    set -- "$@" "$prefix-n$i"
+  done
+  # The emulator ends with its input, that is, with this script. A late emulator would add delay.
+  mkfifo settings
+  nice -n -15 ./links "$@" <settings >links.log 2>&1 &
+  exec 3>settings
+  delays | sed 's/$/ 0 1000 100/' >&3
+  await on n10 ip link show wire
+  for i in $numbers; do
+    on "n$i" ip address add "$net.$i/24" dev wire
+    on "n$i" ip link set wire up
+  done
+}
+
+start_nodes() {
+  (umask 077 && head -c 32 /dev/urandom | base64 >key)
+  for i in $numbers; do
+    printf '%s\n' "name: n$i" "listen: $net.$i:61223" "data-dir: n$i.data" "security: {overlay-key-file: key}" \
+      "k: 3" "protocol: {epoch: 3s, ping: 3s}" >"n$i.yaml"
+    [ "$i" = 1 ] || echo "overlay: {bootstrap: '$net.1:61223'}" >>"n$i.yaml"
+    on "n$i" "$egoist" node start -c "n$i.yaml" >"n$i.log" 2>&1 3>&- &
+  done
+  for i in $numbers; do
+    await on "n$i" curl -sf 127.0.0.1:61224/readyz
+  done
+}
+
+cost() { awk -F, 'NR == 2 { print $6 }' "$1/summary.csv"; }
+
+# shellcheck disable=SC2317 # called by check
+within() { awk "BEGIN { exit !($1 >= $2 * (1 - $3 / 100) && $1 <= $2 * (1 + $3 / 100)) }"; } # VALUE REFERENCE PERCENT
+
+# Prints the sum of the recorded one-way delays divided by that of the emulated ones.
+delay_ratio() {
+  recorded=$(tr ',' '\n' <real/delays.csv | awk '{ sum += $1 / 2 } END { print sum }')
+  delays | awk -v recorded="$recorded" '{ sum += $3 } END { printf "%.3f", recorded / sum }'
+}
+
+build_network
+start_nodes
+sleep "$settle_seconds"
+on n5 "$egoist" sim record --api 127.0.0.1:61224 --for "$record_for" --out real --quiet || exit 1
+for i in $numbers; do
+  ip netns pids "$prefix-n$i" | xargs -r kill -9
+done
+"$egoist" sim run real/scenario.yaml --out simulated --quiet >simulated.log || exit 1
+"$egoist" sim compare real simulated --tolerance 0.05
+"$egoist" sim run what-if --set network.latency.file=real/delays.csv --set k=3 --out what-if --quiet | grep '^|'
+[ -z "${KEEP:-}" ] || { mkdir -p "$KEEP" && cp -r real simulated what-if "$KEEP"; }
+
+check "all ten members are recorded" grep -qx 'peers: 10' real/scenario.yaml
+check "the recorded delays are $(delay_ratio) times the emulated ones, within 10 %" within "$(delay_ratio)" 1 10
+check "the simulated cost, $(cost simulated) ms, is within 5 % of the recorded one, $(cost real) ms" within "$(cost simulated)" "$(cost real)" 5
+check "what-if has a row with today's links" grep -q '^today,3,10,' what-if/summary.csv
+finish

@@ -1,0 +1,191 @@
+package egoist.sim.cli;
+
+import egoist.cli.ExitCodes;
+import egoist.cli.UserError;
+import egoist.protocol.parameter.Durations;
+import egoist.sim.recording.internal.MemberApi;
+import egoist.sim.recording.internal.Recorder;
+import egoist.sim.recording.internal.RecordingFiles;
+import egoist.sim.recording.internal.StoppableClock;
+import egoist.sim.report.ResultTable;
+import egoist.sim.run.Interruption;
+import egoist.sim.run.RunFolder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code egoist sim record}: turns a running overlay into results and a scenario. */
+@Command(
+        name = "record",
+        description =
+                "Watches a running overlay through one member's HTTP API. Writes a results folder with the measured"
+                        + " delays and a scenario that simulates the overlay with that member's policy and settings.",
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  egoist sim record --api 127.0.0.1:61224 --for 30m --out real",
+            "  egoist sim run real/scenario.yaml --out simulated",
+            "  egoist sim compare real simulated"
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:done",
+            "1:a bug in Egoist",
+            "2:the API does not answer, its overlay cannot be recorded, or the folder cannot be written",
+            "4:the API stopped answering; what was recorded is written",
+            "130:interrupted; what was recorded is written"
+        })
+final class RecordCommand implements Callable<Integer> {
+    private static final long SECOND_MICROS = 1_000_000;
+    private static final long SHORTEST_SAMPLE_MICROS = 100_000;
+    private static final long USUAL_SAMPLE_MICROS = 10 * SECOND_MICROS;
+    private static final long USUAL_MOST_SAMPLES = 10_000;
+
+    /** All samples stay in memory until the end. */
+    private static final long MOST_SAMPLES = 20_000;
+
+    @Option(
+            names = "--api",
+            paramLabel = "HOST:PORT",
+            description =
+                    "address of a member's HTTP API; default $EGOIST_API, or else 127.0.0.1:" + MemberApi.DEFAULT_PORT)
+    private @Nullable String api;
+
+    @Option(
+            names = "--for",
+            paramLabel = "TIME",
+            defaultValue = "30m",
+            description = "how long to record; default ${DEFAULT-VALUE}")
+    private String length = "30m";
+
+    @Option(
+            names = "--sample",
+            paramLabel = "TIME",
+            description =
+                    "time between observations; default 10s, less for a recording under 100s and more for one over a day")
+    private @Nullable String sample;
+
+    @Option(names = "--out", paramLabel = "DIR", required = true, description = "new or empty folder for the recording")
+    private Path out = Path.of("");
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            defaultValue = "10",
+            description = "how long to wait for an answer; default ${DEFAULT-VALUE}")
+    private int timeoutSeconds;
+
+    @Option(
+            names = {"-q", "--quiet"},
+            description = "print only results, notes and errors, no progress")
+    private boolean quiet;
+
+    @Mixin
+    private FormatArgument output = new FormatArgument();
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() {
+        long duration = micros("--for", length, SECOND_MICROS);
+        long period = sampleMicros(duration);
+        if (timeoutSeconds < 1) {
+            throw new UserError("--timeout must be at least 1 second");
+        }
+        String address =
+                api != null ? api : System.getenv().getOrDefault("EGOIST_API", "127.0.0.1:" + MemberApi.DEFAULT_PORT);
+        RunMessages messages = new RunMessages(spec.commandLine().getErr(), quiet);
+        Recorder recorder;
+        try {
+            recorder = new Recorder(MemberApi.at(address, Duration.ofSeconds(timeoutSeconds)), period, messages::info);
+        } catch (IOException e) {
+            throw new UserError(
+                    "cannot record through " + address + ": " + e.getMessage()
+                            + "; --api takes a member's 'api.listen'",
+                    e);
+        }
+        try {
+            RecordingFiles.prepare(out);
+            messages.info("recording through " + address + " every " + Durations.text(period)
+                    + "; Ctrl-C ends early and keeps the recording");
+            return record(recorder, duration, messages);
+        } catch (IOException | UncheckedIOException e) {
+            throw new UserError("cannot write the recording to " + out + ": " + RunFolder.reason(e), e);
+        }
+    }
+
+    private long sampleMicros(long duration) {
+        long usual = Math.max(Math.min(USUAL_SAMPLE_MICROS, duration / 10), duration / USUAL_MOST_SAMPLES);
+        long period = sample == null
+                ? usual / SHORTEST_SAMPLE_MICROS * SHORTEST_SAMPLE_MICROS
+                : micros("--sample", sample, SHORTEST_SAMPLE_MICROS);
+        if (period > duration || duration / period > MOST_SAMPLES) {
+            throw new UserError("--for must be 1 to " + MOST_SAMPLES + " times as long as --sample");
+        }
+        return period;
+    }
+
+    private static long micros(String option, String text, long least) {
+        try {
+            long micros = Durations.micros(text);
+            if (micros < least || micros > Durations.micros("365d")) {
+                throw new UserError(option + " must be from " + Durations.text(least) + " to 365d, not " + text);
+            }
+            return micros;
+        } catch (IllegalArgumentException e) {
+            throw new UserError(option + ": " + e.getMessage(), e);
+        }
+    }
+
+    private int record(Recorder recorder, long duration, RunMessages messages) throws IOException {
+        StoppableClock clock = new StoppableClock();
+        Interruption interruption = Interruption.stops(clock::stop, "the recording is lost");
+        try {
+            Recorder.End end = recorder.record(duration, clock);
+            if (!RecordingFiles.isUsable(recorder.recording())) {
+                String why = recorder.trouble().isEmpty() ? "" : " (" + recorder.trouble() + ")";
+                throw new UserError(
+                        end == Recorder.End.STOPPED ? ExitCodes.INTERRUPTED : ExitCodes.USAGE,
+                        "nothing is written: a recording needs a sample after the start, and two members at the end"
+                                + why);
+            }
+            RecordingFiles files = RecordingFiles.write(recorder.recording(), out, end == Recorder.End.COMPLETE);
+            spec.commandLine().getOut().print(ResultTable.of(files.rows(), output.format()));
+            spec.commandLine().getOut().flush();
+            files.notes().forEach(note -> spec.commandLine().getErr().println("note: " + note));
+            spec.commandLine().getErr().flush();
+            nextSteps(files).forEach(messages::info);
+            return switch (end) {
+                case COMPLETE -> ExitCodes.OK;
+                case STOPPED -> ExitCodes.INTERRUPTED;
+                case LOST -> SimExitCodes.PARTIAL;
+            };
+        } finally {
+            interruption.allowExit();
+        }
+    }
+
+    private List<String> nextSteps(RecordingFiles files) {
+        String simulated = ScenarioArguments.quoted(out.resolve("simulated").toString());
+        return List.of(
+                "the recording is in " + out + "; to simulate the overlay and compare, and to try other policies:",
+                "  egoist sim run "
+                        + ScenarioArguments.quoted(
+                                out.resolve(RecordingFiles.SCENARIO).toString()) + " --out " + simulated,
+                "  egoist sim compare " + ScenarioArguments.quoted(out.toString()) + " " + simulated,
+                "  egoist sim run what-if --set "
+                        + ScenarioArguments.quoted(
+                                "network.latency.file=" + out.resolve(RecordingFiles.DELAYS + ".csv"))
+                        + (files.gaps() ? " --set network.latency.coverage=0" : ""));
+    }
+}

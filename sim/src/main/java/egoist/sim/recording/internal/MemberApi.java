@@ -1,0 +1,106 @@
+package egoist.sim.recording.internal;
+
+import egoist.cli.UserError;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Reads the JSON documents of a node's HTTP API. Reading needs no token. */
+@FunctionalInterface
+public interface MemberApi {
+    /** The port of a node's API, unless its configuration has another. */
+    int DEFAULT_PORT = 61224;
+
+    /**
+     * Returns the document at a path such as {@code /v1/status}.
+     *
+     * @throws IOException if there is no valid answer; the message says why
+     */
+    JsonNode get(String path) throws IOException;
+
+    /**
+     * Returns a client for {@code HOST:PORT} or {@code HOST}.
+     *
+     * @throws UserError if the address is invalid
+     */
+    static MemberApi at(String address, Duration timeout) {
+        URI root = root(address);
+        HttpClient client = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(timeout)
+                .proxy(HttpClient.Builder.NO_PROXY)
+                .build();
+        return path -> document(path, send(client, root.resolve(path), timeout));
+    }
+
+    private static URI root(String address) {
+        try {
+            URI given = new URI("http://" + address);
+            if (given.getHost() != null
+                    && address.equals(given.getRawAuthority())
+                    && given.getUserInfo() == null
+                    && given.getPort() <= 65_535) {
+                return new URI(
+                        "http",
+                        null,
+                        given.getHost(),
+                        given.getPort() < 0 ? DEFAULT_PORT : given.getPort(),
+                        "/",
+                        null,
+                        null);
+            }
+        } catch (URISyntaxException e) {
+            // The message below is clearer than the parser's.
+        }
+        throw new UserError("--api must be HOST:PORT, like 127.0.0.1:" + DEFAULT_PORT + " or [::1]:" + DEFAULT_PORT
+                + ", not '" + address + "'");
+    }
+
+    /** A request's own timeout would end with the headers, but a node may also freeze in the middle of a body. */
+    private static HttpResponse<byte[]> send(HttpClient client, URI uri, Duration timeout) throws IOException {
+        CompletableFuture<HttpResponse<byte[]>> answer =
+                client.sendAsync(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofByteArray());
+        try {
+            return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            String why = e.getCause() == null ? null : e.getCause().getMessage();
+            throw new IOException(why == null ? "no connection" : why, e);
+        } catch (TimeoutException e) {
+            answer.cancel(true);
+            throw new IOException("no answer within " + timeout.toSeconds() + " s", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
+    }
+
+    private static JsonNode document(String path, HttpResponse<byte[]> response) throws IOException {
+        JsonNode document;
+        try {
+            document = JsonMapper.shared().readTree(response.body());
+        } catch (JacksonException e) {
+            throw new IOException("it answers, but is not a node of Egoist", e);
+        }
+        if (response.statusCode() == 404) {
+            throw new IOException("it has no page " + path + "; it must be a node of Egoist 0.3 or later");
+        }
+        if (response.statusCode() >= 400) {
+            throw new IOException(document.path("error").asString("HTTP status " + response.statusCode()));
+        }
+        if (document.path("version").asInt(0) != 1) {
+            throw new IOException("it does not use version 1 of Egoist's API");
+        }
+        return document;
+    }
+}

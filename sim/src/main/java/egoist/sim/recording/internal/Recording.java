@@ -1,0 +1,157 @@
+package egoist.sim.recording.internal;
+
+import egoist.sim.network.internal.PeerResolver;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.StreamSupport;
+import tools.jackson.databind.JsonNode;
+
+/** What one member has reported about its overlay. Members are numbered in the order in which they were first seen alive. */
+public final class Recording {
+    /** The digits of an id that tell members of the same name apart. */
+    private static final int BRIEF_ID = 8;
+
+    final NodeSetup setup;
+    final long sampleMicros;
+    final List<Sample> samples = new ArrayList<>();
+    final MeasuredDelays delays = new MeasuredDelays();
+
+    /** Notes on events during the recording. */
+    final Set<String> notes = new LinkedHashSet<>();
+
+    private final Map<String, Integer> numbers = new HashMap<>();
+    private final List<Member> members = new ArrayList<>();
+    private int departures;
+    private int failures;
+
+    record Member(String id, String name, boolean hidden) {}
+
+    /** @param links for each live member, the live members to which it has announced a link, ascending */
+    record Sample(long atMicros, Map<Integer, int[]> links) {}
+
+    Recording(NodeSetup setup, long sampleMicros) {
+        this.setup = setup;
+        this.sampleMicros = sampleMicros;
+    }
+
+    /** Adds a sample from the documents {@code /v1/members} and {@code /v1/lsdb}. */
+    void add(long atMicros, JsonNode listed, JsonNode database) {
+        Map<Integer, int[]> links = new TreeMap<>();
+        for (JsonNode member : listed.path("members")) {
+            String id = member.path("id").asString("");
+            String state = member.path("state").asString("");
+            if (state.equals("alive")) {
+                links.put(
+                        remember(new Member(
+                                id,
+                                member.path("name").asString(""),
+                                member.path("hidden").asBoolean(false))),
+                        new int[0]);
+            } else if (state.equals("failed")
+                    && !samples.isEmpty()
+                    && last().links.containsKey(number(id))) {
+                failures++;
+            }
+        }
+        for (JsonNode origin : database.path("origins")) {
+            links.computeIfPresent(number(origin), (from, none) -> targets(from, origin, links.keySet()));
+        }
+        if (!samples.isEmpty()) {
+            departures += (int) last().links.keySet().stream()
+                    .filter(member -> !links.containsKey(member))
+                    .count();
+        }
+        samples.add(new Sample(atMicros, links));
+    }
+
+    /** A link that its far end denies is counted with a cost of -1. */
+    private int[] targets(int from, JsonNode origin, Set<Integer> alive) {
+        List<JsonNode> open = StreamSupport.stream(origin.path("links").spliterator(), false)
+                .filter(link ->
+                        link.path("counted").asLong(0) >= 0 && number(link) != from && alive.contains(number(link)))
+                .toList();
+        open.forEach(
+                link -> delays.announced(from, number(link), link.path("cost").asInt(-1)));
+        return open.stream().mapToInt(this::number).distinct().sorted().toArray();
+    }
+
+    /** Adds the delays of the document {@code /v1/measurements}. */
+    void addDelays(JsonNode survey) {
+        JsonNode rows = survey.path("members");
+        for (JsonNode row : rows) {
+            for (int column = 0; column < rows.size(); column++) {
+                delays.measured(
+                        number(row),
+                        number(rows.path(column)),
+                        row.path("costs").path(column).asInt(-1));
+            }
+        }
+    }
+
+    private int remember(Member member) {
+        int number = numbers.computeIfAbsent(member.id, id -> members.size());
+        if (number == members.size()) {
+            members.add(member);
+        } else {
+            members.set(number, member);
+        }
+        return number;
+    }
+
+    private int number(JsonNode member) {
+        return number(member.path("id").asString(""));
+    }
+
+    /** Returns -1 for a member that has not been seen alive. */
+    private int number(String id) {
+        return numbers.getOrDefault(id, -1);
+    }
+
+    List<Member> members() {
+        return members;
+    }
+
+    Sample last() {
+        return samples.get(samples.size() - 1);
+    }
+
+    /** Returns the share of departures in which the member did not announce that it left; 0 without departures. */
+    double crashShare() {
+        return departures == 0 ? 0 : (double) failures / departures;
+    }
+
+    /** Returns whether any member was absent from any sample. */
+    boolean hasChurn() {
+        return samples.stream().anyMatch(sample -> sample.links.size() < members.size());
+    }
+
+    /**
+     * Returns a name for each member by which a scenario can refer to it. That is its own name, unless another member
+     * has it too or a list of peers would read it as something else.
+     */
+    List<String> names() {
+        Map<String, Integer> holders = new LinkedHashMap<>();
+        members.forEach(member -> holders.merge(PeerResolver.key(member.name), 1, Integer::sum));
+        return members.stream()
+                .map(member -> {
+                    String plain = member.name
+                            .replaceAll("[,%\\p{Cntrl}]", "-")
+                            .strip()
+                            .replaceFirst("^[=+@'#-]+", "");
+                    boolean usable = plain.equals(member.name)
+                            && !plain.matches("(?i)all|[0-9.-]*")
+                            && holders.getOrDefault(PeerResolver.key(plain), 0) == 1;
+                    return usable
+                            ? plain
+                            : (plain.isEmpty() ? "id" : plain) + "_"
+                                    + member.id.substring(0, Math.min(BRIEF_ID, member.id.length()));
+                })
+                .toList();
+    }
+}

@@ -1,0 +1,272 @@
+package egoist.sim.recording.internal;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.cli.UserError;
+import egoist.sim.cli.SimCli;
+import egoist.sim.report.Summary;
+import egoist.sim.report.results.ResultFolder;
+import egoist.sim.result.ResultColumn;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Records a scripted overlay on a virtual clock. {@code node/src/test/sh/record.sh} records real nodes. */
+class RecorderTest {
+    private static final long SECOND = 1_000_000;
+
+    @TempDir
+    private Path folder;
+
+    private final Line overlay = new Line();
+
+    /** Four members 10 ms apart on a line, each linked to its neighbours. A link that skips one takes 100 ms. */
+    private static final class Line implements MemberApi, Recorder.Clock {
+        List<String> names = List.of("a", "b", "c", "d");
+        List<Integer> hidden = List.of();
+        String policy = "best-response";
+        String metric = "delay";
+        long lastCrashesAt = Long.MAX_VALUE;
+        long stopAt = Long.MAX_VALUE;
+        LongPredicate silent = time -> false;
+        long now;
+        int polls;
+
+        @Override
+        public long nowMicros() {
+            return now;
+        }
+
+        @Override
+        public boolean sleepUntil(long micros) {
+            now = Math.max(now, micros);
+            return now < stopAt;
+        }
+
+        @Override
+        public JsonNode get(String path) throws IOException {
+            if (silent.test(now)) {
+                throw new IOException("no connection");
+            }
+            return JsonMapper.shared()
+                    .valueToTree(
+                            switch (path) {
+                                case "/v1/status" ->
+                                    Map.of(
+                                            "id", id(0), "name", "a", "overlay", "lab", "ready", true, "metric", metric,
+                                            "k", 2, "policy", policy);
+                                case "/v1/config" ->
+                                    Map.of(
+                                            "settings",
+                                            List.of(
+                                                    setting("policy.policy", policy),
+                                                    setting("protocol.epoch", "2s"),
+                                                    setting("protocol.ping", "3s"),
+                                                    setting("protocol.repair", "immediate"),
+                                                    setting("protocol.of-a-later-version", "1")));
+                                case "/v1/members" ->
+                                    Map.of(
+                                            "members",
+                                            each(
+                                                    4,
+                                                    i -> Map.of(
+                                                            "id",
+                                                            id(i),
+                                                            "name",
+                                                            names.get(i),
+                                                            "hidden",
+                                                            hidden.contains(i),
+                                                            "state",
+                                                            i < alive() ? "alive" : "failed")));
+                                case "/v1/lsdb" ->
+                                    Map.of("origins", each(4, i -> Map.of("id", id(i), "links", links(i))));
+                                default ->
+                                    polls++ % 3 < 2
+                                            ? Map.of("waiting", 1)
+                                            : Map.of(
+                                                    "members",
+                                                    each(alive(), i -> Map.of("id", id(i), "costs", costs(i))));
+                            });
+        }
+
+        private int alive() {
+            return now < lastCrashesAt ? 4 : 3;
+        }
+
+        private static String id(int member) {
+            return ("" + member).repeat(32);
+        }
+
+        private static Object setting(String key, String value) {
+            return Map.of("key", key, "value", value, "origin", "node.yaml:1:1");
+        }
+
+        private static List<Object> each(int count, IntFunction<Object> item) {
+            return IntStream.range(0, count).mapToObj(item).toList();
+        }
+
+        /** The first member also claims a link to the last, which denies it. */
+        private static List<Object> links(int from) {
+            List<Object> links = new ArrayList<>();
+            IntStream.of(from - 1, from + 1)
+                    .filter(to -> to >= 0 && to < 4)
+                    .forEach(to -> links.add(Map.of("id", id(to), "cost", 11_000, "counted", 11_000)));
+            if (from == 0) {
+                links.add(Map.of("id", id(3), "cost", 1, "counted", -1));
+            }
+            return links;
+        }
+
+        private List<Integer> costs(int from) {
+            Integer[] costs = new Integer[alive()];
+            Arrays.setAll(
+                    costs,
+                    to -> to == from || (hidden.contains(from) && hidden.contains(to))
+                            ? null
+                            : Math.abs(to - from) == 1 ? 10_000 : 100_000);
+            return Arrays.asList(costs);
+        }
+    }
+
+    private RecordingFiles record(long seconds, Recorder.End expected) throws IOException {
+        Recorder recorder = new Recorder(overlay, SECOND, line -> {});
+        RecordingFiles.prepare(folder.resolve("real"));
+        assertEquals(expected, recorder.record(seconds * SECOND, overlay));
+        assertTrue(RecordingFiles.isUsable(recorder.recording()));
+        return RecordingFiles.write(recorder.recording(), folder.resolve("real"), expected == Recorder.End.COMPLETE);
+    }
+
+    private String sim(int code, String... arguments) {
+        StringWriter said = new StringWriter();
+        String[] resolved = Arrays.stream(arguments)
+                .map(each -> each.replace("DIR", folder.toString()))
+                .toArray(String[]::new);
+        assertEquals(
+                code,
+                SimCli.commandLine()
+                        .setOut(new PrintWriter(said))
+                        .setErr(new PrintWriter(said))
+                        .execute(resolved),
+                said::toString);
+        return said.toString();
+    }
+
+    private Summary.Row row(String results, String policy) {
+        return new ResultFolder(folder.resolve(results))
+                .summary().stream()
+                        .filter(row -> row.policy().equals(policy))
+                        .findFirst()
+                        .orElseThrow();
+    }
+
+    @Test
+    void theRecordingItsSimulationAndWhatIfAgree() throws IOException {
+        RecordingFiles files = record(10, Recorder.End.COMPLETE);
+        double line = (3 * 10 + 2 * 20 + 30) / 6.0;
+        assertEquals(line, row("real", "best-response").cost().mean(), 1e-6);
+        assertEquals(Double.NaN, row("real", "best-response").value(ResultColumn.BITS));
+        assertTrue(files.notes().toString().contains("does not have: of-a-later-version"));
+        assertTrue(Files.readString(folder.resolve("real/scenario.yaml"))
+                .contains("  defaults: node\n  ping: 3s\n  epoch: 2s\nwarmup: 20s\nduration: 30s\n"));
+
+        sim(0, "run", "DIR/real/scenario.yaml", "--set", "seeds=2", "--out", "DIR/simulated");
+        assertTrue(sim(0, "compare", "DIR/real", "DIR/simulated").matches("(?s).*16.67 +\\| +16.67 .*no difference.*"));
+        assertTrue(sim(2, "run", "DIR/real/scenario.yaml", "--out", "DIR/real").contains("would overwrite"));
+        assertTrue(sim(2, "verify", "DIR/real").contains("cannot be repeated"));
+
+        String delays = "network.latency.file=DIR/real/delays.csv";
+        sim(
+                0,
+                "run",
+                "../scenarios/what-if.yaml",
+                "--set",
+                delays,
+                "--set",
+                "k=1",
+                "--set",
+                "seeds=2",
+                "--set",
+                "policies=k-random",
+                "--out",
+                "DIR/what-if");
+        assertEquals(line, row("what-if", "today").cost().mean(), 1e-6);
+        assertTrue(sim(0, "validate", "../scenarios/what-if.yaml", "--set", delays, "--set", "peers=3", "--set", "k=1")
+                .contains("exactly the 4 members"));
+    }
+
+    @Test
+    void churnHiddenMembersAndAwkwardNamesAreSimulated() throws IOException {
+        overlay.names = List.of("7", "Db", "x,y", "db");
+        overlay.hidden = List.of(0, 2);
+        overlay.lastCrashesAt = 5 * SECOND;
+        assertTrue(record(10, Recorder.End.COMPLETE).gaps());
+        assertEquals(
+                "node,up_s,down_s\n7_00000000,0,11\nDb_11111111,0,11\nx-y_22222222,0,11\ndb_33333333,0,4.5\n",
+                Files.readString(folder.resolve("real/sessions.csv")));
+        String scenario = Files.readString(folder.resolve("real/scenario.yaml"));
+        assertTrue(
+                scenario.contains("crashes: 1}\nfaults: {fault: hidden, peers: \"7_00000000,x-y_22222222\"}"),
+                scenario);
+        sim(0, "run", "DIR/real/scenario.yaml", "--set", "seeds=1", "--out", "DIR/simulated");
+        assertArrayEquals(costs("real", 1), costs("simulated", 21), 1e-6);
+        assertEquals(3, Files.readAllLines(folder.resolve("real/delays.csv")).size());
+    }
+
+    private double[] costs(String results, int fromSeconds) {
+        return new ResultFolder(folder.resolve(results))
+                .samples().stream()
+                        .filter(sample -> sample.timeSeconds() >= fromSeconds)
+                        .mapToDouble(sample -> sample.cost())
+                        .toArray();
+    }
+
+    @Test
+    void aGapIsBridgedAndALostApiKeepsTheRecording() throws IOException {
+        overlay.silent = time -> (time >= 3 * SECOND && time < 6 * SECOND) || time > 10 * SECOND;
+        String notes = record(600, Recorder.End.LOST).notes().toString();
+        assertTrue(notes.contains("covers 10s of 10m, because the API stopped answering"), notes);
+        assertEquals(7, costs("real", 1).length);
+        assertEquals(70 * SECOND, overlay.now);
+    }
+
+    @Test
+    void anInterruptedRecordingOfAScriptIsKeptWithoutRunningIt() throws IOException {
+        overlay.policy = "/etc/egoist/mine.py";
+        overlay.stopAt = 4 * SECOND;
+        String notes = record(600, Recorder.End.STOPPED).notes().toString();
+        assertTrue(notes.contains("mine.py is not built in") && notes.contains("covers 3s of 10m"), notes);
+        assertTrue(row("real", "mine.py").cost().mean() > 0);
+        assertTrue(Files.readString(folder.resolve("real/scenario.yaml")).contains("policies: [{policy: mine.py}]"));
+        assertThrows(UserError.class, () -> RecordingFiles.prepare(folder.resolve("real")));
+    }
+
+    @Test
+    void whatCannotBeRecordedIsRefusedAtOnce() {
+        overlay.metric = "load";
+        assertThrows(UserError.class, () -> new Recorder(overlay, SECOND, line -> {}));
+        for (String address : List.of("", "http://host:1", "host:99999", "host:1/v1", "me@host")) {
+            assertThrows(UserError.class, () -> MemberApi.at(address, Duration.ofSeconds(1)), address);
+        }
+        assertTrue(sim(2, "record", "--api", "127.0.0.1:0", "--for", "30", "--out", "DIR/real")
+                .contains("is not a duration"));
+        assertFalse(Files.exists(folder.resolve("real")));
+    }
+}
