@@ -225,7 +225,7 @@ public final class DevCommand implements Callable<Integer> {
     }
 
     private StatusServer startApi(PeerRecipe recipe, Token token) throws IOException {
-        About about = new About(Version.text(), List::of, recipe.config());
+        About about = new About(Version.text(), () -> RecipeSettings.of(recipe), recipe.config());
         LeavingView seen = new LeavingView(running.get(1), restarts -> ended.countDown());
         return StatusServer.start(new Endpoint("127.0.0.1", apiPort), seen, about, token);
     }

@@ -186,7 +186,7 @@ class HabitsTest {
         assertTrue(shown.matches("(?s).*\nk +2,4 +--set\n.*"), shown);
         assertTrue(shown.matches("(?s).*\nnetwork\\.loss +0.0 +default\n.*"), shown);
         assertTrue(shown.matches("(?s).*\nnetwork\\.latency\\.model +euclidean +[^\n]*:5:12\n.*"), shown);
-        assertFalse(egoist("config", "show", file.toString()).out().contains("default"));
+        assertFalse(egoist("config", "show", file.toString()).out().contains(" default"));
         JsonNode json = JsonMapper.shared()
                 .readTree(egoist("config", "show", file.toString(), "--format", "json")
                         .out());
