@@ -16,6 +16,8 @@ import egoist.node.config.NodeConfigReader;
 import egoist.program.internal.AllowList;
 import egoist.program.internal.NodePrograms;
 import egoist.protocol.PeerRecipe;
+import egoist.protocol.forwarding.Forwarding;
+import egoist.protocol.forwarding.ForwardingProblem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,6 +100,19 @@ class ScriptPolicyTest {
     }
 
     @Test
+    void aForwardingRuleNeedsTheSamePermission() throws IOException {
+        Files.writeString(folder.resolve("rule.py"), "def forward(message, n=1):\n    return message.others()[:n]\n");
+        Files.writeString(file, "messages: {forwarding: {rule: rule.py, n: 2}}\n");
+        assertFalse(read().ok());
+        allow(folder);
+        ForwardingProblem problem =
+                new ForwardingProblem(0, 9, 9, 100, new int[] {1, 2, 3}, new int[] {5, 9, 7}, new boolean[3], 0, null);
+        assertEquals(
+                Forwarding.pushTo(1, 3),
+                read().orThrow().messages().forwarding().forward(problem));
+    }
+
+    @Test
     void aScriptThatFailsOrHangsLeavesTheLinksAndRecovers() throws Exception {
         allow(folder);
         PeerRecipe script = read().orThrow().recipe();
@@ -130,7 +145,9 @@ class ScriptPolicyTest {
         assertFailuresChangedNothing(lines);
         Programs.Named named =
                 new Programs.Named(folder.resolve("mine.py").toString(), Source.set("", 0), List.of(), "", Map.of());
-        assertNull(Replay.of(lines.iterator(), own -> new NodePrograms(environment).open(named))
+        assertNull(Replay.of(
+                        lines.iterator(),
+                        own -> NodePrograms.in(environment).policies().open(named))
                 .difference());
     }
 

@@ -200,7 +200,7 @@ public final class DevCommand implements Callable<Integer> {
                             defaults.policyParameters(),
                             defaults.metric(),
                             defaults.protocol(),
-                            new NodePrograms(System.getenv()).find(policy))
+                            NodePrograms.in(System.getenv()).findPolicy(policy))
                     .with("epoch", epoch)
                     .with("ping", "5s")
                     .with("boot-delay", "2s")

@@ -3,6 +3,7 @@ package egoist.node.config;
 import egoist.config.ConfigCodes;
 import egoist.config.Key;
 import egoist.config.Problem;
+import egoist.config.Programs;
 import egoist.config.Section;
 import egoist.config.Shape;
 import egoist.node.topic.MessageSettings;
@@ -28,12 +29,12 @@ final class MessageKeys {
 
     private MessageKeys() {}
 
-    static Shape.Block block() {
+    static Shape.Block block(Programs rules) {
         MessageSettings usual = MessageSettings.DEFAULT;
         return new Shape.Block(List.of(
                 new Key(
                         "forwarding",
-                        new Shape.Selected(RULES, "forwarding", List.of()),
+                        new Shape.Selected(RULES, "rule", List.of(), rules),
                         ForwardingRules.DEFAULT,
                         false,
                         "rule that decides which partners get each message from this node"),

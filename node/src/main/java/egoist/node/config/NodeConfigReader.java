@@ -5,7 +5,6 @@ import egoist.config.ConfigCodes;
 import egoist.config.ConfigReader;
 import egoist.config.GivenSetting;
 import egoist.config.Problem;
-import egoist.config.Programs;
 import egoist.config.Section;
 import egoist.config.Selection;
 import egoist.config.Setting;
@@ -50,16 +49,16 @@ public final class NodeConfigReader {
      *     are read
      */
     public NodeConfigReader(Map<String, String> environment) {
-        this(environment, new NodePrograms(environment));
+        this(environment, NodePrograms.in(environment));
     }
 
-    private NodeConfigReader(Map<String, String> environment, Programs programs) {
+    private NodeConfigReader(Map<String, String> environment, NodePrograms programs) {
         this.environment = Map.copyOf(environment);
         this.reader =
                 new ConfigReader(NodeFormat.format(programs), NodeChecks::problems).withShorthands(NodeFormat.LISTS);
     }
 
-    /** Returns a reader that does not start a user's policy. Its configurations can locate a node, but not run one. */
+    /** Returns a reader that does not start a user's programs. Its configurations can locate a node, but not run one. */
     public static NodeConfigReader withoutPrograms(Map<String, String> environment) {
         return new NodeConfigReader(environment, NodePrograms.none());
     }

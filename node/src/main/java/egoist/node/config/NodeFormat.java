@@ -2,7 +2,6 @@ package egoist.node.config;
 
 import egoist.config.Format;
 import egoist.config.Key;
-import egoist.config.Programs;
 import egoist.config.Shape;
 import egoist.node.Endpoint;
 import egoist.node.NodeLimits;
@@ -90,10 +89,10 @@ public final class NodeFormat {
 
     /** Returns the format of a node's configuration file. */
     public static Format format() {
-        return format(new NodePrograms(System.getenv()));
+        return format(NodePrograms.in(System.getenv()));
     }
 
-    static Format format(Programs programs) {
+    static Format format(NodePrograms programs) {
         return new Format(
                 "node configuration",
                 "Egoist node",
@@ -101,7 +100,7 @@ public final class NodeFormat {
                 "a node needs no file: every setting has a default");
     }
 
-    private static Shape.Block root(Programs programs) {
+    private static Shape.Block root(NodePrograms programs) {
         return new Shape.Block(List.of(
                 Key.of(Parameter.text("name", "", "name of this node; the machine's host name if empty")),
                 Key.of(Parameter.text(
@@ -136,7 +135,7 @@ public final class NodeFormat {
                                 "maximum number of neighbours that this node chooses; k / 2, rounded down, if links are used both ways")),
                 new Key(
                         "policy",
-                        new Shape.Selected(POLICIES, "policy", List.of(), programs),
+                        new Shape.Selected(POLICIES, "policy", List.of(), programs.policies()),
                         "best-response",
                         false,
                         "policy that chooses the neighbours"),
@@ -174,7 +173,7 @@ public final class NodeFormat {
                                 + " metrics from all")),
                 Key.block(
                         MessageKeys.BLOCK,
-                        MessageKeys.block(),
+                        MessageKeys.block(programs.rules()),
                         "how published messages are forwarded, and their limits"),
                 Key.block(
                         "protocol",

@@ -73,7 +73,7 @@ class NodeConfigReaderTest {
         assertEquals(MessageSettings.DEFAULT.withForwarding(usual.forwarding()), usual);
         assertTrue(usual.forwarding().needsOverlay());
         MessageSettings given = read(
-                        "messages: {forwarding: {forwarding: gossip, mesh: 3}, retention: 5m, source-memory: 8, memory: 9,"
+                        "messages: {forwarding: {rule: gossip, mesh: 3}, retention: 5m, source-memory: 8, memory: 9,"
                                 + " subscriber-memory: 7, source-rate: 200, rate: 300, uplink: 400}",
                         Map.of())
                 .orThrow()

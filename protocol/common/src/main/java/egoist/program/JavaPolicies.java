@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens policies in Java files and jars without asking for permission. A node loads them this way.
+ * Opens policies in Java files and jars without asking for permission.
  *
  * @hidden
  */

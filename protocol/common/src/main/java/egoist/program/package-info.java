@@ -2,7 +2,7 @@
  * Loads users' policies, metrics and models from Java files and jars.
  *
  * <ul>
- *   <li>Entry points: {@link egoist.program.JavaProgram}, and {@link egoist.program.JavaPolicies} for a node.
+ *   <li>Entry points: {@link egoist.program.JavaProgram}, and {@link egoist.program.JavaPolicies} for policies alone.
  *       Scripts are in {@code egoist.program.internal}.
  *   <li>Loading: {@code SourceCompiler} compiles in memory, {@code ClassChoice} picks the class, and
  *       {@code RecordEntry} derives its parameters.

@@ -1,12 +1,15 @@
 package egoist.sim.scenario;
 
 import egoist.config.Key;
+import egoist.config.Program;
 import egoist.config.Section;
 import egoist.config.Selection;
 import egoist.config.Shape;
 import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.forwarding.ForwardingRules;
 import egoist.protocol.parameter.Registry;
+import egoist.sim.program.OwnPrograms;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,9 +24,19 @@ final class ForwardingKey {
     private ForwardingKey() {}
 
     /** Declares the key, with the name of the default rule if there is one. */
-    static Key key(@Nullable String byDefault, String description) {
+    static Key key(@Nullable String byDefault, String description, OwnPrograms programs) {
         return new Key(
-                NAME, new Shape.Selected(ForwardingRules.registry(), "rule", List.of()), byDefault, false, description);
+                NAME,
+                new Shape.Selected(ForwardingRules.registry(), "rule", List.of(), programs.of(ForwardingRule.class)),
+                byDefault,
+                false,
+                description);
+    }
+
+    /** Returns the files of the user's rule that a block selects, if it selects one. */
+    static List<Path> programFiles(Section block) {
+        Program program = block.has(NAME) ? block.selection(NAME).program() : null;
+        return program == null ? List.of() : program.files();
     }
 
     /**

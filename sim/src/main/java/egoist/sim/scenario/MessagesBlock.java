@@ -11,6 +11,7 @@ import egoist.protocol.parameter.Durations;
 import egoist.protocol.parameter.Parameters;
 import egoist.sim.messages.internal.MessageLoad;
 import egoist.sim.network.internal.SendingKeys;
+import egoist.sim.program.OwnPrograms;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,9 +21,9 @@ final class MessagesBlock {
 
     private MessagesBlock() {}
 
-    static Key key() {
+    static Key key(OwnPrograms programs) {
         List<Key> keys = new ArrayList<>(Shape.Block.of(MessageLoad.PARAMETERS).keys());
-        keys.add(2, ForwardingKey.key(ForwardingRules.DEFAULT, "the rule by which peers forward messages"));
+        keys.add(2, ForwardingKey.key(ForwardingRules.DEFAULT, "the rule by which peers forward messages", programs));
         return Key.block(
                 KEY,
                 new Shape.Block(keys),

@@ -158,15 +158,15 @@ public final class ScenarioFormat {
                                         null,
                                         Map.of(
                                                 "propagation",
-                                                List.of(
-                                                        ForwardingKey.key(
-                                                                null,
-                                                                "the rule by which peers forward the message; it replaces 'relay'")))),
+                                                List.of(ForwardingKey.key(
+                                                        null,
+                                                        "the rule by which peers forward the message; it replaces 'relay'",
+                                                        programs)))),
                                 "applications"),
                         registries.applications().names().iterator().next(),
                         false,
                         "applications to evaluate on the final wirings; results go to measures.csv"),
-                MessagesBlock.key(),
+                MessagesBlock.key(programs),
                 Key.block(
                         "misbehaviour",
                         Shape.Block.of(Misbehaviour.parameters()),

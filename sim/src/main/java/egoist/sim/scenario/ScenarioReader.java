@@ -24,6 +24,7 @@ import egoist.sim.churn.ChurnModel;
 import egoist.sim.data.FileSummary;
 import egoist.sim.group.internal.Group;
 import egoist.sim.group.internal.Groups;
+import egoist.sim.messages.internal.MessageLoad;
 import egoist.sim.misbehaviour.Misbehaviour;
 import egoist.sim.network.BandwidthModel;
 import egoist.sim.network.JitterModel;
@@ -291,6 +292,10 @@ public final class ScenarioReader {
             }
         }
         files.addAll(GroupFormat.programFiles(section));
+        files.addAll(ForwardingKey.programFiles(section.section(MessageLoad.KEY)));
+        for (int i = 0; i < section.selections("applications").size(); i++) {
+            files.addAll(ForwardingKey.programFiles(section.item("applications", i)));
+        }
         return files;
     }
 

@@ -3,35 +3,87 @@ package egoist.program.internal;
 import egoist.config.Program;
 import egoist.config.Programs;
 import egoist.config.Source;
-import egoist.program.JavaPolicies;
+import egoist.program.CheckedPolicy;
 import egoist.program.JavaProgram;
+import egoist.protocol.forwarding.Forwarding;
+import egoist.protocol.forwarding.ForwardingProblem;
+import egoist.protocol.forwarding.ForwardingRule;
+import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.WiringProblem;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens the policy that a node's configuration names.
+ * Opens the policy and the forwarding rule that a node's configuration names.
  *
  * <p>A script starts under the simulator's rule: if the operator named it on the command line or in the environment,
  * or if both the script and the configuration file are in allowed folders. Java files and jars need no permission,
  * because released versions load them without one.
  */
-public final class NodePrograms implements Programs {
+public final class NodePrograms {
     private static final String NAMES = JavaProgram.NAMES + "|" + ScriptProgram.NAMES;
 
-    private final Map<String, String> environment;
-    private final JavaPolicies java = new JavaPolicies();
-    private final Map<Named, Program> scripts = new ConcurrentHashMap<>();
+    /** The default time limit of a rule is short, because all messages wait for it. */
+    private static final int RULE_SECONDS = 5;
 
-    /** Creates a loader for a process with the given environment, which locates the allowed folders and Python. */
-    public NodePrograms(Map<String, String> environment) {
-        this.environment = Map.copyOf(environment);
+    /** The environment of the process, or null if no program is started. */
+    private final @Nullable Map<String, String> environment;
+
+    private final Consumer<String> log = System.err::println;
+
+    private record Unstarted(String name) implements WiringPolicy, ForwardingRule {
+        @Override
+        public Wiring choose(WiringProblem problem) {
+            throw new IllegalStateException(name + " was not started");
+        }
+
+        @Override
+        public Forwarding forward(ForwardingProblem problem) {
+            throw new IllegalStateException(name + " was not started");
+        }
+    }
+
+    private NodePrograms(@Nullable Map<String, String> environment) {
+        this.environment = environment;
+    }
+
+    /** Returns a loader for a process with the given environment, which locates the allowed folders and Python. */
+    public static NodePrograms in(Map<String, String> environment) {
+        return new NodePrograms(Map.copyOf(environment));
     }
 
     /** Returns a loader that starts no program, for commands that only need to find the node. */
-    public static Programs none() {
+    public static NodePrograms none() {
+        return new NodePrograms(null);
+    }
+
+    /** Returns a new loader of policies. */
+    public Programs policies() {
+        return cached(named -> open(named, WiringPolicy.class, ScriptProgram.timeout(named)));
+    }
+
+    /** Returns a new loader of forwarding rules. */
+    public Programs rules() {
+        return cached(named -> open(named, ForwardingRule.class, ScriptProgram.timeout(named, RULE_SECONDS))
+                .with(rule -> new FloodFallback((ForwardingRule) rule, log)));
+    }
+
+    /** Loads a policy that is named on the command line, with default parameters. Returns null if no file is meant. */
+    public @Nullable WiringPolicy findPolicy(String name) {
+        if (!name.matches(NAMES)) {
+            return null;
+        }
+        Programs.Named named = new Programs.Named(name, Source.set("", 0), List.of(), "", Map.of());
+        return (WiringPolicy) policies().open(named).entry().create(Map.of());
+    }
+
+    private static Programs cached(Function<Programs.Named, Program> opener) {
+        Map<Programs.Named, Program> opened = new ConcurrentHashMap<>();
         return new Programs() {
             @Override
             public String names() {
@@ -40,34 +92,23 @@ public final class NodePrograms implements Programs {
 
             @Override
             public Program open(Named named) {
-                WiringPolicy standIn = problem -> {
-                    throw new IllegalStateException(named.name() + " was not started");
-                };
-                return new Program(UnstartedProgram.entry(named, standIn), List.of(named.file()), Map.of(), Map.of());
+                return opened.computeIfAbsent(named, opener);
             }
         };
     }
 
-    /** Loads a policy that is named on the command line, with default parameters. Returns null if no file is meant. */
-    public @Nullable WiringPolicy find(String name) {
-        if (!name.matches(NAMES)) {
-            return null;
+    private Program open(Programs.Named named, Class<?> wanted, int decisionSeconds) {
+        if (environment == null) {
+            return new Program(
+                    UnstartedProgram.entry(named, new Unstarted(named.name())),
+                    List.of(named.file()),
+                    Map.of(),
+                    Map.of());
         }
-        Named named = new Named(name, Source.set("", 0), List.of(), "", Map.of());
-        return (WiringPolicy) open(named).entry().create(Map.of());
-    }
-
-    @Override
-    public String names() {
-        return NAMES;
-    }
-
-    @Override
-    public Program open(Named named) {
-        return named.isJava() ? java.open(named) : scripts.computeIfAbsent(named, this::start);
-    }
-
-    private Program start(Named named) {
+        if (named.isJava()) {
+            Program program = JavaProgram.open(named.name(), named.file(), named.jarFiles(), named.type(), wanted);
+            return wanted == WiringPolicy.class ? CheckedPolicy.in(program) : CheckedRule.in(program);
+        }
         if (named.source().kind() == Source.Kind.FILE) {
             String advice = new AllowList(AllowList.userFile(environment))
                     .advice(List.of(named.file(), named.source().resolve("node.yaml")));
@@ -75,13 +116,8 @@ public final class NodePrograms implements Programs {
                 throw AllowList.refusal(named.file(), advice);
             }
         }
-        ScriptOutput output = ScriptOutput.unlimited(String.valueOf(named.file().getFileName()), System.err::println);
+        ScriptOutput output = ScriptOutput.unlimited(String.valueOf(named.file().getFileName()), log);
         return ScriptProgram.open(
-                named.name(),
-                named.file(),
-                WiringPolicy.class,
-                ScriptProgram.timeout(named),
-                ScriptProgram.python(environment),
-                output);
+                named.name(), named.file(), wanted, decisionSeconds, ScriptProgram.python(environment), output);
     }
 }

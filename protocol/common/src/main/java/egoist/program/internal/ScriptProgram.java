@@ -97,13 +97,17 @@ public final class ScriptProgram {
 
     /** Returns the time limit for one decision in seconds, from the configuration's {@code decision-timeout}. */
     public static int timeout(Programs.Named named) {
+        return timeout(named, DECISION_SECONDS);
+    }
+
+    static int timeout(Programs.Named named, int defaultSeconds) {
         Object given = named.given().get("decision-timeout");
         try {
-            return given == null ? DECISION_SECONDS : (int) (Durations.micros(given.toString()) / 1_000_000);
+            return given == null ? defaultSeconds : (int) (Durations.micros(given.toString()) / 1_000_000);
         } catch (IllegalArgumentException e) {
             // An invalid timeout needs no error here, because the validation of the configuration reports it to the
             // user.
-            return DECISION_SECONDS;
+            return defaultSeconds;
         }
     }
 
