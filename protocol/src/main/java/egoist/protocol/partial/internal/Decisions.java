@@ -89,13 +89,20 @@ final class Decisions {
     }
 
     void decideIfDue() {
-        int open = table.count(PartnerTable.OPEN);
-        boolean lacks = open < self.config.degree() - unused && attempts < self.config.degree() + SPARE_ATTEMPTS;
+        boolean lacks = lacksLinks() && attempts < maxAttempts();
         if ((lacks || epochDue) && inquiry == null && !linker.isOpening() && degree() > 0) {
             if (lacks ? view.size() > 0 : isReady()) {
                 begin(lacks);
             }
         }
+    }
+
+    private boolean lacksLinks() {
+        return table.count(PartnerTable.OPEN) < self.config.degree() - unused;
+    }
+
+    private int maxAttempts() {
+        return self.config.degree() + SPARE_ATTEMPTS;
     }
 
     private boolean isReady() {
@@ -183,18 +190,22 @@ final class Decisions {
             return;
         }
         cancel();
-        boolean progress = next.size() > table.count(PartnerTable.OPEN) - table.count(PartnerTable.DONATED);
         // A user's policy may want fewer links than it is allowed. It is asked again in the next epoch.
         unused = needs.links() && policySearch.hadChoice() ? degree() - next.size() : 0;
-        attempts = progress || current.hurried ? attempts : Integer.MAX_VALUE / 2;
         linker.rewire(next, height());
+        if (lacksLinks() && !linker.isOpening()) {
+            // Without candidates, the next attempt waits for the next keep-alive. A hurried one may have been too
+            // short.
+            attempts = current.hurried ? attempts : maxAttempts();
+            decideIfDue();
+        }
     }
 
     private @Nullable Wiring search(Inquiry current) {
         if (landmarkSearch != null) {
             return landmarkSearch.resume(workspace.search(rule(), self.config.degree()), degree());
         }
-        // Without vectors, a peer knows only its own link costs, and close + random is the best rule for those.
+        // Without vectors, a peer knows only its own link costs, so it follows a rule that needs no more.
         WiringPolicy policy = vector == null ? self.policy() : new CloseAndRandom(0.5);
         return policySearch.resume(current, policy, degree());
     }

@@ -19,7 +19,10 @@ final class DistanceVector {
     static final long MAX_DISTANCE = (1L << DISTANCE_BITS) - 1;
 
     private static final int HASH_BITS = 34;
-    private static final long MIN_PERIOD_MICROS = 60_000_000;
+    private static final long MAX_BUILD_MICROS = 30_000_000;
+    /** The least length of a period, in periods of keep-alives. */
+    private static final int MIN_KEEP_ALIVES = 12;
+
     /** Changes are collected for this share of the building time, so a generation spreads over at least as many links. */
     private static final int BATCHES = 40;
     /** A peer stands for election only if its hash is at most this multiple of the last winner's. */
@@ -51,9 +54,12 @@ final class DistanceVector {
         this.self = self;
         this.table = table;
         this.landmarks = landmarks;
-        long scaled = MIN_PERIOD_MICROS * self.config.partnership().keepAliveMicros() / 5_000_000;
-        this.periodMicros = Math.max(self.config.rewiring().epochMicros(), Math.min(MIN_PERIOD_MICROS, scaled));
-        this.buildMicros = Math.min(periodMicros, MIN_PERIOD_MICROS) / 2;
+        // A short epoch alone does not shorten the building time, but a run whose periods are all shortened does.
+        long least = Math.min(
+                2 * MAX_BUILD_MICROS,
+                MIN_KEEP_ALIVES * self.config.partnership().keepAliveMicros());
+        this.periodMicros = Math.max(self.config.rewiring().epochMicros(), least);
+        this.buildMicros = Math.min(periodMicros / 2, MAX_BUILD_MICROS);
     }
 
     static long hash(long entry) {

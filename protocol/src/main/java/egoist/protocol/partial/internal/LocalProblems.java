@@ -24,6 +24,11 @@ import java.util.Objects;
 final class LocalProblems {
     /** The cost of a link that has not been measured, for a policy that reads no costs. */
     private static final int UNMEASURED = 1;
+    /**
+     * For a policy that only counts the links of others, a peer has at most this many for each link of the deciding peer.
+     * Every row of the overlay is as long as the longest, so a hub would make each problem large.
+     */
+    private static final int COUNTED_LINKS = 4;
 
     private final Self self;
     private final PartnerTable table;
@@ -50,7 +55,7 @@ final class LocalProblems {
         int[] candidates = union(current, others);
         int[] known = union(candidates, table.peers(PartnerTable.OPEN | PartnerTable.INCOMING));
         ids.assign(known);
-        Overlay overlay = overlay(known, inquiry);
+        Overlay overlay = overlay(known, inquiry, needs.links() ? Integer.MAX_VALUE : COUNTED_LINKS * degree);
         int[] costs = new int[overlay.peers()];
         Arrays.fill(costs, NO_LINK);
         for (int peer : known) {
@@ -70,7 +75,7 @@ final class LocalProblems {
                 union(ids.ids(candidates), Self.NO_PEERS),
                 Wiring.of(ids.ids(current)),
                 inquiry.seed,
-                recall(policy, needs, current.length >= degree),
+                recall(policy, needs),
                 self.id);
         Wiring chosen = policy.choose(problem);
         memory = policy.remembers() ? policy.remember(problem, chosen) : Memory.NONE;
@@ -79,12 +84,14 @@ final class LocalProblems {
         return Wiring.of(peers);
     }
 
-    private Memory recall(WiringPolicy policy, Discovery needs, boolean scores) {
+    private Memory recall(WiringPolicy policy, Discovery needs) {
         Memory own = Objects.requireNonNull(Discovering.in(policy)).recall(memory, ids.ids(nearest.peers()));
         if (!needs.deliveries()) {
             return own;
         }
         int[] partners = table.peers(PartnerTable.OPEN | PartnerTable.INCOMING);
+        // A decision that only fills a gap leaves the messages to the end of the epoch.
+        boolean scores = table.count(PartnerTable.OPEN) >= self.config.degree();
         int[][] lateness = scores ? arrivals.take(partners, self.now()) : new int[0][];
         return new ObservedDeliveries(own, ids.ids(partners), lateness);
     }
@@ -97,11 +104,11 @@ final class LocalProblems {
         return cost >= 0 || inquiry.reply(slot) == null ? cost : inquiry.cost(slot);
     }
 
-    private Overlay overlay(int[] known, Inquiry inquiry) {
+    private Overlay overlay(int[] known, Inquiry inquiry, int counted) {
         int mostLinks = table.size();
         for (int peer : known) {
             SurveyReply reply = inquiry.reply(inquiry.slot(peer));
-            mostLinks = Math.max(mostLinks, reply == null ? 0 : reply.links());
+            mostLinks = Math.max(mostLinks, reply == null ? 0 : Math.min(counted, reply.links()));
         }
         Overlay overlay = new Overlay(ids.bound() + mostLinks, mostLinks + 1);
         for (int peer : known) {
@@ -116,13 +123,13 @@ final class LocalProblems {
             }
             SurveyReply reply = inquiry.reply(inquiry.slot(peer));
             if (reply != null) {
-                addReported(overlay, id, reply);
+                addReported(overlay, id, reply, counted);
             }
         }
         return overlay;
     }
 
-    private void addReported(Overlay overlay, int id, SurveyReply reply) {
+    private void addReported(Overlay overlay, int id, SurveyReply reply, int counted) {
         int outside = ids.bound();
         for (int i = 0; i < reply.costs().length; i++) {
             int target = ids.id(reply.partners()[i]);
@@ -130,7 +137,7 @@ final class LocalProblems {
                 overlay.add(id, target < 0 ? outside++ : target, reply.costs()[i]);
             }
         }
-        while (overlay.degree(id) < reply.links()) {
+        while (overlay.degree(id) < Math.min(counted, reply.links())) {
             overlay.add(id, outside++, PathAlgebra.MAX_LINK_COST);
         }
     }

@@ -53,7 +53,7 @@ final class Shuffler {
             nextRenewalMicros = self.now() + RENEWAL_MICROS / 2 + self.random.nextLong(RENEWAL_MICROS);
         }
         self.environment.wake(Timer.JOIN, pauseMicros / 2 + self.random.nextLong(pauseMicros / 2 + 1));
-        pauseMicros = Math.min(2 * pauseMicros, joining.retryMaxMicros());
+        pauseMicros = Math.min(2 * pauseMicros, Math.min(joining.retryMaxMicros(), RENEWAL_MICROS / 4));
     }
 
     /** Makes the shuffles that are due; with {@code urgent}, at least one. */

@@ -63,10 +63,11 @@ public final class Scramble implements WiringPolicy, Discovering {
         if (closest.length + scored.length < problem.degree()) {
             return next.add(scored).fill().wiring();
         }
-        long[] earned = earned(
-                Deliveries.of(problem, blocks, weighted),
-                scored,
-                problem.overlay().peers());
+        Deliveries heard = Deliveries.of(problem, blocks, weighted);
+        if (heard.blocks == 0) {
+            return next.add(scored).wiring();
+        }
+        long[] earned = earned(heard, scored, problem.overlay().peers());
         int[] best = Ranking.descending(scored, peer -> earned[peer]);
         int kept = kept(problem.degree(), closest.length);
         int[] refused = Arrays.copyOfRange(best, Math.min(kept, best.length), best.length);

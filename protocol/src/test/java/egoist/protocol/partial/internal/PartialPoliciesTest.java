@@ -99,8 +99,8 @@ class PartialPoliciesTest {
                     .orElseThrow();
         }
         assertTrue(found >= 190, found + " of 200 peers have a link with their nearest");
-        // Two random points of the unit square are 0.52 apart.
-        assertEquals(53_000, longest / 200.0, 6_000);
+        // A random link takes 53 ms. This one is drawn among twelve peers without the nearest, which is 17 ms away.
+        assertEquals((12 * 53_000 - 17_000) / 11.0, longest / 200.0, 6_000);
     }
 
     @Test
