@@ -176,6 +176,16 @@ public final class Node implements NodeView, AutoCloseable {
         return streams;
     }
 
+    /**
+     * Does the public-key work for another node of this process in advance. It does not make that node a member.
+     *
+     * @hidden
+     */
+    @Internal
+    public void meet(Node other) {
+        transport.meet(other.transport);
+    }
+
     /** Sets the operator's link rules. They take effect within one epoch, the time between rewiring decisions. */
     public void follow(LinkRules about) {
         rules.follow(about);

@@ -188,6 +188,14 @@ public class NodeTransport implements AutoCloseable {
         sightings.forgetListed(listed);
     }
 
+    /** Stores the record of another node of this process, and derives the key for probes to it. */
+    public void meet(NodeTransport other) {
+        KnownNode node = other.context.directory().self();
+        if (context.directory().accept(node)) {
+            probes.prepare(node);
+        }
+    }
+
     /** Starts accepting connections and receiving datagrams. */
     public void start() {
         links.start();

@@ -123,7 +123,7 @@ final class ListCommand implements Callable<Integer> {
     }
 
     private static List<Line> described(String kind, Registry.Entry<?> entry) {
-        List<Line> lines = new ArrayList<>(List.of(new Line(kind, entry.name(), entry.description())));
+        List<Line> lines = new ArrayList<>(List.of(new Line(kind, entry.name(), entry.description() + notLive(kind, entry.name()))));
         if (kind.equals("policy")) {
             PolicyProfile.of(entry.name())
                     .ifPresent(profile -> lines.addAll(List.of(
@@ -185,9 +185,14 @@ final class ListCommand implements Callable<Integer> {
             lines.add(new Line(
                     registry.kind(),
                     entry.name(),
-                    entry.description() + (parameters.isEmpty() ? "" : " [" + parameters + "]")));
+                    entry.description() + (parameters.isEmpty() ? "" : " [" + parameters + "]") + notLive(registry.kind(), entry.name())));
         }
         return lines;
+    }
+
+    private static String notLive(String kind, String name) {
+        String reason = kind.equals("policy") ? PolicyProfile.orOwn(name).whyNotLive() : "";
+        return reason.isEmpty() ? "" : "; not in mode live: " + reason;
     }
 
     /** Returns a line for each shipped scenario. */

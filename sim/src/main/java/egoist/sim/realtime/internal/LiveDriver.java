@@ -1,5 +1,6 @@
 package egoist.sim.realtime.internal;
 
+import java.util.function.BooleanSupplier;
 import egoist.sim.engine.internal.ObservedPeers;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,9 @@ public interface LiveDriver {
         /** Receives the state of the peers at each multiple of the sample interval. */
         void sample(long atMicros, ObservedPeers peers);
     }
+
+    /** Makes the node's code run at full speed from the start of a cell. Only the first call takes time. */
+    void rehearse(BooleanSupplier stopped) throws IOException;
 
     /**
      * Runs the cell in real time, and stops all its nodes and threads.

@@ -1,5 +1,8 @@
 package egoist.sim.run.internal;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import egoist.sim.realtime.internal.LiveModule;
 import egoist.cli.UserError;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.CellRun;
@@ -29,6 +32,11 @@ public final class LivePlan {
 
     /** The time that the keys, nodes and first handshakes of a cell take for each peer. Cells start this far apart. */
     private static final double START_SECONDS = 0.1;
+
+    private static final double REHEARSAL_SECONDS = 8;
+
+    /** Cells of up to this many nodes start with less work than a rehearsal would take. */
+    private static final int FEW_NODES = 4;
 
     private static final long POLL_MILLIS = 100;
 
@@ -96,7 +104,7 @@ public final class LivePlan {
         PriorityQueue<Running> running = new PriorityQueue<>(Comparator.comparingDouble(Running::until));
         int atOnce = atOnce();
         int free = PARTS;
-        double now = 0;
+        double now = rehearses() ? REHEARSAL_SECONDS : 0;
         double end = 0;
         for (Cell cell : cells) {
             while (free < parts(cell) || running.size() == atOnce) {
@@ -153,6 +161,7 @@ public final class LivePlan {
             if (!planned.contains(cell)) {
                 return run.run(cell, stopped);
             }
+            rehearse(stopped);
             if (!admission.enter(parts(cell), START_SECONDS * cell.peers(), stopped)) {
                 return null;
             }
@@ -162,6 +171,20 @@ public final class LivePlan {
                 admission.free.release(parts(cell));
             }
         };
+    }
+
+    private boolean rehearses() {
+        return cells.stream().anyMatch(cell -> cell.peers() > FEW_NODES);
+    }
+
+    private void rehearse(BooleanSupplier stopped) {
+        try {
+            if (rehearses()) {
+                LiveModule.driver().rehearse(stopped);
+            }
+        } catch (IOException e) {
+            throw new IllegalArgumentException("a node cannot start: " + e.getMessage(), e);
+        }
     }
 
     /** Lets one cell at a time take its parts of the machine. */

@@ -1,5 +1,6 @@
 package egoist.sim.live.internal;
 
+import java.util.concurrent.ConcurrentHashMap;
 import egoist.node.Endpoint;
 import egoist.node.Node;
 import egoist.node.NodeLimits;
@@ -27,7 +28,9 @@ import java.util.UUID;
 
 /** Starts the nodes of one cell, as an overlay with a name and a key of its own. Thread-safe. */
 final class NodeFactory {
-    private static final String LOOPBACK = "127.0.0.1";
+    static final String LOOPBACK = "127.0.0.1";
+
+    private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(3);
 
     private final CellContext context;
@@ -38,6 +41,8 @@ final class NodeFactory {
     private final Map<String, String> protocol;
     private final List<Identity> identities = new ArrayList<>();
     private final List<GlobalId> everyone;
+    /** The newest node of each peer. */
+    private final Map<Integer, Node> newest = new ConcurrentHashMap<>();
 
     /** The node of one incarnation of a peer. */
     record PeerNode(Node node, HostedPeer peer, Decisions decisions) {
@@ -98,12 +103,29 @@ final class NodeFactory {
                 .withUnderlay(peer.underlay())
                 .withHidden(hidden(id));
         try {
-            return new PeerNode(Node.startIn(peer, settings, event -> {}), peer, decisions);
+            Node node = Node.startIn(peer, settings, event -> {});
+            introduce(id, node);
+            return new PeerNode(node, peer, decisions);
         } catch (IOException e) {
             if (port != 0) {
                 return start(id, incarnation, 0, bootstrap);
             }
             throw cannotStart(e);
+        }
+    }
+
+    /**
+     * Lets a new node and the others derive their keys before it joins. Real machines would all do that at once in a few
+     * milliseconds. Here it would delay the first pings, whose results a peer takes many periods to forget.
+     */
+    private void introduce(int id, Node node) {
+        boolean first = newest.put(id, node) == null;
+        for (Node other : newest.values()) {
+            node.meet(other);
+            // The others learn of a returning peer's new node through the network, once it has joined.
+            if (first) {
+                other.meet(node);
+            }
         }
     }
 
@@ -128,11 +150,17 @@ final class NodeFactory {
     /** Returns a node's default limits, with room for all nodes on one address, and with rates that follow the speed-up. */
     private NodeLimits limits() {
         NodeLimits usual = NodeLimits.DEFAULT;
-        int connections = Math.max(usual.connections(), 4 * cell.peers());
-        return usual.withConnections(connections, connections, connections)
+        return sharingOneAddress(usual, cell.peers())
                 .withMembers(Math.max(usual.members(), cell.peers() + 1), faster(usual.joinsPerSecond()))
                 .withControl(faster(usual.controlBitsPerSecond()), usual.controlBurstBytes())
                 .withVerifications(faster(usual.verificationsPerSecond()));
+    }
+
+    /** Handshakes that compete for one machine's processors must not time out, because their retries add to the load. */
+    static NodeLimits sharingOneAddress(NodeLimits usual, int nodes) {
+        int connections = Math.max(usual.connections(), 4 * nodes);
+        return usual.withConnections(connections, connections, connections)
+                .withTimes(HANDSHAKE_TIMEOUT, usual.frameTime(), usual.silence(), usual.writeTime());
     }
 
     private int faster(int perSecond) {

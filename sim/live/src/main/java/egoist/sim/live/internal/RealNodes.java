@@ -1,5 +1,6 @@
 package egoist.sim.live.internal;
 
+import java.util.function.BooleanSupplier;
 import egoist.node.Underlay;
 import egoist.sim.engine.internal.ObservedPeers;
 import egoist.sim.realtime.internal.LiveCell;
@@ -12,7 +13,23 @@ import org.jspecify.annotations.Nullable;
 public final class RealNodes implements LiveDriver {
     private static final long REPORT_MILLIS = 200;
 
-    private final Semaphore handshakes = Underlay.sharedTurns();
+    /** A handshake keeps one processor busy, and one must stay free for the pings that measure delays. */
+    private final Semaphore handshakes = new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() - 1), true);
+
+    private boolean rehearsed;
+
+    @Override
+    public synchronized void rehearse(BooleanSupplier stopped) throws IOException {
+        try {
+            if (!rehearsed) {
+                CompilerLimit.apply();
+                new Rehearsal(stopped).run();
+                rehearsed = true;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
 
     @Override
     public @Nullable ObservedPeers run(LiveCell cell, Watcher watcher) throws IOException {
