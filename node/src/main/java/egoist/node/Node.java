@@ -81,6 +81,7 @@ public final class Node implements NodeView, AutoCloseable {
     private final Survey survey;
     private final OwnMachine machine;
     private final AtomicReference<@Nullable NodeSnapshot> snapshot = new AtomicReference<>();
+    private final int statusSlowdown;
     private long snapshotMicros;
     private boolean ready;
     private final Readiness readiness = new Readiness();
@@ -92,6 +93,7 @@ public final class Node implements NodeView, AutoCloseable {
         announcer.add(new FlightEvents());
         this.settings = settings;
         this.data = data;
+        this.statusSlowdown = harness.statusSlowdown();
         this.config = settings.peer().config();
         String name = settings.credentials().identity().name();
         this.threads = new NodeThreads(name, counters, announcer);
@@ -323,7 +325,7 @@ public final class Node implements NodeView, AutoCloseable {
 
     private void afterInput() {
         long now = clock.micros();
-        long age = now - snapshotMicros;
+        long age = (now - snapshotMicros) / statusSlowdown;
         if (age >= IDLE_SNAPSHOT_MICROS || (age >= SNAPSHOT_MICROS && (!ready || machine.hasOtherLinks()))) {
             snapshotMicros = now;
             takeSnapshot();

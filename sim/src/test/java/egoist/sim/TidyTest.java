@@ -29,7 +29,8 @@ class TidyTest {
 
     private static List<Path> javaFiles() throws IOException {
         List<Path> files = new ArrayList<>();
-        for (String module : List.of("protocol", "protocol/common", "sim", "sim/spark", "node", "benchmarks")) {
+        for (String module :
+                List.of("protocol", "protocol/common", "sim", "sim/spark", "sim/live", "node", "benchmarks")) {
             Path sources = ROOT.resolve(module).resolve("src");
             if (Files.isDirectory(sources)) {
                 try (Stream<Path> walk = Files.walk(sources)) {

@@ -123,7 +123,8 @@ final class ListCommand implements Callable<Integer> {
     }
 
     private static List<Line> described(String kind, Registry.Entry<?> entry) {
-        List<Line> lines = new ArrayList<>(List.of(new Line(kind, entry.name(), entry.description() + notLive(kind, entry.name()))));
+        List<Line> lines = new ArrayList<>(
+                List.of(new Line(kind, entry.name(), entry.description() + notLive(kind, entry.name()))));
         if (kind.equals("policy")) {
             PolicyProfile.of(entry.name())
                     .ifPresent(profile -> lines.addAll(List.of(
@@ -185,7 +186,9 @@ final class ListCommand implements Callable<Integer> {
             lines.add(new Line(
                     registry.kind(),
                     entry.name(),
-                    entry.description() + (parameters.isEmpty() ? "" : " [" + parameters + "]") + notLive(registry.kind(), entry.name())));
+                    entry.description()
+                            + (parameters.isEmpty() ? "" : " [" + parameters + "]")
+                            + notLive(registry.kind(), entry.name())));
         }
         return lines;
     }

@@ -72,7 +72,7 @@ final class MisbehaviourFilter {
     }
 
     private @Nullable Announcement apply(Announcement announcement, Peer peer) {
-        if (ids.swap(announcement.origin()) != id) {
+        if (ids.toScenario(announcement.origin()) != id) {
             return claims.relays(id) ? announcement : null;
         }
         if (announcement.departed()) {
@@ -91,7 +91,7 @@ final class MisbehaviourFilter {
         boolean[] donated = new boolean[neighbours.length];
         int count = 0;
         for (int i = 0; i < neighbours.length; i++) {
-            int cost = claims.announced(id, ids.swap(truth.neighbour(i)), truth.cost(i));
+            int cost = claims.announced(id, ids.toScenario(truth.neighbour(i)), truth.cost(i));
             if (cost != PathAlgebra.NO_LINK) {
                 neighbours[count] = truth.neighbour(i);
                 costs[count] = cost;
@@ -131,7 +131,7 @@ final class MisbehaviourFilter {
         }
         for (int owner : peer.status().inLinks()) {
             int measured = peer.linkCost(owner);
-            boolean denies = claims.denies(ids.swap(owner), id);
+            boolean denies = claims.denies(ids.toScenario(owner), id);
             boolean lies = denies || (claims.distorts(id) && measured != PathAlgebra.NO_LINK);
             if (lies && objections.size() < Limits.OBJECTIONS) {
                 objections.put(owner, denies ? 0 : Math.max(1, claims.farEnd(id, measured)));

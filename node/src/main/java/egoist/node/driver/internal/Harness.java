@@ -36,6 +36,11 @@ public interface Harness {
         return List.of();
     }
 
+    /** Returns the factor by which the node updates its status less often than usual, to save CPU time. */
+    default int statusSlowdown() {
+        return 1;
+    }
+
     /**
      * Called once the node has its port, before it sends or receives anything.
      *

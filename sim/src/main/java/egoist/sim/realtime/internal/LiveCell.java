@@ -7,6 +7,7 @@ import egoist.sim.engine.internal.LocalIds;
 import egoist.sim.engine.internal.RunConditions;
 import egoist.sim.scenario.Scenario;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * The inputs of a cell in mode live.
@@ -28,19 +29,23 @@ public record LiveCell(
         LocalIds ids = new LocalIds(peer);
         return config.withPolicy(new RenumberedPolicy(config.policy(), ids), config.degree())
                 .withPreference(renumbered(config.preference(), ids))
-                .withRing(ids::swap);
+                .withRing(ids::toScenario);
     }
 
     private static Preference renumbered(Preference preference, LocalIds ids) {
         return (self, members, size) -> {
-            int[] weights = preference.weights(ids.swap(self), ids.swapSorted(members), Math.max(size, ids.self() + 1));
-            return weights == null ? null : ids.swapValues(weights, size, 0);
+            int[] weights = preference.weights(ids.toScenario(self), ids.toScenario(members), ids.scenarioSize(size));
+            return weights == null
+                    ? null
+                    : IntStream.range(0, size)
+                            .map(local -> weights[ids.toScenario(local)])
+                            .toArray();
         };
     }
 
     /** Returns a test, by a peer's local ids, of whether the links that another opens carry traffic back. */
     public IntPredicate carriesBack(int peer) {
         LocalIds ids = new LocalIds(peer);
-        return opener -> conditions.opensBothWays(ids.swap(opener));
+        return opener -> conditions.opensBothWays(ids.toScenario(opener));
     }
 }

@@ -1,8 +1,8 @@
 package egoist.sim.realtime.internal;
 
-import java.util.function.BooleanSupplier;
 import egoist.sim.engine.internal.ObservedPeers;
 import java.io.IOException;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a cell on real nodes. The module {@code egoist-live} provides it as a service, because it depends on the node. */

@@ -8,6 +8,7 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.sim.engine.internal.LocalIds;
+import java.util.Arrays;
 
 /**
  * Poses a node's problems to a policy with the ids of the scenario. Groups, keys on a ring and links from files all
@@ -21,7 +22,7 @@ record RenumberedPolicy(WiringPolicy policy, LocalIds ids) implements Forwarding
 
     @Override
     public Wiring choose(WiringProblem problem) {
-        return ids.swap(policy.choose(swap(problem)));
+        return ids.toLocal(policy.choose(inScenario(problem)));
     }
 
     @Override
@@ -31,39 +32,39 @@ record RenumberedPolicy(WiringPolicy policy, LocalIds ids) implements Forwarding
 
     @Override
     public Memory remember(WiringProblem problem, Wiring chosen) {
-        return policy.remember(swap(problem), ids.swap(chosen));
+        return policy.remember(inScenario(problem), ids.toScenario(chosen));
     }
 
     @Override
     public boolean acceptsLinks(int peer) {
-        return policy.acceptsLinks(ids.swap(peer));
+        return policy.acceptsLinks(ids.toScenario(peer));
     }
 
     @Override
     public int degree(int configured, int members, int peer) {
-        return policy.degree(configured, members, ids.swap(peer));
+        return policy.degree(configured, members, ids.toScenario(peer));
     }
 
     @Override
     public WiringPolicy forPeer(int peer) {
-        return around(policy.forPeer(ids.swap(peer)));
+        return around(policy.forPeer(ids.toScenario(peer)));
     }
 
-    private WiringProblem swap(WiringProblem problem) {
-        int size = Math.max(problem.linkCosts().length, ids.self() + 1);
+    private WiringProblem inScenario(WiringProblem problem) {
+        int size = ids.scenarioSize(problem.linkCosts().length);
         int[] weights = problem.weights();
         int[] candidates = problem.candidates();
         return new WiringProblem(
-                ids.swap(problem.self()),
+                ids.toScenario(problem.self()),
                 problem.degree(),
                 problem.algebra(),
-                ids.swap(problem.overlay(), size),
-                ids.swapValues(problem.linkCosts(), size, PathAlgebra.NO_LINK),
-                ids.swapSorted(problem.members()),
-                ids.swap(problem.ring()),
-                weights == null ? null : ids.swapValues(weights, size, 0),
-                candidates == null ? null : ids.swapSorted(candidates),
-                ids.swap(problem.current()),
+                ids.toScenario(problem.overlay(), size),
+                ids.byScenarioId(problem.linkCosts(), PathAlgebra.NO_LINK),
+                ids.toScenario(problem.members()),
+                Arrays.stream(problem.ring()).map(ids::toScenario).toArray(),
+                weights == null ? null : ids.byScenarioId(weights, 0),
+                candidates == null ? null : ids.toScenario(candidates),
+                ids.toScenario(problem.current()),
                 problem.seed(),
                 problem.memory(),
                 problem.ties());

@@ -12,7 +12,7 @@ import java.util.Map;
  */
 record LiveNeeds(Scenario scenario, int peers, int links) {
     /** The share of the processors that nodes may use on average. Beyond it, their bursts delay each other's pings. */
-    private static final double CPU_SHARE = 0.35;
+    private static final double CPU_SHARE = 0.4;
 
     /** The share of every other resource that nodes may use. */
     private static final double SHARE = 0.8;
@@ -25,10 +25,10 @@ record LiveNeeds(Scenario scenario, int peers, int links) {
     private static final double THREAD_BYTES = 120e3;
 
     private static final double NODE_CPU = 1e-3;
-    private static final double MESSAGE_CPU_SECONDS = 100e-6;
+    private static final double MESSAGE_CPU_SECONDS = 150e-6;
     private static final double SIGNATURE_CPU_SECONDS = 200e-6;
     /** The announcements of a peer in an epoch while the overlay still changes. */
-    private static final double ANNOUNCEMENTS = 1;
+    private static final double ANNOUNCEMENTS = 0.5;
 
     /** Something that limits the number of nodes. */
     enum Resource {

@@ -1,17 +1,16 @@
 package egoist.sim.run.internal;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import egoist.sim.realtime.internal.LiveModule;
 import egoist.cli.UserError;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.CellRun;
 import egoist.sim.experiment.Grid;
 import egoist.sim.group.internal.Group;
+import egoist.sim.realtime.internal.LiveModule;
 import egoist.sim.run.internal.LiveNeeds.Resource;
 import egoist.sim.scenario.Mode;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.ScenarioCodes;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;

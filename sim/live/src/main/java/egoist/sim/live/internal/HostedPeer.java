@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * says. The node starts early, and the peer only at {@link #begin}, so that a join does not wait for the node.
  */
 final class HostedPeer implements Harness, StateMachine {
+    /** Nobody watches these nodes, and updating their status every second would take over half of their peers' time. */
+    static final int STATUS_SLOWDOWN = 20;
+
     private final CellContext context;
     private final int id;
     private final int incarnation;
@@ -80,8 +83,13 @@ final class HostedPeer implements Harness, StateMachine {
     @Override
     public List<GlobalId> members() {
         return IntStream.range(1, everyone.size())
-                .mapToObj(local -> everyone.get(ids.swap(local)))
+                .mapToObj(local -> everyone.get(ids.toScenario(local)))
                 .toList();
+    }
+
+    @Override
+    public int statusSlowdown() {
+        return STATUS_SLOWDOWN;
     }
 
     @Override
@@ -145,9 +153,9 @@ final class HostedPeer implements Harness, StateMachine {
                             ? Moment.PeerState.OFFLINE
                             : new Moment.PeerState(
                                     true,
-                                    ids.swap(peer.wiring()),
-                                    ids.swap(peer.carrying()),
-                                    withView ? ids.swap(PeerView.of(peer, peers), peers) : null));
+                                    ids.toScenario(peer.wiring()),
+                                    ids.toScenario(peer.carrying()),
+                                    withView ? ids.toScenario(PeerView.of(peer, peers), peers) : null));
         });
         return hasEnded() ? ended : state.applyToEither(ended, first -> first);
     }
@@ -163,7 +171,7 @@ final class HostedPeer implements Harness, StateMachine {
     public void receive(int from, Message message) {
         context.counters().arrived();
         if (message instanceof Pong pong && world != null) {
-            context.distortion().measured(id, ids.swap(from), world.nowMicros() - pong.sentMicros());
+            context.distortion().measured(id, ids.toScenario(from), world.nowMicros() - pong.sentMicros());
         }
         input(() -> machine().receive(from, message));
     }
@@ -252,7 +260,8 @@ final class HostedPeer implements Harness, StateMachine {
         public void send(int to, Message honest) {
             Message message = filter.apply(honest, machine().peer());
             if (message != null) {
-                context.sent(id, ids.swap(to), message, message instanceof Announcement flood && flood.origin() != 0);
+                context.sent(
+                        id, ids.toScenario(to), message, message instanceof Announcement flood && flood.origin() != 0);
                 driver.send(to, message);
             }
         }

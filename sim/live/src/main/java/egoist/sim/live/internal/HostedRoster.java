@@ -24,6 +24,11 @@ record HostedRoster(CellContext context, NodeUnderlay underlay, List<GlobalId> m
     }
 
     @Override
+    public int statusSlowdown() {
+        return HostedPeer.STATUS_SLOWDOWN;
+    }
+
+    @Override
     public Environment wrap(Environment driver) {
         return new Environment() {
             @Override

@@ -1,6 +1,5 @@
 package egoist.sim.live.internal;
 
-import java.util.concurrent.ConcurrentHashMap;
 import egoist.node.Endpoint;
 import egoist.node.Node;
 import egoist.node.NodeLimits;
@@ -25,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Starts the nodes of one cell, as an overlay with a name and a key of its own. Thread-safe. */
 final class NodeFactory {

@@ -1,20 +1,18 @@
 package egoist.sim.live.internal;
 
-import java.util.function.BooleanSupplier;
-import egoist.node.Underlay;
 import egoist.sim.engine.internal.ObservedPeers;
 import egoist.sim.realtime.internal.LiveCell;
 import egoist.sim.realtime.internal.LiveDriver;
 import java.io.IOException;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs cells on nodes that listen on 127.0.0.1. Several threads may each run a cell at the same time. */
 public final class RealNodes implements LiveDriver {
     private static final long REPORT_MILLIS = 200;
 
-    /** A handshake keeps one processor busy, and one must stay free for the pings that measure delays. */
-    private final Semaphore handshakes = new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() - 1), true);
+    private final Semaphore handshakes = new HandshakeTurns(Runtime.getRuntime().availableProcessors());
 
     private boolean rehearsed;
 

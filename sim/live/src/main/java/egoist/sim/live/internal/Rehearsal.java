@@ -71,7 +71,8 @@ final class Rehearsal {
         return NodeSettings.of(OVERLAY, new Endpoint(NodeFactory.LOOPBACK, 0), data.resolve(name), credentials, recipe)
                 .withLimits(NodeFactory.sharingOneAddress(NodeLimits.DEFAULT, NODES))
                 .withHidden(NodeSettings.Hidden.FALSE)
-                .withBootstraps(nodes.isEmpty() ? List.of() : List.of(nodes.get(0).endpoint()));
+                .withBootstraps(
+                        nodes.isEmpty() ? List.of() : List.of(nodes.get(0).endpoint()));
     }
 
     private void awaitCompiler() throws InterruptedException {
