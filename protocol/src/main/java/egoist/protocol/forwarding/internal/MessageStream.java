@@ -52,6 +52,8 @@ final class MessageStream {
     long deferredEnd;
 
     long deferredMicros;
+    /** The bytes that pushes have brought since {@link #deferredMicros}. */
+    long deferredBytes;
     /** The number of this stream's latest change, for notices; 0 if there was none. */
     long version;
 

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Three things keep it from requesting what is merely on its way. A notice must wait before it counts. Nothing is
  * requested while chunks of the same or an earlier batch are still being pushed. And the wait doubles whenever a
  * request turns out to have been needless.
+ *
+ * <p>A slow parent must not delay its subtree, however. While requests bring more than they waste, the wait stays short,
+ * and pushes defer requests only if they come fast. If this peer's own link is the slow one, requests gain nothing.
  */
 final class Repair {
     /** The wait for rules that specify none, whose batched notices only serve repair. */
@@ -33,6 +36,13 @@ final class Repair {
     /** Added to the age limit of a request, because messages age while it travels. */
     private static final long AGE_MARGIN_MICROS = 5_000_000;
 
+    /** The time for which pushes at any rate defer requests. */
+    private static final long SLOW_PUSH_MICROS = 750_000;
+    /** Pushes are slow below this fraction of a source's rate limit. */
+    private static final int SLOW_PUSH_DIVISOR = 16;
+    /** The number of recent pieces that show whether requests pay. */
+    private static final int SAMPLE = 64;
+
     private final SpreadContext context;
     private final MessageStore store;
     private final NoticeExchange notices;
@@ -43,6 +53,10 @@ final class Repair {
     private long lengthenedWait;
     private long lengthenedMicros = LONG_AGO;
     private long requestedMicros = LONG_AGO;
+    /** Recent pieces that a request brought first, and duplicates that requests caused. */
+    private int gained;
+
+    private int wasted;
 
     Repair(SpreadContext context, MessageStore store, NoticeExchange notices) {
         this.notices = notices;
@@ -92,13 +106,32 @@ final class Repair {
             }
         } else if (fresh) {
             stored.pushedMicros = now;
+            stream.deferredBytes += stored.charge() / stored.batch.chunks();
         }
         boolean needless = requested ? !fresh : stored.fetched || (fresh && fetch != null);
-        if (needless && requestedMicros > lengthenedMicros) {
+        gained += fresh && requested ? 1 : 0;
+        wasted += needless ? 1 : 0;
+        if (gained + wasted > SAMPLE) {
+            gained /= 2;
+            wasted /= 2;
+        }
+        if (needless && !requestsPay() && requestedMicros > lengthenedMicros) {
             long most = Math.min(MAX_WAIT_MICROS, context.limits.retentionMicros() / 8);
             lengthenedWait = Math.min(2 * waitMicros(), most);
             lengthenedMicros = now;
         }
+    }
+
+    private boolean requestsPay() {
+        return gained >= 2 * wasted;
+    }
+
+    /** Returns the time until which arriving pushes may defer the requests for a stream. */
+    private long patienceEnd(MessageStream stream) {
+        // A partner that pushes slowly on purpose must not hold off repair until the messages expire.
+        long most = context.limits.retentionMicros() / 4;
+        double earned = 1e6 * stream.deferredBytes * SLOW_PUSH_DIVISOR / context.limits.bytesPerSecond();
+        return stream.deferredMicros + (requestsPay() ? Math.min(most, SLOW_PUSH_MICROS + (long) earned) : most);
     }
 
     private void answered(Fetch fetch) {
@@ -209,9 +242,7 @@ final class Repair {
     /** Requests the missing messages that ripe notices name, and returns the time at which a deferral ends. */
     private long requestMissing(MessageStream stream, long now, long wait) {
         long due = NEVER;
-        // A partner that pushes slowly on purpose must not hold off repair until the messages expire.
-        boolean patient =
-                stream.next >= stream.deferredEnd || now < stream.deferredMicros + context.limits.retentionMicros() / 4;
+        boolean patient = stream.next >= stream.deferredEnd || now < patienceEnd(stream);
         long pushed = stream.pushedMicros;
         long number = stream.next;
         for (StoredBatch stored : stream.batches.tailMap(number, true).values()) {
@@ -260,6 +291,7 @@ final class Repair {
                 if (stream.next >= stream.deferredEnd) {
                     stream.deferredEnd = number;
                     stream.deferredMicros = now;
+                    stream.deferredBytes = 0;
                 }
                 return notBefore;
             }

@@ -223,6 +223,8 @@ final class SpreadWorld {
         /** Whether nothing that is sent to it leaves the sender's queue. */
         boolean stalled;
 
+        double uplinkBytesPerMicro = BYTES_PER_MICRO;
+
         long deliveredMicros;
         private final Map<Integer, Long> incarnations = new HashMap<>();
         private final int[] queued = new int[members.length];
@@ -266,7 +268,7 @@ final class SpreadWorld {
                 return;
             }
             int bytes = packet.wireBytes();
-            freeMicros = Math.max(freeMicros, now) + (long) (bytes / BYTES_PER_MICRO);
+            freeMicros = Math.max(freeMicros, now) + (long) (bytes / uplinkBytesPerMicro);
             queued[to] += bytes;
             at(freeMicros - now, () -> {
                 queued[to] -= bytes;

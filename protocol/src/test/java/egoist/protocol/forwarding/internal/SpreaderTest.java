@@ -14,6 +14,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SpreaderTest {
     private static SpreadWorld world(String rule) {
@@ -89,6 +91,25 @@ class SpreaderTest {
         world.run(2 * SECOND);
         assertEquals(0, world.missed("withheld"));
         assertTrue(world.copies() <= 1.2, world.copies() + " copies");
+    }
+
+    /** All but one of the source's partners are slow, and would need over a minute to send one copy. */
+    @ParameterizedTest
+    @CsvSource({"1, 4000000, 1000", "250, 16000, 1000", "250, 16000, 40000"})
+    void slowForwardersDelayTheirSubtreesByLittle(int messages, int bytes, long intervalMicros) {
+        SpreadWorld world = world("tree");
+        Arrays.stream(world.partners(0)).skip(1).forEach(peer -> world.members[peer].uplinkBytesPerMicro = 0.05);
+        publish(world, 0, messages, bytes, intervalMicros);
+        long published = world.now;
+        world.run(120 * SECOND);
+        assertEquals(0, world.missed("slow"));
+        long last = Arrays.stream(world.members)
+                .filter(member -> member.uplinkBytesPerMicro > 1)
+                .mapToLong(member -> member.deliveredMicros)
+                .max()
+                .orElseThrow();
+        assertTrue(last - published < 10 * SECOND, (last - published) + " us");
+        assertTrue(world.copies() <= 1.25, world.copies() + " copies");
     }
 
     @Test
