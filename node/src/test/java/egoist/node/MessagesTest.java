@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -108,16 +109,14 @@ class MessagesTest {
     }
 
     @Test
-    void messagesCostNothingBeforeTheFirstAndAfterTheLast() throws Exception {
+    void messagesCostNothingBeforeTheFirstAndShareSignatures() throws Exception {
         overlay.await(
                 "the end of other tests' threads",
                 Await.DEADLINE,
                 () -> messageThreads().isEmpty());
         List<Inbox> inboxes = new ArrayList<>();
-        Duration second = Duration.ofSeconds(1);
         for (int number = 0; number < 2; number++) {
-            inboxes.add(Inbox.of(
-                    overlay.start(settings(number).withMessages(MessageSettings.DEFAULT.withRetention(second)))));
+            inboxes.add(Inbox.of(overlay.start(settings(number))));
         }
         join();
         assertEquals(List.of(), messageThreads());
@@ -131,15 +130,46 @@ class MessagesTest {
         Node source = inboxes.get(0).node();
         Inbox.publish(source, "one");
         inboxes.get(1).expect(source, "one");
+        for (int i = 0; i < 10_000; i++) {
+            Inbox.publish(source, "small " + i);
+        }
+        for (int i = 0; i < 10_000; i++) {
+            inboxes.get(1).expect(source, "small " + i);
+        }
+        assertTrue(source.topics().traffic().chunksOut() < 5000, "messages do not share signatures");
         assertTrue(source.topics().flush(Await.DEADLINE));
-        overlay.await(
-                "the release of the message",
-                Await.DEADLINE,
-                () -> inboxes.stream()
-                        .allMatch(inbox -> inbox.node().topics().traffic().retainedBytes() == 0));
         overlay.close();
         overlay.await(
                 "the end of the threads", Await.DEADLINE, () -> messageThreads().isEmpty());
+    }
+
+    @Test
+    @Tag("live")
+    void connectionsThreadsAndMemoryEndAfterTheLastMessageAndReturnWithTheNext() throws Exception {
+        NodeLimits usual = overlay.settings(0).limits();
+        NodeLimits brief =
+                usual.withTimes(usual.handshakeTime(), usual.frameTime(), Duration.ofSeconds(1), usual.writeTime());
+        MessageSettings forgetful = MessageSettings.DEFAULT.withRetention(Duration.ofSeconds(5));
+        List<Inbox> inboxes = new ArrayList<>();
+        for (int number = 0; number < 4; number++) {
+            inboxes.add(
+                    Inbox.of(overlay.start(settings(number).withLimits(brief).withMessages(forgetful))));
+        }
+        join();
+        for (Inbox source : inboxes.subList(0, 2)) {
+            Inbox.publish(source.node(), "rare");
+            for (Inbox inbox : inboxes) {
+                inbox.expect(source.node(), "rare");
+            }
+            overlay.await(
+                    "the end of the threads",
+                    Await.DEADLINE,
+                    () -> messageThreads().isEmpty());
+            for (Inbox inbox : inboxes) {
+                MessageTraffic traffic = inbox.node().topics().traffic();
+                assertEquals(0, traffic.retainedBytes() + traffic.partners().size(), traffic::toString);
+            }
+        }
     }
 
     @Test

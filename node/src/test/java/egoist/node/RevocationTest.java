@@ -72,7 +72,7 @@ class RevocationTest {
     }
 
     @Test
-    void aRemovedKeyEndsTheLinksStreamsAndFlowsOfItsHolder() throws Exception {
+    void aRemovedKeyEndsTheLinksStreamsFlowsAndMessagesOfItsHolder() throws Exception {
         Path file = directory.resolve("overlay.key");
         setKeys(OLD);
         try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2));
@@ -87,6 +87,9 @@ class RevocationTest {
             server.streams()
                     .follow(StreamOverlay.rules(
                             "7=" + echo.port() + " to all, 7/udp=" + udpService.getLocalPort() + " to all", "", ""));
+            Inbox inbox = Inbox.of(server);
+            Inbox.publish(thief, "admitted");
+            inbox.expect(thief, "admitted");
             int stolenPort = forward(overlay, thief, server);
             try (Socket kept = StreamOverlay.connect(forward(overlay, honest, server));
                     Socket stolen = StreamOverlay.connect(stolenPort)) {
@@ -101,6 +104,7 @@ class RevocationTest {
                         Await.DEADLINE,
                         () -> !server.streams().now().flows().open().isEmpty());
                 setKeys(NEW, server, honest);
+                Inbox.publish(thief, "no longer admitted");
                 // Half the deadline is less than the two minutes after which a silent flow ends anyway.
                 overlay.await(
                         "the end of the flow",
@@ -126,6 +130,8 @@ class RevocationTest {
                         () -> thief.streams().failures().size() > failures
                                 || server.traffic().rejected().getOrDefault("leg", 0L) > refused);
             }
+            Inbox.publish(honest, "with the new key");
+            inbox.expect(honest, "with the new key");
             assertEquals(2, echo.served.get());
         }
     }

@@ -4,9 +4,11 @@ import egoist.node.identity.GlobalId;
 import egoist.node.stream.rule.Audience;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.TopicGap;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -144,6 +146,7 @@ final class Deliveries {
             reportBefore(source, first, body);
         }
         source.next = first + body.entries().size();
+        List<Body.Entry> accepted = new ArrayList<>();
         Set<String> refused = new HashSet<>();
         for (Body.Entry entry : body.entries()) {
             if (!rules.sources().containsKey(entry.topic())) {
@@ -152,12 +155,13 @@ final class Deliveries {
             source.numbers.put(entry.topic(), entry.number());
             if (!refused.contains(entry.topic()) && source.isAccepted(entry.topic())) {
                 counters.topic(entry.topic()).delivered().increment();
-                subscriptions.message(source.origin, entry);
+                accepted.add(entry);
             } else {
                 refused.add(entry.topic());
                 counters.topic(entry.topic()).refused().increment();
             }
         }
+        subscriptions.messages(source.origin, accepted);
     }
 
     /** Notes that messages of a source are lost. The next batch may show how many of them each topic had. */

@@ -91,8 +91,14 @@ final class Subscriptions {
         }
     }
 
-    void message(Origin origin, Body.Entry entry) {
-        add(entry.topic(), new Item(origin, entry.number(), entry.payload()));
+    /** Adds messages under one lock, so that a waiting reader wakes once for all of them. */
+    void messages(Origin origin, List<Body.Entry> entries) {
+        lock.lock();
+        try {
+            entries.forEach(entry -> add(entry.topic(), new Item(origin, entry.number(), entry.payload())));
+        } finally {
+            lock.unlock();
+        }
     }
 
     void gap(Origin origin, String topic, long missed) {
