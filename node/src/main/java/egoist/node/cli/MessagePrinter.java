@@ -1,5 +1,6 @@
 package egoist.node.cli;
 
+import org.jspecify.annotations.Nullable;
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import java.io.BufferedOutputStream;
@@ -30,7 +31,7 @@ final class MessagePrinter implements TopicFollower.Reader {
     private boolean announced;
     private boolean missed;
     private boolean stopped;
-    private boolean pipeClosed;
+    private @Nullable IOException failure;
 
     /**
      * Creates a printer.
@@ -97,8 +98,16 @@ final class MessagePrinter implements TopicFollower.Reader {
         return missed;
     }
 
+    /**
+     * Returns whether a reader such as head has closed its pipe, which is no error.
+     *
+     * @throws UserError if the output has failed in another way, such as a full disk
+     */
     synchronized boolean isPipeClosed() {
-        return pipeClosed;
+        if (failure != null && isFile(target)) {
+            throw new UserError(ExitCodes.ERROR, "standard output: " + failure.getMessage());
+        }
+        return failure != null;
     }
 
     private void subscribed(JsonNode event) {
@@ -155,13 +164,9 @@ final class MessagePrinter implements TopicFollower.Reader {
         out.write('\n');
     }
 
-    /** A reader such as head closes its pipe when it has read enough, which is no error. A full disk is one. */
     private void failed(IOException e) {
         stopped = true;
-        if (isFile(target)) {
-            throw new UserError(ExitCodes.ERROR, "standard output: " + e.getMessage());
-        }
-        pipeClosed = true;
+        failure = e;
     }
 
     /** Only files have a position. The exception's message would not do, because it depends on the locale. */

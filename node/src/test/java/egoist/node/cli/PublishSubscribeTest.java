@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.FileOutputStream;
 import egoist.node.Await;
 import egoist.node.http.LoneNode;
 import egoist.node.stream.rule.TopicRules;
@@ -140,6 +141,21 @@ class PublishSubscribeTest {
         staying.assertEnds(1, "add 'news from all'");
         assertEquals("hello\n", out.toString(UTF_8));
         new Run(new byte[0], out, "subscribe news").assertEnds(2, "did you mean mews?");
+    }
+
+    @Test
+    void aFileThatCannotBeWrittenIsAnError() throws Exception {
+        lone = new LoneNode(folder);
+        try (OutputStream full = new FileOutputStream(folder.resolve("out").toFile()) {
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                throw new IOException("No space left on device");
+            }
+        }) {
+            Run subscriber = subscribe(full, "-n 9");
+            lone.node().publish("news", new byte[1]);
+            subscriber.assertEnds(1, "standard output: No space left");
+        }
     }
 
     @Test
