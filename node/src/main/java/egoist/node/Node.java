@@ -116,6 +116,7 @@ public final class Node implements NodeView, AutoCloseable {
                     this::afterInput,
                     announcer::decided,
                     this::failed);
+            driver.addDeliveriesWith(machine::withDeliveries);
             this.survey = new Survey(transport, driver);
             toDriver.connect(driver, survey);
             transport.reuse(this::unknown);
@@ -136,6 +137,7 @@ public final class Node implements NodeView, AutoCloseable {
                     transport.messageLinks(),
                     threads,
                     action -> driver.run(() -> machine.withPeer(action)),
+                    machine.packetObservers(),
                     streams);
         } catch (IOException | RuntimeException | Error e) {
             transport.close();
@@ -324,6 +326,7 @@ public final class Node implements NodeView, AutoCloseable {
     // Runs on the peer's thread.
 
     private void afterInput() {
+        machine.afterInput();
         long now = clock.micros();
         long age = (now - snapshotMicros) / statusSlowdown;
         if (age >= IDLE_SNAPSHOT_MICROS || (age >= SNAPSHOT_MICROS && (!ready || machine.hasOtherLinks()))) {

@@ -2,6 +2,7 @@ package egoist.node;
 
 import egoist.journal.JournaledPeer;
 import egoist.node.driver.internal.Harness;
+import egoist.node.driver.internal.PacketObserver;
 import egoist.node.transport.NodeTransport;
 import egoist.node.view.NodeEvent;
 import egoist.protocol.Bootstrap;
@@ -9,11 +10,15 @@ import egoist.protocol.Environment;
 import egoist.protocol.Peer;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.StateMachine;
+import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.ObservedDeliveries;
 import egoist.protocol.random.SplitMix64;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +32,9 @@ final class OwnMachine {
     private final NodeTransport transport;
     private final RuleBook rules;
     private final @Nullable JournalFile journal;
+    /** Null unless the policy scores the deliveries of messages. */
+    private final @Nullable DeliveryScores scores;
+
     private @Nullable Peer peer;
     private @Nullable Bootstrap roster;
     /** The local ids of the peer's incoming and outgoing neighbours at the last snapshot. */
@@ -45,6 +53,9 @@ final class OwnMachine {
         this.harness = harness;
         this.transport = transport;
         this.rules = rules;
+        this.scores = ObservedDeliveries.areScoredBy(config.policy(), 0, config.degree())
+                ? new DeliveryScores(transport.messageLinks().clock()::micros)
+                : null;
         this.journal = settings.journal() == null || settings.role() == NodeSettings.Role.BOOTSTRAP
                 ? null
                 : new JournalFile(
@@ -83,6 +94,26 @@ final class OwnMachine {
     boolean hasOtherLinks() {
         Peer now = peer;
         return now != null && !Arrays.equals(partners, now.floodTargets());
+    }
+
+    /** Returns who needs to see the packets of published messages. */
+    List<PacketObserver> packetObservers() {
+        return Stream.concat(harness.packetObservers().stream(), Stream.ofNullable(scores))
+                .toList();
+    }
+
+    /** Must be called on the peer's thread after each input. */
+    void afterInput() {
+        if (scores != null && peer != null) {
+            scores.follow(peer.wiring());
+        }
+    }
+
+    /** Returns the problem with the arrivals of real messages, if the policy scores them. Must be called on the peer's thread. */
+    WiringProblem withDeliveries(WiringProblem problem) {
+        return scores == null || peer == null
+                ? problem
+                : scores.addTo(problem, peer.partnerSet(partner -> true).ids());
     }
 
     /** Passes the peer to an action, unless this is a bootstrap node. Must be called on the peer's thread. */

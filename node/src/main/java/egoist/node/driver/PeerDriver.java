@@ -27,6 +27,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +69,7 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
     private final AtomicLong stalledMicros = new AtomicLong();
     private final FadingPeak late = new FadingPeak(60_000_000);
     private final DecisionHealth decisions = new DecisionHealth();
+    private volatile UnaryOperator<WiringProblem> deliveries = UnaryOperator.identity();
     private long nowMicros;
     private long loadMicros;
     private double load;
@@ -340,6 +342,16 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
     @Override
     public void solve(WiringProblem problem) {
         problems.add(problem);
+    }
+
+    /** Sets the function that adds the arrivals of real messages to a problem. It runs on the peer's thread. */
+    public void addDeliveriesWith(UnaryOperator<WiringProblem> function) {
+        deliveries = function;
+    }
+
+    @Override
+    public WiringProblem withDeliveryCosts(WiringProblem problem) {
+        return deliveries.apply(problem);
     }
 
     @Override

@@ -9,11 +9,15 @@ import egoist.protocol.message.Message;
 import egoist.protocol.message.MessageCodec;
 import egoist.protocol.message.Signatures;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.internal.ObservedDeliveries;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts messages, wirings and link biases to and from their text in a journal. */
@@ -142,6 +146,32 @@ final class JournalText {
      */
     static String of(LinkBias bias) {
         return bias.excluded() ? "excluded" : "+" + bias.addedCost() + " x" + bias.factorThousandths();
+    }
+
+    /** Formats arrivals as the partners and then each message's lateness, such as {@code 3,7;0,1200;-1,0}. */
+    static String of(ObservedDeliveries observed) {
+        return Stream.concat(Stream.of(observed.peers()), Arrays.stream(observed.lateness()))
+                .map(row -> Arrays.stream(row).mapToObj(Integer::toString).collect(Collectors.joining(",")))
+                .collect(Collectors.joining(";"));
+    }
+
+    /**
+     * Parses arrivals.
+     *
+     * @throws IllegalArgumentException if the text is not valid
+     */
+    static ObservedDeliveries deliveries(String text) {
+        int[][] rows = Arrays.stream(text.split(";", -1))
+                .map(row -> row.isEmpty()
+                        ? new int[0]
+                        : Arrays.stream(row.split(",", -1))
+                                .mapToInt(Integer::parseInt)
+                                .toArray())
+                .toArray(int[][]::new);
+        if (Arrays.stream(rows).anyMatch(row -> row.length != rows[0].length)) {
+            throw new IllegalArgumentException("each message needs one time for each partner");
+        }
+        return new ObservedDeliveries(Memory.NONE, rows[0], Arrays.copyOfRange(rows, 1, rows.length));
     }
 
     /**

@@ -13,6 +13,7 @@ import egoist.protocol.annotation.Internal;
 import egoist.protocol.message.Message;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.ObservedDeliveries;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -51,6 +52,9 @@ public final class JournaledPeer implements Machine, StateMachine {
 
     /** Prefix of a journal line that records the operator's adjustment (bias) of the cost of links to a peer. */
     static final String BIAS = "bias ";
+
+    /** Prefix of a journal line that records the arrivals of real messages on which a decision rests; since version 0.4. */
+    static final String DELIVERIES = "deliveries ";
 
     private final Peer peer;
     private final Environment world;
@@ -255,6 +259,16 @@ public final class JournaledPeer implements Machine, StateMachine {
         public void solve(WiringProblem problem) {
             output(31L * Arrays.hashCode(problem.linkCosts()) + Arrays.hashCode(problem.members()) + problem.seed());
             world.solve(problem);
+        }
+
+        /** Passes on only what the journal can record. */
+        @Override
+        public WiringProblem withDeliveryCosts(WiringProblem problem) {
+            if (world.withDeliveryCosts(problem).memory() instanceof ObservedDeliveries observed) {
+                lines.accept(DELIVERIES + JournalText.of(observed));
+                return ObservedDeliveries.addTo(problem, observed.peers(), observed.lateness());
+            }
+            return problem;
         }
 
         @Override

@@ -12,10 +12,12 @@ import egoist.protocol.message.Message;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.ObservedDeliveries;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,7 @@ public final class Replay {
     private final JournalText text = new JournalText();
     private final ArrayDeque<String> written = new ArrayDeque<>();
     private final Map<Integer, Long> places = new HashMap<>();
+    private final Queue<ObservedDeliveries> deliveries = new ArrayDeque<>();
     private final Map<Integer, LinkBias> biases = new HashMap<>();
     private int line;
     private long inputs;
@@ -124,8 +127,8 @@ public final class Replay {
     }
 
     /**
-     * Reads the journal lines that record peers' positions on the ring and the operator's adjustments of link costs.
-     * Returns the first line after them, or null at the end of the journal.
+     * Reads the journal lines that record peers' positions on the ring, the operator's adjustments of link costs and
+     * the arrivals of messages. Returns the first line after them, or null at the end of the journal.
      */
     private @Nullable String readRecordedValues() {
         while (lines.hasNext()) {
@@ -135,6 +138,10 @@ public final class Replay {
             }
             String[] parts = entry.split(" ", 3);
             try {
+                if (entry.startsWith(JournaledPeer.DELIVERIES)) {
+                    deliveries.add(JournalText.deliveries(parts[1]));
+                    continue;
+                }
                 int id = Integer.parseInt(parts[1]);
                 if (entry.startsWith(JournaledPeer.PLACE)) {
                     places.put(id, Long.parseLong(parts[2]));
@@ -142,14 +149,17 @@ public final class Replay {
                     biases.put(id, JournalText.bias(parts[2]));
                 }
             } catch (IndexOutOfBoundsException | IllegalArgumentException e) {
-                throw new IllegalArgumentException("line " + line + ": expected a peer and its place or bias", e);
+                throw new IllegalArgumentException(
+                        "line " + line + ": expected a peer and its place or bias, or arrivals", e);
             }
         }
         return null;
     }
 
     private static boolean isRecordedValue(String entry) {
-        return entry.startsWith(JournaledPeer.PLACE) || entry.startsWith(JournaledPeer.BIAS);
+        return entry.startsWith(JournaledPeer.PLACE)
+                || entry.startsWith(JournaledPeer.BIAS)
+                || entry.startsWith(JournaledPeer.DELIVERIES);
     }
 
     private RingOrder ring(Map<String, String> header) {
@@ -332,6 +342,12 @@ public final class Replay {
         @Override
         public void solve(WiringProblem asked) {
             problem = asked;
+        }
+
+        @Override
+        public WiringProblem withDeliveryCosts(WiringProblem asked) {
+            ObservedDeliveries recorded = deliveries.poll();
+            return recorded == null ? asked : ObservedDeliveries.addTo(asked, recorded.peers(), recorded.lateness());
         }
 
         @Override

@@ -41,6 +41,11 @@ public interface Harness {
         return 1;
     }
 
+    /** Returns the observers of the packets of published messages. */
+    default List<PacketObserver> packetObservers() {
+        return List.of();
+    }
+
     /**
      * Called once the node has its port, before it sends or receives anything.
      *

@@ -3,6 +3,7 @@ package egoist.node.topic.internal;
 import egoist.node.identity.GlobalId;
 import egoist.node.topic.MessageSettings;
 import egoist.node.transport.MessageLinks;
+import egoist.node.wire.MessageFrame;
 import egoist.protocol.forwarding.Topology;
 import egoist.protocol.forwarding.internal.Batch;
 import egoist.protocol.forwarding.internal.Packet;
@@ -105,6 +106,7 @@ final class Core implements SpreadEnvironment {
         } else if (packet instanceof Packet.Notices notices) {
             parts.receipts.noticed(notices, SELF, incarnation, signed);
         }
+        parts.outcomes.received(from, packet);
         spreader().receive(from, packet);
         parts.outcomes.settle();
     }
@@ -163,7 +165,10 @@ final class Core implements SpreadEnvironment {
 
     @Override
     public void send(int to, Packet packet) {
-        parts.lanes.send(links.global(to), encoder.encode(packet));
+        MessageFrame frame = encoder.encode(packet);
+        if (parts.outcomes.sends(packet, frame)) {
+            parts.lanes.send(links.global(to), frame);
+        }
     }
 
     @Override

@@ -2,6 +2,7 @@ package egoist.node.topic.internal;
 
 import egoist.node.NodeSettings;
 import egoist.node.NodeThreads;
+import egoist.node.driver.internal.PacketObserver;
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.Streams;
 import egoist.node.stream.rule.Audience;
@@ -14,6 +15,7 @@ import egoist.node.topic.Topics;
 import egoist.node.transport.MessageLinks;
 import egoist.protocol.Peer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -40,6 +42,7 @@ public final class NodeTopics implements Topics, AutoCloseable {
             MessageLinks links,
             NodeThreads threads,
             Consumer<Consumer<Peer>> onPeerThread,
+            List<PacketObserver> observers,
             Streams streams) {
         MessageSettings fitted =
                 HeapShare.fit(settings.messages(), Runtime.getRuntime().maxMemory());
@@ -50,7 +53,7 @@ public final class NodeTopics implements Topics, AutoCloseable {
                 counters,
                 settings.limits().members(),
                 links.clock()::nanos);
-        this.outcomes = new Outcomes(links, deliveries, counters);
+        this.outcomes = new Outcomes(links, deliveries, counters, observers);
         this.engine = new Engine(settings, fitted, links, threads, onPeerThread, outcomes, counters);
         if (settings.role() == NodeSettings.Role.BOOTSTRAP) {
             stop("a bootstrap node has no links, so it carries no messages; use a member");

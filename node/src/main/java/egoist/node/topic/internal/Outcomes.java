@@ -1,9 +1,11 @@
 package egoist.node.topic.internal;
 
 import com.google.protobuf.ByteString;
+import egoist.node.driver.internal.PacketObserver;
 import egoist.node.identity.GlobalId;
 import egoist.node.topic.MessageEvent;
 import egoist.node.transport.MessageLinks;
+import egoist.node.wire.MessageFrame;
 import egoist.protocol.forwarding.internal.Batch;
 import egoist.protocol.forwarding.internal.Packet;
 import java.io.IOException;
@@ -16,9 +18,11 @@ final class Outcomes {
     private final MessageLinks links;
     private final Deliveries deliveries;
     private final MessageCounters counters;
+    private final List<PacketObserver> observers;
     private final List<Consumer<MessageEvent>> listeners = new CopyOnWriteArrayList<>();
 
-    Outcomes(MessageLinks links, Deliveries deliveries, MessageCounters counters) {
+    Outcomes(MessageLinks links, Deliveries deliveries, MessageCounters counters, List<PacketObserver> observers) {
+        this.observers = observers;
         this.links = links;
         this.deliveries = deliveries;
         this.counters = counters;
@@ -56,7 +60,17 @@ final class Outcomes {
         report(new MessageEvent(MessageEvent.Kind.MISSED, source.toString(), incarnation, first, end - first, "", 0));
     }
 
+    void received(int from, Packet packet) {
+        observers.forEach(observer -> observer.received(from, packet));
+    }
+
+    boolean sends(Packet packet, MessageFrame frame) {
+        return observers.isEmpty()
+                || observers.stream().allMatch(observer -> observer.sends(packet, frame.getSerializedSize()));
+    }
+
     void arrived(Packet.Piece piece, boolean fresh) {
+        observers.forEach(observer -> observer.arrived(piece, fresh));
         counters.chunksIn.increment();
         if (!fresh && piece.content() instanceof Chunk chunk) {
             counters.duplicates.increment();

@@ -1,6 +1,10 @@
 package egoist.protocol.policy.internal;
 
+import egoist.protocol.forwarding.internal.Packet;
+import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
+import java.util.OptionalLong;
 
 /** When the copies of the latest messages arrived from each partner; the source of {@link ObservedDeliveries}. */
 public final class ArrivalLog {
@@ -20,6 +24,33 @@ public final class ArrivalLog {
     private long logged;
     /** The number of the first message that has not been scored or skipped. */
     private long unscored;
+
+    /** Returns the id of another source's message, if the packet is its last chunk or offers it. */
+    public static OptionalLong messageIn(Packet packet, int self) {
+        if (packet instanceof Packet.Piece piece
+                && piece.index() == piece.batch().chunks() - 1) {
+            return message(
+                    piece.batch().source(),
+                    piece.batch().incarnation(),
+                    piece.batch().first(),
+                    self);
+        }
+        return packet instanceof Packet.Offer offer
+                ? message(offer.source(), offer.incarnation(), offer.first(), self)
+                : OptionalLong.empty();
+    }
+
+    private static OptionalLong message(int source, long incarnation, long number, int self) {
+        return source == self
+                ? OptionalLong.empty()
+                : OptionalLong.of(SplitMix64.mix(SplitMix64.mix(source) + incarnation) + number);
+    }
+
+    /** Returns a problem with the messages that have not been scored yet. They wait while the peer lacks links. */
+    public WiringProblem addTo(WiringProblem problem, int[] peers, long now) {
+        boolean complete = problem.current().size() >= problem.degree();
+        return ObservedDeliveries.addTo(problem, peers, complete ? take(peers, now) : new int[0][]);
+    }
 
     /** Records a copy of a message. Only the first copy from each partner counts. */
     public void add(int from, long id, long now) {

@@ -1,6 +1,7 @@
 package egoist.protocol.policy.internal;
 
 import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 
 /**
@@ -28,6 +29,22 @@ public record ObservedDeliveries(Memory own, int[] peers, int[][] lateness) impl
             times[message] = time == NEVER ? never : time;
         }
         return times;
+    }
+
+    /** Returns a problem with these deliveries. Without any, a peer has nothing to score and may only keep its links. */
+    public static WiringProblem addTo(WiringProblem problem, int[] peers, int[][] lateness) {
+        WiringProblem scored =
+                problem.after(problem.current(), new ObservedDeliveries(problem.memory(), peers, lateness));
+        boolean complete = problem.current().size() >= problem.degree();
+        return complete && lateness.length == 0
+                ? scored.withCandidates(problem.current().toArray())
+                : scored;
+    }
+
+    /** Returns whether a peer's policy scores real deliveries if it gets them. */
+    public static boolean areScoredBy(WiringPolicy policy, int peer, int degree) {
+        Discovering needs = policy.observesDeliveries() ? Discovering.in(policy.forPeer(peer)) : null;
+        return needs != null && needs.discovery(degree).deliveries();
     }
 
     /** Returns the memory that the policy returned last, whether or not the problem has observed deliveries. */

@@ -1,5 +1,6 @@
 package egoist.sim.realtime.internal;
 
+import egoist.protocol.policy.internal.ObservedDeliveries;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.PathSums;
 import egoist.protocol.overlay.Wiring;
@@ -50,6 +51,13 @@ record RenumberedPolicy(WiringPolicy policy, LocalIds ids) implements Forwarding
         return around(policy.forPeer(ids.toScenario(peer)));
     }
 
+    /** The partners keep their order, which is that of the times. The policy's own memory needs no conversion. */
+    private Memory inScenario(Memory memory) {
+        return memory instanceof ObservedDeliveries observed
+                ? new ObservedDeliveries(observed.own(), Arrays.stream(observed.peers()).map(ids::toScenario).toArray(), observed.lateness())
+                : memory;
+    }
+
     private WiringProblem inScenario(WiringProblem problem) {
         int size = ids.scenarioSize(problem.linkCosts().length);
         int[] weights = problem.weights();
@@ -66,7 +74,7 @@ record RenumberedPolicy(WiringPolicy policy, LocalIds ids) implements Forwarding
                 candidates == null ? null : ids.toScenario(candidates),
                 ids.toScenario(problem.current()),
                 problem.seed(),
-                problem.memory(),
+                inScenario(problem.memory()),
                 problem.ties());
     }
 }

@@ -281,6 +281,11 @@ final class HostedPeer implements Harness, StateMachine {
         }
 
         @Override
+        public WiringProblem withDeliveryCosts(WiringProblem problem) {
+            return driver.withDeliveryCosts(problem);
+        }
+
+        @Override
         public boolean carriesBack(int opener, boolean own) {
             return context.cell().carriesBack(id).test(opener);
         }

@@ -1,0 +1,88 @@
+package egoist.journal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.protocol.Bootstrap;
+import egoist.protocol.Environment;
+import egoist.protocol.LinkBias;
+import egoist.protocol.PeerRecipe;
+import egoist.protocol.RingOrder;
+import egoist.protocol.Timer;
+import egoist.protocol.message.JoinReply;
+import egoist.protocol.message.Message;
+import egoist.protocol.message.Pong;
+import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.ObservedDeliveries;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** A decision that rests on the arrivals of real messages is replayed with those arrivals. */
+class JournalOfDeliveriesTest {
+    private final List<String> lines = new ArrayList<>();
+    private final List<WiringProblem> problems = new ArrayList<>();
+    private long now;
+
+    /** The lower neighbour is always late. */
+    private final Environment world = new Environment() {
+        @Override
+        public long nowMicros() {
+            return now;
+        }
+
+        @Override
+        public void send(int to, Message message) {}
+
+        @Override
+        public void wake(Timer timer, long delayMicros) {}
+
+        @Override
+        public void solve(WiringProblem problem) {
+            problems.add(problem);
+        }
+
+        @Override
+        public WiringProblem withDeliveryCosts(WiringProblem problem) {
+            int[] partners = problem.current().toArray();
+            return ObservedDeliveries.addTo(problem, partners, partners.length == 2 ? new int[][] {{900, 0}, {-1, 0}} : new int[0][]);
+        }
+
+        @Override
+        public double localLoad() {
+            return 0;
+        }
+    };
+
+    @Test
+    void theJournalHoldsTheArrivals() {
+        PeerRecipe recipe = new PeerRecipe(4, "perigee-vanilla", Map.of("explored", "0.5"), "delay", Map.of());
+        JournaledPeer peer = new JournaledPeer(0, 5, recipe, RingOrder.BY_ID, LinkBias.Source.NOBODY, world, lines::add);
+        peer.start();
+        peer.receive(Bootstrap.ID, new JoinReply(new int[] {1, 2, 3, 4, 5, 6}));
+        now = 40_000;
+        for (int member = 1; member <= 6; member++) {
+            peer.receive(member, new Pong(0, 0));
+        }
+        for (Timer timer : List.of(Timer.REWIRE, Timer.REWIRE, Timer.REWIRE, Timer.REWIRE)) {
+            peer.expire(timer);
+            while (!problems.isEmpty()) {
+                int[] before = problems.get(0).current().toArray();
+                peer.adopt(recipe.config().policy().choose(problems.remove(0)));
+                assertTrue(before.length == 0 || peer.peer().chosen().contains(before[1]), "the faster neighbour stays");
+            }
+        }
+        Replay.Outcome outcome = Replay.of(lines.iterator());
+        assertNull(outcome.difference());
+        assertEquals(4, outcome.decisions());
+
+        List<String> reversed = lines.stream().map(line -> line.replace(";900,0;-1,0", ";0,900;0,-1")).toList();
+        assertFalse(Replay.of(reversed.iterator()).identical());
+        List<String> damaged = lines.stream().map(line -> line.replace(";900,0", ";900")).toList();
+        assertThrows(IllegalArgumentException.class, () -> Replay.of(damaged.iterator()));
+    }
+}
