@@ -1,6 +1,5 @@
 package egoist.node.cli;
 
-import org.jspecify.annotations.Nullable;
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import java.io.BufferedOutputStream;
@@ -10,6 +9,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** Prints the messages of a subscription, and reports its gaps. Thread-safe, so that a timer or a signal can end it. */

@@ -49,7 +49,8 @@ class JournalOfDeliveriesTest {
         @Override
         public WiringProblem withDeliveryCosts(WiringProblem problem) {
             int[] partners = problem.current().toArray();
-            return ObservedDeliveries.addTo(problem, partners, partners.length == 2 ? new int[][] {{900, 0}, {-1, 0}} : new int[0][]);
+            return ObservedDeliveries.addTo(
+                    problem, partners, partners.length == 2 ? new int[][] {{900, 0}, {-1, 0}} : new int[0][]);
         }
 
         @Override
@@ -61,7 +62,8 @@ class JournalOfDeliveriesTest {
     @Test
     void theJournalHoldsTheArrivals() {
         PeerRecipe recipe = new PeerRecipe(4, "perigee-vanilla", Map.of("explored", "0.5"), "delay", Map.of());
-        JournaledPeer peer = new JournaledPeer(0, 5, recipe, RingOrder.BY_ID, LinkBias.Source.NOBODY, world, lines::add);
+        JournaledPeer peer =
+                new JournaledPeer(0, 5, recipe, RingOrder.BY_ID, LinkBias.Source.NOBODY, world, lines::add);
         peer.start();
         peer.receive(Bootstrap.ID, new JoinReply(new int[] {1, 2, 3, 4, 5, 6}));
         now = 40_000;
@@ -73,16 +75,20 @@ class JournalOfDeliveriesTest {
             while (!problems.isEmpty()) {
                 int[] before = problems.get(0).current().toArray();
                 peer.adopt(recipe.config().policy().choose(problems.remove(0)));
-                assertTrue(before.length == 0 || peer.peer().chosen().contains(before[1]), "the faster neighbour stays");
+                assertTrue(
+                        before.length == 0 || peer.peer().chosen().contains(before[1]), "the faster neighbour stays");
             }
         }
         Replay.Outcome outcome = Replay.of(lines.iterator());
         assertNull(outcome.difference());
         assertEquals(4, outcome.decisions());
 
-        List<String> reversed = lines.stream().map(line -> line.replace(";900,0;-1,0", ";0,900;0,-1")).toList();
+        List<String> reversed = lines.stream()
+                .map(line -> line.replace(";900,0;-1,0", ";0,900;0,-1"))
+                .toList();
         assertFalse(Replay.of(reversed.iterator()).identical());
-        List<String> damaged = lines.stream().map(line -> line.replace(";900,0", ";900")).toList();
+        List<String> damaged =
+                lines.stream().map(line -> line.replace(";900,0", ";900")).toList();
         assertThrows(IllegalArgumentException.class, () -> Replay.of(damaged.iterator()));
     }
 }

@@ -5,7 +5,7 @@ import egoist.protocol.forwarding.internal.Packet;
 import egoist.protocol.forwarding.internal.SpreadLimits;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
-import egoist.protocol.policy.internal.Discovering;
+import egoist.protocol.policy.internal.ObservedDeliveries;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.measure.Measured;
 import egoist.sim.messages.internal.DeliveryLog;
@@ -73,10 +73,9 @@ final class MessageSpreading {
         this.fromMicros = plan.load().fromMicros();
         WiringPolicy policy = setting.config().policy();
         for (int id = 0; policy.observesDeliveries() && id < setting.peers(); id++) {
-            Discovering needs = Discovering.in(policy.forPeer(id));
             scoring.set(
                     id,
-                    needs != null && needs.discovery(setting.config().degree()).deliveries());
+                    ObservedDeliveries.areScoredBy(policy, id, setting.config().degree()));
         }
         this.rule = plan.load().rule();
         this.limits = plan.load().limits();

@@ -13,8 +13,6 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.partial.internal.PartialPeer;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.ArrivalLog;
-import egoist.protocol.policy.internal.ObservedDeliveries;
-import egoist.protocol.random.SplitMix64;
 import egoist.sim.engine.MessageSpreading.Envelope;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -136,28 +134,18 @@ final class SpreadingPeer implements SpreadEnvironment {
     void receive(Envelope envelope) {
         refresh();
         Packet packet = envelope.packet();
-        if (packet instanceof Packet.Piece piece
-                && piece.index() == piece.batch().chunks() - 1) {
-            observe(
-                    envelope.from(),
-                    piece.batch().source(),
-                    piece.batch().incarnation(),
-                    piece.batch().first());
-        } else if (packet instanceof Packet.Offer offer) {
-            observe(envelope.from(), offer.source(), offer.incarnation(), offer.first());
+        if (scores) {
+            ArrivalLog.messageIn(packet, id).ifPresent(message -> observe(envelope.from(), message));
         }
         spreader.receive(envelope.from(), packet);
     }
 
     /** Records that a partner has delivered or offered a message, for a policy that scores its neighbours by that. */
-    private void observe(int from, int source, long run, long number) {
-        if (scores && source != id) {
-            long message = SplitMix64.mix((long) source << Integer.SIZE | run) + number;
-            if (arrivals != null) {
-                arrivals.add(from, message, nowMicros());
-            } else if (peer() instanceof PartialPeer partial) {
-                partial.delivered(from, message);
-            }
+    private void observe(int from, long message) {
+        if (arrivals != null) {
+            arrivals.add(from, message, nowMicros());
+        } else if (peer() instanceof PartialPeer partial) {
+            partial.delivered(from, message);
         }
     }
 
@@ -166,14 +154,8 @@ final class SpreadingPeer implements SpreadEnvironment {
      * nothing to score, and may only keep its links.
      */
     WiringProblem withDeliveries(WiringProblem problem) {
-        boolean complete = problem.current().size() >= problem.degree();
         int[] partners = ((Peer) peer()).partnerSet(partner -> true).ids();
-        int[][] lateness = complete && arrivals != null ? arrivals.take(partners, nowMicros()) : new int[0][];
-        WiringProblem scored =
-                problem.after(problem.current(), new ObservedDeliveries(problem.memory(), partners, lateness));
-        return complete && lateness.length == 0
-                ? scored.withCandidates(problem.current().toArray())
-                : scored;
+        return Objects.requireNonNull(arrivals).addTo(problem, partners, nowMicros());
     }
 
     /** Handles whatever is due: new partners, the packets of a pause, room in a buffer, and the timer. */

@@ -4,7 +4,10 @@ import egoist.config.KeyPath;
 import egoist.config.Problem;
 import egoist.config.Section;
 import egoist.config.Selection;
+import egoist.protocol.parameter.Parameters;
 import egoist.sim.fault.FaultModels;
+import egoist.sim.messages.internal.MessageLoad;
+import egoist.sim.network.internal.SendingKeys;
 import egoist.sim.policy.internal.PolicyProfile;
 import java.util.Collections;
 import java.util.List;
@@ -14,6 +17,9 @@ import java.util.Map;
 final class LiveChecks {
     /** The greatest number of links that a node accepts in an announcement. */
     private static final int MAX_LINKS = 64;
+
+    private static final String DOWNLINK = "downlink-mbps";
+    private static final String NO_DOWNLINKS = "nodes emulate only their uplinks";
 
     private final Section scenario;
     private final List<Problem> problems;
@@ -50,6 +56,37 @@ final class LiveChecks {
             scenario.sections(GroupFormat.KEY).values().forEach(this::group);
         }
         faults();
+        if (scenario.sound(MessageLoad.KEY)
+                && scenario.section(MessageLoad.KEY).parameters().number("rate") > 0) {
+            messages(scenario.section(MessageLoad.KEY));
+        }
+    }
+
+    private void messages(Section block) {
+        Parameters values = block.parameters();
+        if (values.number(DOWNLINK) > 0) {
+            refuse(block, DOWNLINK, "messages." + DOWNLINK, NO_DOWNLINKS);
+        }
+        if (!values.text(SendingKeys.DOWNLINKS).isBlank()) {
+            refuse(block, SendingKeys.DOWNLINKS, "messages." + SendingKeys.DOWNLINKS, NO_DOWNLINKS);
+        }
+        if (values.choice("sending").equals("shared")) {
+            refuse(block, "sending", "shared sending", "a node with a limited uplink sends one chunk after another");
+        }
+        if (values.flag("slow-start")) {
+            refuse(
+                    block,
+                    "slow-start",
+                    "messages.slow-start",
+                    "the delays are added above TCP, which sees only loopback");
+        }
+        if (scenario.sound(GroupFormat.KEY)) {
+            for (Section group : scenario.sections(GroupFormat.KEY).values()) {
+                if (group.has(DOWNLINK)) {
+                    refuse(group, DOWNLINK, "messages to a group with " + DOWNLINK, NO_DOWNLINKS);
+                }
+            }
+        }
     }
 
     private static List<Selection> selected(Section block, String key) {

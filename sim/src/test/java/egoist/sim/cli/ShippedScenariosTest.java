@@ -78,6 +78,9 @@ class ShippedScenariosTest {
         } else if (!Effort.THOROUGH && text.contains("\nwarmup:") && !text.contains("\nsample:")) {
             arguments.addAll(List.of("--set", "duration=8m", "--set", "warmup=3m"));
         }
+        if (text.contains("\nmode: [protocol, live]")) {
+            arguments.addAll(List.of("--set", "mode=protocol")); // this module has no nodes
+        }
         if (text.contains("  bandwidth: {model: matrix")) {
             arguments.addAll(List.of("--set", "network={}"));
         } else if (text.contains("  latency: {model: matrix")) {

@@ -1,6 +1,5 @@
 package egoist.sim.realtime.internal;
 
-import egoist.protocol.policy.internal.ObservedDeliveries;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.PathSums;
 import egoist.protocol.overlay.Wiring;
@@ -8,6 +7,7 @@ import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.ForwardingPolicy;
+import egoist.protocol.policy.internal.ObservedDeliveries;
 import egoist.sim.engine.internal.LocalIds;
 import java.util.Arrays;
 
@@ -54,7 +54,10 @@ record RenumberedPolicy(WiringPolicy policy, LocalIds ids) implements Forwarding
     /** The partners keep their order, which is that of the times. The policy's own memory needs no conversion. */
     private Memory inScenario(Memory memory) {
         return memory instanceof ObservedDeliveries observed
-                ? new ObservedDeliveries(observed.own(), Arrays.stream(observed.peers()).map(ids::toScenario).toArray(), observed.lateness())
+                ? new ObservedDeliveries(
+                        observed.own(),
+                        Arrays.stream(observed.peers()).map(ids::toScenario).toArray(),
+                        observed.lateness())
                 : memory;
     }
 

@@ -1,6 +1,8 @@
 package egoist.sim.run.internal;
 
+import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.parameter.Parameters;
+import egoist.sim.messages.internal.MessageLoad;
 import egoist.sim.scenario.Scenario;
 import java.util.EnumMap;
 import java.util.Map;
@@ -22,6 +24,7 @@ record LiveNeeds(Scenario scenario, int peers, int links) {
     private static final double NODE_HEAP_BYTES = 1.5e6;
     private static final double MEMBER_HEAP_BYTES = 6e3;
     private static final double CONNECTION_HEAP_BYTES = 120e3;
+    private static final double BATCH_HEAP_BYTES = 1e3;
     private static final double THREAD_BYTES = 120e3;
 
     private static final double NODE_CPU = 1e-3;
@@ -48,8 +51,12 @@ record LiveNeeds(Scenario scenario, int peers, int links) {
     Map<Resource, Double> shares(MachineRoom room) {
         // Besides its links in both directions, a node keeps a connection to the bootstrap node and some idle ones.
         double connections = Math.min(peers - 1, 3 * links) + 2.0;
+        if (scenario.publishes()) {
+            connections += Math.min(peers - 1, 2 * links); // messages have a connection of their own to each partner
+        }
         double threads = peers * (NODE_THREADS + 2 * connections);
-        double heap = peers * (NODE_HEAP_BYTES + peers * MEMBER_HEAP_BYTES + connections * CONNECTION_HEAP_BYTES);
+        double heap = peers
+                * (NODE_HEAP_BYTES + peers * MEMBER_HEAP_BYTES + connections * CONNECTION_HEAP_BYTES + retainedBytes());
         Map<Resource, Double> shares = new EnumMap<>(Resource.class);
         shares.put(Resource.THREADS, threads / room.threads() / SHARE);
         shares.put(Resource.DESCRIPTORS, peers * (NODE_DESCRIPTORS + connections) / room.descriptors() / SHARE);
@@ -71,7 +78,27 @@ record LiveNeeds(Scenario scenario, int peers, int links) {
                         ? rate("announce-period")
                         : ANNOUNCEMENTS * rate("epoch") + rate("refresh"));
         double messages = 2 * pings + partners * (rate("keep-alive") + announcements) + 4 * rate("path-probe");
-        return peers * (NODE_CPU + messages * MESSAGE_CPU_SECONDS + announcements * SIGNATURE_CPU_SECONDS);
+        return peers
+                * (NODE_CPU
+                        + messages * MESSAGE_CPU_SECONDS
+                        + announcements * SIGNATURE_CPU_SECONDS
+                        + publishedCores());
+    }
+
+    /** Returns the CPU seconds that a node spends in a second on published messages, if it gets each only once. */
+    private double publishedCores() {
+        MessageLoad load = scenario.messages();
+        return load.rate()
+                * (SIGNATURE_CPU_SECONDS
+                        + Math.ceil((double) load.bytes() / ForwardingRule.CHUNK_BYTES) * 2 * MESSAGE_CPU_SECONDS);
+    }
+
+    /** Returns the published messages that a node keeps for repair. */
+    private double retainedBytes() {
+        MessageLoad load = scenario.messages();
+        double seconds =
+                Math.min(load.limits().retentionMicros(), scenario.timing().durationMicros()) / 1e6;
+        return Math.min((double) load.limits().totalBytes(), load.rate() * seconds * (load.bytes() + BATCH_HEAP_BYTES));
     }
 
     private double rate(String period) {

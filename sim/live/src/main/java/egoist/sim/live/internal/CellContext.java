@@ -2,17 +2,20 @@ package egoist.sim.live.internal;
 
 import egoist.protocol.message.Message;
 import egoist.sim.engine.internal.RunConditions;
+import egoist.sim.messages.internal.MessagePlan;
 import egoist.sim.realtime.internal.LiveCell;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What all nodes of a cell share.
  *
  * @param ports the underlay of the node that listens, or last listened, on each port
  * @param handshakes the permits for TLS handshakes
+ * @param messages the messages that the peers publish; null if there are none
  * @param failure the first reason why the cell has no valid result
  */
 record CellContext(
@@ -22,11 +25,13 @@ record CellContext(
         DistortionMeter distortion,
         Map<Integer, NodeUnderlay> ports,
         Semaphore handshakes,
+        @Nullable CellMessages messages,
         AtomicReference<Throwable> failure) {
 
     static CellContext of(LiveCell cell, Semaphore handshakes) {
         CellClock clock = new CellClock();
         long warmup = cell.scenario().timing().warmupMicros();
+        MessagePlan plan = cell.setting().messages();
         return new CellContext(
                 cell,
                 clock,
@@ -34,6 +39,7 @@ record CellContext(
                 new DistortionMeter(cell.peers(), () -> clock.nowMicros() >= warmup),
                 new ConcurrentHashMap<>(),
                 handshakes,
+                plan == null ? null : new CellMessages(plan, cell, clock),
                 new AtomicReference<>());
     }
 

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +38,7 @@ final class CellNodes implements AutoCloseable {
     private final ExecutorService workers =
             Executors.newCachedThreadPool(action -> CellClock.daemon(action, "egoist live worker"));
     private final Thread schedule = CellClock.daemon(this::run, "egoist live schedule");
+    private final Thread publisher = CellClock.daemon(this::publish, "egoist live publisher");
     private final List<PeerSlot> slots = new ArrayList<>();
     private final BlockingQueue<Moment> moments = new LinkedBlockingQueue<>();
     private @Nullable Node bootstrap;
@@ -73,10 +75,13 @@ final class CellNodes implements AutoCloseable {
         }
     }
 
-    /** Returns the distortion and the nodes' rejections. Call it after {@link #close}. */
+    /** Returns the distortion, the nodes' rejections and the deliveries of messages. Call it after {@link #close}. */
     List<Measured> measures() {
         List<Measured> measures = new ArrayList<>(context.distortion().result().measures());
         measures.addAll(context.counters().rejections());
+        if (context.messages() != null) {
+            measures.addAll(context.messages().measures());
+        }
         return measures;
     }
 
@@ -95,6 +100,7 @@ final class CellNodes implements AutoCloseable {
         } catch (ExecutionException | RuntimeException | Error e) {
             context.fail(e);
         } finally {
+            publisher.interrupt();
             // All peers stop first, so that none reacts to the closing of another.
             slots.forEach(PeerSlot::end);
         }
@@ -102,14 +108,31 @@ final class CellNodes implements AutoCloseable {
 
     private void follow(Scenario.Timing timing) throws InterruptedException, ExecutionException {
         Queue<ChurnEvent> events = new ArrayDeque<>(cell.conditions().events());
+        CellMessages messages = context.messages();
         context.clock().start();
+        if (messages != null) {
+            publisher.start();
+        }
         for (long now = 0; now < timing.durationMicros(); ) {
             now = Math.min(now + timing.sampleMicros(), timing.durationMicros());
             while (!events.isEmpty() && events.element().atMicros() < now) {
                 happen(events.remove());
             }
             context.clock().sleepUntil(now);
+            if (messages != null && now == timing.durationMicros()) {
+                messages.finish();
+            }
             moments.add(capture(now));
+        }
+    }
+
+    private void publish() {
+        try {
+            Objects.requireNonNull(context.messages()).publishAll();
+        } catch (InterruptedException e) {
+            // The cell has ended.
+        } catch (RuntimeException | Error e) {
+            context.fail(e);
         }
     }
 

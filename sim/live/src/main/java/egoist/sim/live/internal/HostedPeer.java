@@ -2,7 +2,9 @@ package egoist.sim.live.internal;
 
 import egoist.journal.JournaledPeer;
 import egoist.node.Endpoint;
+import egoist.node.Node;
 import egoist.node.driver.internal.Harness;
+import egoist.node.driver.internal.PacketObserver;
 import egoist.node.identity.GlobalId;
 import egoist.protocol.Environment;
 import egoist.protocol.Peer;
@@ -43,6 +45,7 @@ final class HostedPeer implements Harness, StateMachine {
     private final PeerConfig config;
     private final List<GlobalId> everyone;
     private final NodeUnderlay underlay;
+    private final CellMessages.@Nullable Member messages;
     /** The time on the cell's clock at which each timer is due. */
     private final long[] dueMicros = new long[Timer.values().length];
     /** The inputs that wait for the end of a pause. */
@@ -64,6 +67,7 @@ final class HostedPeer implements Harness, StateMachine {
         this.config = context.cell().config(id);
         this.everyone = everyone;
         this.underlay = new NodeUnderlay(context, id);
+        this.messages = context.messages() == null ? null : context.messages().member(id, incarnation);
     }
 
     PeerConfig config() {
@@ -105,6 +109,11 @@ final class HostedPeer implements Harness, StateMachine {
     }
 
     @Override
+    public List<PacketObserver> packetObservers() {
+        return messages == null ? List.of() : List.of(messages);
+    }
+
+    @Override
     public void attach(Endpoint endpoint, Executor executor) {
         underlay.listensAt(endpoint);
         peerThread = executor;
@@ -113,7 +122,10 @@ final class HostedPeer implements Harness, StateMachine {
     // The commands of the cell.
 
     /** Connects the node to the network, and starts the peer. */
-    void begin() {
+    void begin(Node node) {
+        if (messages != null) {
+            messages.joined(node, context::fail);
+        }
         underlay.setOnline(true);
         peerThread.execute(() -> handle(() -> {
             try {
@@ -125,9 +137,19 @@ final class HostedPeer implements Harness, StateMachine {
         }));
     }
 
+    /** Stops the peer from publishing, before its node leaves. */
+    void prepareToLeave() {
+        if (messages != null) {
+            messages.leaves();
+        }
+    }
+
     /** Cuts the node off from the network, as a loss of power would, and stops the peer between two inputs. */
     synchronized void end() {
         underlay.setOnline(false);
+        if (messages != null) {
+            messages.left();
+        }
         ended.complete(Moment.PeerState.OFFLINE);
     }
 

@@ -10,6 +10,7 @@ import egoist.node.identity.DenyList;
 import egoist.node.identity.GlobalId;
 import egoist.node.identity.Identity;
 import egoist.node.identity.OverlayKeys;
+import egoist.node.topic.MessageSettings;
 import egoist.protocol.Bootstrap;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.policy.WiringPolicy;
@@ -99,6 +100,10 @@ final class NodeFactory {
                         port,
                         decisions,
                         peer.config().degree())
+                .withMessages(
+                        context.messages() == null
+                                ? MessageSettings.DEFAULT
+                                : context.messages().settings())
                 .withBootstraps(List.of(bootstrap))
                 .withUnderlay(peer.underlay())
                 .withHidden(hidden(id));

@@ -2,6 +2,7 @@ package egoist.sim.live.internal;
 
 import egoist.node.Endpoint;
 import egoist.node.Underlay;
+import egoist.protocol.Bootstrap;
 import egoist.protocol.message.Message;
 import egoist.sim.engine.internal.RunConditions;
 import java.util.HashMap;
@@ -86,6 +87,10 @@ final class NodeUnderlay implements Underlay {
 
     @Override
     public long transitMicros(Endpoint from, Endpoint to, String name) {
+        if (name.equals("messages")) { // the node repeats a lost write after a round trip, like TCP
+            return context.conditions()
+                    .delayMicros(peerAt(from), peerAt(to), context.clock().nowMicros());
+        }
         Message.Kind kind = KINDS.get(name);
         if (kind == null) {
             // An introduction leaves together with a ping, which jitter must not carry past it.
@@ -102,6 +107,13 @@ final class NodeUnderlay implements Underlay {
             context.distortion().pongSent(peer, receiver, delay);
         }
         return delay;
+    }
+
+    @Override
+    public long uplinkBitsPerSecond(Endpoint node) {
+        return context.messages() == null || peer == Bootstrap.ID
+                ? 0
+                : context.messages().uplinkBitsPerSecond(peer);
     }
 
     @Override

@@ -42,7 +42,7 @@ final class PeerSlot {
             node = node.<@Nullable PeerNode>thenApply(next -> {
                 if (next != null && !closing) {
                     joined = next;
-                    next.peer().begin();
+                    next.peer().begin(next.node());
                 }
                 return next;
             });
@@ -72,6 +72,7 @@ final class PeerSlot {
         try {
             int port = old.node().endpoint().port();
             if (gracefully) {
+                old.peer().prepareToLeave();
                 old.leave();
             }
             factory.close(old);
