@@ -5,9 +5,11 @@ import egoist.protocol.message.ViewMessage.SurveyReply;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.ArrivalLog;
+import egoist.protocol.policy.internal.Discovering;
 import egoist.protocol.policy.internal.Discovery;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -131,8 +133,18 @@ final class PolicySearch {
                 .filter(peer -> isFree(peer) && (!needs.measures() || hasRoom(inquiry, peer)))
                 .toArray();
         if (needs.close() > 0) {
-            int[] held = byCost(inquiry, IntStream.of(current), needs.close());
-            int[] closest = byCost(inquiry, IntStream.concat(IntStream.of(held), IntStream.of(near)), needs.close());
+            // A donated link leaves the policy fewer links, and so perhaps fewer close ones.
+            int close = Objects.requireNonNull(Discovering.in(policy))
+                    .discovery(degree)
+                    .close();
+            if (current.length == 0) {
+                // The random links are drawn first. If the nearest of the sample were excluded, they would be too long.
+                int[] random = Arrays.copyOf(drawn, Math.min(drawn.length, degree - close));
+                near = without(near, random);
+                drawn = near.length < close ? drawn : random;
+            }
+            int[] held = byCost(inquiry, IntStream.of(current), close);
+            int[] closest = byCost(inquiry, IntStream.concat(IntStream.of(held), IntStream.of(near)), close);
             near = Arrays.stream(closest).filter(this::isFree).toArray();
             current = withoutDisplaced(current, held, current.length + near.length - degree);
         }
@@ -171,9 +183,13 @@ final class PolicySearch {
      * would in time lose those to a series of ever nearer peers.
      */
     private static int[] withoutDisplaced(int[] current, int[] close, int count) {
-        int[] displaced = Arrays.copyOfRange(close, Math.max(0, close.length - Math.max(0, count)), close.length);
-        return Arrays.stream(current)
-                .filter(peer -> Arrays.stream(displaced).noneMatch(each -> each == peer))
+        return without(
+                current, Arrays.copyOfRange(close, Math.max(0, close.length - Math.max(0, count)), close.length));
+    }
+
+    private static int[] without(int[] peers, int[] removed) {
+        return Arrays.stream(peers)
+                .filter(peer -> Arrays.stream(removed).noneMatch(each -> each == peer))
                 .toArray();
     }
 }

@@ -99,8 +99,21 @@ class PartialPoliciesTest {
                     .orElseThrow();
         }
         assertTrue(found >= 190, found + " of 200 peers have a link with their nearest");
-        // A random link takes 53 ms. This one is drawn among twelve peers without the nearest, which is 17 ms away.
-        assertEquals((12 * 53_000 - 17_000) / 11.0, longest / 200.0, 6_000);
+        double random = IntStream.range(0, 200 * 200)
+                .map(pair -> world.delay(pair / 200, pair % 200))
+                .average()
+                .orElseThrow();
+        // The standard error of the mean of 200 random links is 1.8 ms.
+        assertEquals(random, longest / 200.0, 4_000);
+    }
+
+    @Test
+    void closestLinksComeToRestBesideDonatedOnes() {
+        PartialWorld world = PartialWorld.of("k-closest", 40, 4).run(900);
+        assertTrue(Arrays.stream(world.present())
+                .anyMatch(id -> world.peer(id).wiring().hasDonated()));
+        world.bytes.clear();
+        assertFalse(world.run(180).bytes.containsKey(Kind.LINK_OPEN));
     }
 
     @Test
