@@ -44,25 +44,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /** A running node: one peer, its links and its threads. Safe for use by many threads. */
 public final class Node implements NodeView, AutoCloseable {
-    /** The minimum interval between snapshots while the node is not ready or its links have changed. */
-    private static final long SNAPSHOT_MICROS = 250_000;
-
-    /**
-     * The interval between snapshots at other times. It is longer because snapshots dominate an idle node's CPU use.
-     */
-    private static final long IDLE_SNAPSHOT_MICROS = 1_000_000;
-
     private static final long MICROS_PER_MILLI = 1000;
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(3);
     private static final long FLUSH_MILLIS = 200;
-    /** The timeout for the first snapshot, long enough for the peer's thread to start on a busy machine. */
-    private static final long FIRST_SNAPSHOT_SECONDS = 10;
 
     private final NodeSettings settings;
     private final PeerConfig config;
@@ -80,11 +68,7 @@ public final class Node implements NodeView, AutoCloseable {
     private final NodeTopics topics;
     private final Survey survey;
     private final OwnMachine machine;
-    private final AtomicReference<@Nullable NodeSnapshot> snapshot = new AtomicReference<>();
-    private final int statusSlowdown;
-    private long snapshotMicros;
-    private boolean ready;
-    private final Readiness readiness = new Readiness();
+    private final SnapshotKeeper snapshots;
     private volatile boolean leaving;
     private volatile boolean closed;
 
@@ -93,7 +77,6 @@ public final class Node implements NodeView, AutoCloseable {
         announcer.add(new FlightEvents());
         this.settings = settings;
         this.data = data;
-        this.statusSlowdown = harness.statusSlowdown();
         this.config = settings.peer().config();
         String name = settings.credentials().identity().name();
         this.threads = new NodeThreads(name, counters, announcer);
@@ -106,6 +89,7 @@ public final class Node implements NodeView, AutoCloseable {
         try {
             opened = new OwnMachine(settings, config, harness, transport, rules, announcer);
             this.machine = opened;
+            this.snapshots = new SnapshotKeeper(machine, transport, announcer, clock, harness.statusSlowdown());
             this.driver = new PeerDriver(
                     threads,
                     clock,
@@ -119,7 +103,7 @@ public final class Node implements NodeView, AutoCloseable {
             driver.addDeliveriesWith(machine::withDeliveries);
             this.survey = new Survey(transport, driver);
             toDriver.connect(driver, survey);
-            transport.reuse(this::unknown);
+            transport.reuse(snapshots::isUnknown);
             harness.members().forEach(transport::local);
             harness.attach(transport.endpoint(), driver::run);
             this.streams = new Streams(
@@ -327,24 +311,7 @@ public final class Node implements NodeView, AutoCloseable {
 
     private void afterInput() {
         machine.afterInput();
-        long now = clock.micros();
-        long age = (now - snapshotMicros) / statusSlowdown;
-        if (age >= IDLE_SNAPSHOT_MICROS || (age >= SNAPSHOT_MICROS && (!ready || machine.hasOtherLinks()))) {
-            snapshotMicros = now;
-            takeSnapshot();
-            machine.flush();
-        }
-    }
-
-    private NodeSnapshot takeSnapshot() {
-        NodeSnapshot now = machine.snapshot(readiness, clock.micros());
-        ready = now.notReady().isEmpty();
-        NodeSnapshot before = snapshot.getAndSet(now);
-        transport.forgetSighted(now.members());
-        if (before != null) {
-            announcer.changed(before, now);
-        }
-        return now;
+        snapshots.afterInput();
     }
 
     private void failed(RuntimeException e) {
@@ -354,19 +321,6 @@ public final class Node implements NodeView, AutoCloseable {
                 ? String.valueOf(e.getMessage())
                 : e + (trace.length > 0 ? " at " + trace[0] : "");
         announcer.happened(NodeEvent.Kind.WARNING, "", "peer-failed", text);
-    }
-
-    /**
-     * Returns whether a local id, the small integer by which this node numbers another, belongs to no member in the
-     * latest snapshot and can therefore be reused.
-     */
-    private boolean unknown(int local) {
-        NodeSnapshot now = snapshot.get();
-        if (now == null) {
-            return false;
-        }
-        String id = transport.global(local).toString();
-        return now.members().stream().noneMatch(member -> member.id().equals(id));
     }
 
     // The methods below may be called from any thread.
@@ -392,8 +346,7 @@ public final class Node implements NodeView, AutoCloseable {
 
     /** Returns the name of the node with that global id, or an empty string if it is unknown. */
     public String name(String id) {
-        NodeSnapshot now = snapshot.get();
-        return now == null ? "" : now.name(id);
+        return snapshots.name(id);
     }
 
     /** Returns the primary advertised endpoint, with the actual port. */
@@ -407,15 +360,7 @@ public final class Node implements NodeView, AutoCloseable {
     }
 
     private NodeSnapshot now() {
-        NodeSnapshot last = snapshot.get();
-        try {
-            return last != null ? last : driver.ask(this::takeSnapshot).get(FIRST_SNAPSHOT_SECONDS, TimeUnit.SECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            throw new IllegalStateException("the peer's thread does not answer", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
-        }
+        return snapshots.now(driver);
     }
 
     @Override

@@ -1,0 +1,101 @@
+package egoist.node;
+
+import egoist.node.driver.PeerDriver;
+import egoist.node.transport.NodeTransport;
+import egoist.node.transport.WallClock;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** Takes snapshots of the peer on its thread when they are due, and holds the latest one for all other threads. */
+final class SnapshotKeeper {
+    /** The minimum interval between snapshots while the node is not ready or its links have changed. */
+    private static final long SNAPSHOT_MICROS = 250_000;
+
+    /**
+     * The interval between snapshots at other times. It is longer because snapshots dominate an idle node's CPU use.
+     */
+    private static final long IDLE_SNAPSHOT_MICROS = 1_000_000;
+
+    /** The timeout for the first snapshot, long enough for the peer's thread to start on a busy machine. */
+    private static final long FIRST_SNAPSHOT_SECONDS = 10;
+
+    private final OwnMachine machine;
+    private final NodeTransport transport;
+    private final Announcer announcer;
+    private final WallClock clock;
+    private final int slowdown;
+    private final Readiness readiness = new Readiness();
+    private volatile @Nullable NodeSnapshot latest;
+    private long takenMicros;
+    private boolean ready;
+
+    /**
+     * Creates a keeper without a snapshot.
+     *
+     * @param slowdown the factor by which the intervals are longer
+     */
+    SnapshotKeeper(OwnMachine machine, NodeTransport transport, Announcer announcer, WallClock clock, int slowdown) {
+        this.machine = machine;
+        this.transport = transport;
+        this.announcer = announcer;
+        this.clock = clock;
+        this.slowdown = slowdown;
+    }
+
+    /** Must be called on the peer's thread after each input. */
+    void afterInput() {
+        long now = clock.micros();
+        long age = (now - takenMicros) / slowdown;
+        if (age >= IDLE_SNAPSHOT_MICROS || (age >= SNAPSHOT_MICROS && (!ready || machine.hasOtherLinks()))) {
+            takenMicros = now;
+            take();
+            machine.flush();
+        }
+    }
+
+    private NodeSnapshot take() {
+        NodeSnapshot now = machine.snapshot(readiness, clock.micros());
+        ready = now.notReady().isEmpty();
+        NodeSnapshot before = latest;
+        latest = now;
+        transport.forgetSighted(now.members());
+        if (before != null) {
+            announcer.changed(before, now);
+        }
+        return now;
+    }
+
+    /** Returns the latest snapshot. If there is none yet, waits for the driver's thread to take one. */
+    NodeSnapshot now(PeerDriver driver) {
+        NodeSnapshot last = latest;
+        try {
+            return last != null ? last : driver.ask(this::take).get(FIRST_SNAPSHOT_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            throw new IllegalStateException("the peer's thread does not answer", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted", e);
+        }
+    }
+
+    /** Returns the name of the node with that global id, or an empty string if it is unknown. */
+    String name(String id) {
+        NodeSnapshot now = latest;
+        return now == null ? "" : now.name(id);
+    }
+
+    /**
+     * Returns whether a local id, the small integer by which this node numbers another, belongs to no member in the
+     * latest snapshot and can therefore be reused.
+     */
+    boolean isUnknown(int local) {
+        NodeSnapshot now = latest;
+        if (now == null) {
+            return false;
+        }
+        String id = transport.global(local).toString();
+        return now.members().stream().noneMatch(member -> member.id().equals(id));
+    }
+}
