@@ -27,6 +27,13 @@ public final class SplitMix64 implements RandomGenerator {
         this.state = seed;
     }
 
+    /** Returns an independent generator that continues with the same numbers as this one. */
+    public SplitMix64 copy() {
+        SplitMix64 copy = new SplitMix64(0);
+        copy.state = state;
+        return copy;
+    }
+
     /** Mixes the bits of a number. Different numbers give different results. */
     public static long mix(long number) {
         long z = (number ^ (number >>> 30)) * 0xBF58476D1CE4E5B9L;

@@ -33,6 +33,9 @@ final class DirectDelivery implements Delivery {
     /** For an index in use, the sender of its message; for a free one, the next free index. */
     private int[] senders = new int[1024];
 
+    /** Holds nothing that affects the run, so checkpoints leave it out. */
+    private transient @Nullable Prefetcher prefetcher;
+
     private int firstFree = NONE;
     private int used;
     private int pending;
@@ -103,7 +106,14 @@ final class DirectDelivery implements Delivery {
 
     @Override
     public boolean next(long untilMicros) {
-        return queue.pop(untilMicros);
+        if (!queue.pop(untilMicros)) {
+            return false;
+        }
+        if (prefetcher == null) {
+            prefetcher = new Prefetcher();
+        }
+        prefetcher.advance(queue, population, stored);
+        return true;
     }
 
     @Override

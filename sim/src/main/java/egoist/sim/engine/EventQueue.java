@@ -158,6 +158,16 @@ public final class EventQueue {
         return payload;
     }
 
+    /** Returns the number of events at the head of the queue that are already in order, and that {@link #peek} can read. */
+    int sorted() {
+        return openEnd - position;
+    }
+
+    /** Returns the payload of the event that follows {@code skipped} others, without removing it. */
+    long peek(int skipped) {
+        return open[position + skipped] & PAYLOAD_MASK;
+    }
+
     /** Returns the number of pending events. */
     public long size() {
         return size;

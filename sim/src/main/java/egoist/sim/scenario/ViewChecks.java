@@ -8,11 +8,13 @@ import egoist.protocol.metric.Metric;
 import egoist.protocol.partial.internal.PartialViews;
 import egoist.protocol.policy.FullMesh;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.Discovering;
 import egoist.sim.engine.Simulator;
 import egoist.sim.group.internal.Group;
 import egoist.sim.messages.internal.MessageLoad;
 import egoist.sim.sweep.Point;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -157,7 +159,13 @@ final class ViewChecks {
     }
 
     private Optional<String> refusal(WiringPolicy policy) {
-        return PartialViews.refusal(policy);
+        Discovering needs = Discovering.in(policy);
+        boolean scores = needs != null
+                && needs.discovery(Collections.max(scenario.degrees())).deliveries();
+        return scores && !scenario.publishes()
+                ? Optional.of("scores its neighbours by the messages that they deliver, and none are published; add"
+                        + " 'messages: {rate: 1, sources: 10, forwarding: flood}'")
+                : PartialViews.refusal(policy);
     }
 
     private Section block(Group group) {

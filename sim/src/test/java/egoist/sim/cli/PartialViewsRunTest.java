@@ -112,6 +112,8 @@ class PartialViewsRunTest {
                 "misbehaviour.audit=far-end|an audit checks",
                 "protocol.audit=far-end|audit",
                 "metric=bandwidth|delay",
+                "policies=perigee-subset|none are published",
+                "messages={rate: 1, forwarding: tree}|needs the links of all peers",
                 "mode=live|real nodes"
             })
     void whatNeedsLinkStateIsRefusedWithTheReason(String setting, String reason) throws IOException {

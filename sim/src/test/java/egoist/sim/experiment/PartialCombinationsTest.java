@@ -39,6 +39,8 @@ class PartialCombinationsTest {
 
     private SplitMix64 random = new SplitMix64(0);
 
+    private boolean publishes;
+
     private record Outcome(Replication result, Membership groups) {}
 
     static LongStream seeds() {
@@ -108,6 +110,7 @@ class PartialCombinationsTest {
                         .mapToObj(node -> "n" + node + "," + node + "," + (100 + 2 * node) + "\nn" + node + ","
                                 + (110 + 2 * node) + ",900\n")
                         .collect(Collectors.joining("", "node,up_s,down_s\n", "")));
+        publishes = random.nextInt(3) == 0;
         return "mode: protocol\nseeds: 1\nduration: 240s\nwarmup: 120s\nsample: 40s\nseed: " + seed
                 + "\npeers: " + (20 + random.nextInt(30)) + "\nk: " + (3 + random.nextInt(4))
                 + "\nprotocol: {view: partial" + sometimes(3, ", view-size: 8") + sometimes(4, ", epoch: 30s") + "}"
@@ -118,6 +121,10 @@ class PartialCombinationsTest {
                 + sometimes(2, "\nchurn: " + churn())
                 + sometimes(2, "\nfaults: [{from: 70s, until: 130s, fault: " + fault() + "}]")
                 + sometimes(2, "\ngame: {exact-up-to: 2, sources: 8}")
+                + (publishes
+                        ? "\nmessages: {rate: 0.2, sources: 3, forwarding: "
+                                + oneOf("flood", "announce", "gossip", "square-root", "fastest") + "}"
+                        : "")
                 + sometimes(4, "\npreferences: zipf")
                 + sometimes(4, "\njoin-over: 60s")
                 + sometimes(
@@ -143,6 +150,9 @@ class PartialCombinationsTest {
     }
 
     private String policy() {
+        if (publishes && random.nextBoolean()) {
+            return oneOf("gossipsub", "perigee-subset", "perigee-vanilla", "perigee-ucb", "scramble", "cardano");
+        }
         return oneOf(
                 "bounded-best-response",
                 "{policy: bounded-best-response, landmarks: 8, most-links: 9}",

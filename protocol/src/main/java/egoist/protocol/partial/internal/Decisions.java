@@ -219,4 +219,13 @@ final class Decisions {
         inquiry = null;
         landmarkSearch = null;
     }
+
+    /** See {@link PartialPeer#prefetch}. */
+    long prefetch(int depth) {
+        if (depth == 0) {
+            return slowestMicros;
+        }
+        return (inquiry == null ? 0 : inquiry.prefetch(depth))
+                + (landmarkSearch == null ? 0 : landmarkSearch.prefetch(depth));
+    }
 }

@@ -229,4 +229,9 @@ final class DistanceVector {
         }
         return false;
     }
+
+    /** See {@link PartialPeer#prefetch}. */
+    long prefetch(int depth, boolean builds) {
+        return depth == 0 ? landmarks + nextMicros : depth > 1 ? 0 : builds ? Prefetch.of(building) : frozen.length;
+    }
 }

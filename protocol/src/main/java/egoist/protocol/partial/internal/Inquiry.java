@@ -145,4 +145,17 @@ final class Inquiry {
             states[slot] &= ~AWAITED;
         }
     }
+
+    /** See {@link PartialPeer#prefetch}. */
+    long prefetch(int depth) {
+        return depth == 1
+                ? size
+                : index[0]
+                        + index[index.length / 2]
+                        + index[index.length - 1]
+                        + peers[size / 2]
+                        + states[size / 2]
+                        + costs[size / 2]
+                        + replies.length;
+    }
 }

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One decision of bounded best response, made by the same {@link BoundedSearch} as in a game.
  *
- * <p>That search expects immediate answers. It is therefore run again after each round of replies, with the same seed.
- * A run that meets unknown peers surveys them, and its result is discarded. The first run that asks nothing new decides.
+ * <p>That search expects immediate answers. It is therefore run again after each round of replies, from its last
+ * complete stage. A run that meets unknown peers surveys them and stops. The first run that asks nothing new decides.
  */
 final class LandmarkSearch implements Surroundings {
     /** Links that change during a decision change its walks, so the number of rounds needs a bound. */
@@ -35,6 +35,12 @@ final class LandmarkSearch implements Surroundings {
     /** The partners during a run. */
     private int[] partners = Self.NO_PEERS;
 
+    private BoundedSearch.Progress progress;
+
+    /** The landmarks by which the complete stages were priced. */
+    private long[] pricedBy = Self.NO_ENTRIES;
+
+    private int pricedDegree;
     private int rounds;
     private int vectorsSeen;
     private int drawn;
@@ -48,6 +54,7 @@ final class LandmarkSearch implements Surroundings {
         this.own = own;
         this.inquiry = inquiry;
         this.ownVector = own.frozen();
+        this.progress = new BoundedSearch.Progress(self.id, inquiry.seed);
         int longest = 0;
         for (int peer : table.carrying()) {
             inquiry.ask(peer, FULL);
@@ -74,7 +81,12 @@ final class LandmarkSearch implements Surroundings {
     /** Continues after a round. Returns the next wiring, or null if another round has been sent. */
     @Nullable
     Wiring resume(BoundedSearch search, int degree) {
-        partners = table.carrying();
+        if (partners != table.carrying() || pricedBy != vectors.reference() || degree != pricedDegree) {
+            partners = table.carrying();
+            pricedBy = vectors.reference();
+            pricedDegree = degree;
+            progress = new BoundedSearch.Progress(self.id, inquiry.seed);
+        }
         if (rounds++ == 0) {
             // A lost survey must not make a good link look useless.
             for (int peer : partners) {
@@ -86,7 +98,7 @@ final class LandmarkSearch implements Surroundings {
         }
         drawn = 0;
         blocked = false;
-        BoundedSearch.Change change = search.decide(this, self.id, degree, inquiry.seed);
+        BoundedSearch.Change change = search.decide(this, self.id, degree, progress);
         if (inquiry.awaitsReplies()) {
             return null;
         }
@@ -226,11 +238,26 @@ final class LandmarkSearch implements Surroundings {
             inquiry.ask(peers[i], FULL);
         }
         blocked |= inquiry.awaitsReplies();
-        return 0;
+        long read = 0;
+        for (int i = 0; i < count && !blocked; i++) {
+            // The partners are announced in every run, but their vectors are aligned only once.
+            read += table.find(peers[i]) < 0 ? Prefetch.of(vectorOf(peers[i])) : 0;
+        }
+        return read;
+    }
+
+    @Override
+    public boolean awaitsReplies() {
+        return inquiry.awaitsReplies();
     }
 
     @Override
     public int units(int length) {
         return vectors.units(length);
+    }
+
+    /** See {@link PartialPeer#prefetch}. */
+    long prefetch(int depth) {
+        return depth == 1 ? rounds : vectors.generation();
     }
 }

@@ -301,4 +301,9 @@ final class Linker {
         }
         refresh();
     }
+
+    /** See {@link PartialPeer#prefetch}. */
+    long prefetch() {
+        return askedMicros;
+    }
 }

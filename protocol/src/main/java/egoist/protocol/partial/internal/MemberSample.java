@@ -113,4 +113,9 @@ final class MemberSample {
         }
         return -1;
     }
+
+    /** See {@link PartialPeer#prefetch}. */
+    long prefetch() {
+        return Prefetch.of(entries);
+    }
 }

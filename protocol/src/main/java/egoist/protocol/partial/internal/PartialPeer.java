@@ -41,6 +41,9 @@ public final class PartialPeer implements OverlayPeer {
     /** A policy with vectors sees the value of a donated link after this many epochs, and then takes control of it. */
     private static final int DONATED_EPOCHS = 3;
 
+    /** The number of depths of {@link #prefetch}. */
+    public static final int PREFETCH_DEPTHS = 3;
+
     private final Self self;
     private final PartnerTable table = new PartnerTable();
     private final ArrivalLog arrivals = new ArrivalLog();
@@ -273,6 +276,29 @@ public final class PartialPeer implements OverlayPeer {
         if (observes && table.find(from) >= 0) {
             arrivals.add(from, messageId, self.now());
         }
+    }
+
+    /**
+     * Reads memory that an input will need, and returns a meaningless number. Each depth follows one more reference
+     * than the previous one, so a driver that calls a depth for many peers in turn lets their cache misses overlap.
+     *
+     * @param message the message that will arrive; null for a timer
+     */
+    public long prefetch(int depth, @Nullable Message message) {
+        long read = depth == 0 ? self.id + table.size() : depth == 1 ? table.prefetch() : 0;
+        if (message instanceof SurveyReply reply) {
+            return read + decisions.prefetch(depth) + (depth == 1 ? Prefetch.ends(reply.vector()) : 0);
+        } else if (message instanceof Shuffle shuffle) {
+            return read + shuffler.prefetch(depth) + (depth == 1 ? Prefetch.of(shuffle.entries()) : 0);
+        } else if (message instanceof KeepAlive) {
+            return read + (depth == 0 ? linker.prefetch() + roots.prefetch() : 0);
+        } else if (message instanceof Distances distances) {
+            read += depth == 1 ? Prefetch.of(distances.entries()) : 0;
+        } else if (depth == 0) {
+            read += linker.prefetch()
+                    + (message == null ? roots.prefetch() + shuffler.prefetch(0) + decisions.prefetch(0) : 0);
+        }
+        return read + (vector == null ? 0 : vector.prefetch(depth, !(message instanceof Survey)));
     }
 
     public int id() {

@@ -180,4 +180,9 @@ final class PartnerTable {
                         .toArray();
         return Wiring.of(peers(flags), donated);
     }
+
+    /** See {@link PartialPeer#prefetch}. */
+    long prefetch() {
+        return rows[0] + rows[rows.length - 1] + heights[0] + heights[heights.length / 2] + carrying.length;
+    }
 }

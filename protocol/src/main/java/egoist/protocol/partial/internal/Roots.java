@@ -135,4 +135,9 @@ final class Roots {
         boolean theyLink = bothWays && downstream < downstream(theirs);
         return downstream(theirs) < downstream || (upstream < upstream(theirs) && !theyLink);
     }
+
+    /** See {@link PartialPeer#prefetch}. */
+    long prefetch() {
+        return own + changedMicros;
+    }
 }

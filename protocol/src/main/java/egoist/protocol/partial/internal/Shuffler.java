@@ -107,4 +107,9 @@ final class Shuffler {
             self.environment.send(Bootstrap.ID, new Leave());
         }
     }
+
+    /** See {@link PartialPeer#prefetch}. */
+    long prefetch(int depth) {
+        return depth == 0 ? nextShuffleMicros : depth == 1 ? view.size() : view.prefetch();
+    }
 }

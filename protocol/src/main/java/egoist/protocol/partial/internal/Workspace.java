@@ -15,15 +15,25 @@ public final class Workspace {
     private record Shape(LandmarkRule rule, int degree) {}
 
     private transient @Nullable Map<Shape, BoundedSearch> searches;
+    private transient @Nullable BoundedSearch last;
+    private transient @Nullable LandmarkRule lastRule;
+    private transient int lastDegree;
 
     /** Creates a workspace that allocates its memory on first use. */
     public Workspace() {}
 
     BoundedSearch search(LandmarkRule rule, int degree) {
+        // Hashing a policy is slow, and most runs have only one.
+        if (last != null && rule == lastRule && degree == lastDegree) {
+            return last;
+        }
         if (searches == null) {
             searches = new HashMap<>();
         }
-        return searches.computeIfAbsent(
+        lastRule = rule;
+        lastDegree = degree;
+        last = searches.computeIfAbsent(
                 new Shape(rule, degree), shape -> new BoundedSearch(rule, Lanes.words(rule.landmarks()), degree));
+        return last;
     }
 }

@@ -45,6 +45,11 @@ public interface Surroundings {
      */
     long prefetch(int self, int[] peers, int count);
 
+    /** Returns whether a question is still unanswered. The search then stops, and must be called again later. */
+    default boolean awaitsReplies() {
+        return false;
+    }
+
     /** Converts a length to the unit of the vectors. */
     int units(int length);
 }

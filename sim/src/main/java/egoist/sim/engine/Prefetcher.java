@@ -1,0 +1,56 @@
+package egoist.sim.engine;
+
+import egoist.protocol.message.Message;
+import egoist.protocol.partial.internal.PartialPeer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the memory that the next events of peers with partial views will need. Each event goes to another peer, whose
+ * state is rarely in the processor's caches, and a handler waits for one read after another. Here the reads of many
+ * events are independent, so they overlap. Nothing is written, so the run is the same without this class.
+ */
+final class Prefetcher {
+    private static final int BATCH = 32;
+
+    private final int[] ids = new int[BATCH];
+    private final @Nullable Message[] messages = new @Nullable Message[BATCH];
+    private final @Nullable PartialPeer[] peers = new @Nullable PartialPeer[BATCH];
+
+    /** The number of events at the head of the queue that have been prefetched. */
+    private int ahead;
+
+    @SuppressWarnings("UnusedVariable") // Storing the result keeps the compiler from removing the reads.
+    private long sum;
+
+    /**
+     * Called when an event has been taken from the queue.
+     *
+     * @param stored the messages in flight, by the index in their events
+     */
+    void advance(EventQueue queue, Population population, @Nullable Message[] stored) {
+        if (--ahead >= 0) {
+            return;
+        }
+        ahead = Math.min(BATCH - 1, queue.sorted());
+        int count = 0;
+        for (int i = -1; i < ahead; i++) {
+            long event = i < 0 ? queue.payload() : queue.peek(i);
+            int slot = Events.slot(event);
+            boolean arrives = slot >= InFlight.FIRST_SLOT;
+            ids[count] = arrives ? slot - InFlight.FIRST_SLOT : IdWidth.WIDE.peer(event);
+            messages[count] = arrives ? stored[Events.value(event)] : null;
+            count += (arrives || slot < Events.DECIDED) && ids[count] < population.size() ? 1 : 0;
+        }
+        for (int i = 0; i < count; i++) {
+            peers[i] = population.machine(ids[i]) instanceof PartialPeer peer ? peer : null;
+        }
+        long read = 0;
+        for (int depth = 0; depth < PartialPeer.PREFETCH_DEPTHS; depth++) {
+            for (int i = 0; i < count; i++) {
+                PartialPeer peer = peers[i];
+                read += peer == null ? 0 : peer.prefetch(depth, messages[i]);
+            }
+        }
+        sum = read;
+    }
+}
