@@ -49,7 +49,9 @@ start_nodes() {
     printf '%s\n' "name: n$i" "listen: $net.$i:61223" "data-dir: n$i.data" "security: {overlay-key-file: key}" \
       "k: 3" "protocol: {epoch: 3s, ping: 3s}" >"n$i.yaml"
     [ "$i" = 1 ] || echo "overlay: {bootstrap: '$net.1:61223'}" >>"n$i.yaml"
-    on "n$i" "$egoist" node start -c "n$i.yaml" >"n$i.log" 2>&1 3>&- &
+    # Ten Java processes that start or optimize at once would keep each other from answering in time.
+    on "n$i" env JDK_JAVA_OPTIONS=-XX:TieredStopAtLevel=1 "$egoist" node start -c "n$i.yaml" >"n$i.log" 2>&1 3>&- &
+    await on "n$i" curl -sf 127.0.0.1:61224/healthz
   done
   for i in $numbers; do
     await on "n$i" curl -sf 127.0.0.1:61224/readyz

@@ -142,7 +142,9 @@ public record RecordingFiles(List<Summary.Row> rows, List<String> notes, boolean
         last.links()
                 .forEach((from, links) ->
                         IntStream.of(links).forEach(to -> rows.add(List.of(names.get(from), names.get(to)))));
-        write(directory.resolve(DELAYS + ".links.csv"), rows);
+        if (rows.size() > 1) {
+            write(directory.resolve(DELAYS + ".links.csv"), rows);
+        }
     }
 
     /** A session begins and ends halfway between two samples. One that lasts to the end extends beyond it, so that it does not end in a run. */

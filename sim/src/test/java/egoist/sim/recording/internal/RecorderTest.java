@@ -45,6 +45,7 @@ class RecorderTest {
         String policy = "best-response";
         String metric = "delay";
         long lastCrashesAt = Long.MAX_VALUE;
+        boolean lastIsLinked = true;
         long stopAt = Long.MAX_VALUE;
         LongPredicate silent = time -> false;
         long now;
@@ -124,10 +125,10 @@ class RecorderTest {
         }
 
         /** The first member also claims a link to the last, which denies it. */
-        private static List<Object> links(int from) {
+        private List<Object> links(int from) {
             List<Object> links = new ArrayList<>();
             IntStream.of(from - 1, from + 1)
-                    .filter(to -> to >= 0 && to < 4)
+                    .filter(to -> to >= 0 && Math.max(from, to) < (lastIsLinked ? 4 : 3))
                     .forEach(to -> links.add(Map.of("id", id(to), "cost", 11_000, "counted", 11_000)));
             if (from == 0) {
                 links.add(Map.of("id", id(3), "cost", 1, "counted", -1));
@@ -236,6 +237,24 @@ class RecorderTest {
                         .filter(sample -> sample.timeSeconds() >= fromSeconds)
                         .mapToDouble(sample -> sample.cost())
                         .toArray();
+    }
+
+    @Test
+    void announcedCostsStandInWhereNoMemberAnswersASurvey() throws IOException {
+        overlay.hidden = List.of(0, 1, 2, 3);
+        assertTrue(record(3, Recorder.End.COMPLETE).notes().toString().contains("3 of 6 pairs"));
+        assertEquals("0.000,22.000,nan,nan", Files.readAllLines(folder.resolve("real/delays.csv")).get(0));
+    }
+
+    @Test
+    void aMemberThatIsSeenOnceWithoutAnyDelayDoesNotSpoilTheRecording() throws IOException {
+        overlay.lastCrashesAt = SECOND / 10;
+        overlay.lastIsLinked = false;
+        record(3, Recorder.End.COMPLETE);
+        assertEquals("nan,nan,nan,0.000", Files.readAllLines(folder.resolve("real/all-delays.csv")).get(3));
+        assertEquals((10 + 10 + 20) / 3.0, row("real", "best-response").cost().mean(), 1e-6);
+        sim(0, "run", "DIR/real/scenario.yaml", "--set", "seeds=1", "--out", "DIR/simulated");
+        assertEquals((10 + 10 + 20) / 3.0, row("simulated", "best-response").cost().mean(), 1e-6);
     }
 
     @Test
