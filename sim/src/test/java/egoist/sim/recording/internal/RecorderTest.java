@@ -243,7 +243,9 @@ class RecorderTest {
     void announcedCostsStandInWhereNoMemberAnswersASurvey() throws IOException {
         overlay.hidden = List.of(0, 1, 2, 3);
         assertTrue(record(3, Recorder.End.COMPLETE).notes().toString().contains("3 of 6 pairs"));
-        assertEquals("0.000,22.000,nan,nan", Files.readAllLines(folder.resolve("real/delays.csv")).get(0));
+        assertEquals(
+                "0.000,22.000,nan,nan",
+                Files.readAllLines(folder.resolve("real/delays.csv")).get(0));
     }
 
     @Test
@@ -251,10 +253,13 @@ class RecorderTest {
         overlay.lastCrashesAt = SECOND / 10;
         overlay.lastIsLinked = false;
         record(3, Recorder.End.COMPLETE);
-        assertEquals("nan,nan,nan,0.000", Files.readAllLines(folder.resolve("real/all-delays.csv")).get(3));
+        assertEquals(
+                "nan,nan,nan,0.000",
+                Files.readAllLines(folder.resolve("real/all-delays.csv")).get(3));
         assertEquals((10 + 10 + 20) / 3.0, row("real", "best-response").cost().mean(), 1e-6);
         sim(0, "run", "DIR/real/scenario.yaml", "--set", "seeds=1", "--out", "DIR/simulated");
-        assertEquals((10 + 10 + 20) / 3.0, row("simulated", "best-response").cost().mean(), 1e-6);
+        assertEquals(
+                (10 + 10 + 20) / 3.0, row("simulated", "best-response").cost().mean(), 1e-6);
     }
 
     @Test
