@@ -63,6 +63,10 @@ final class LocalProblems {
             costs[ids.id(peer)] = cost < 0 && !needs.measures() ? UNMEASURED : cost;
         }
         int[] members = union(ids.ids(known), new int[] {0});
+        int[] weights = new int[overlay.peers()];
+        for (int member : members) {
+            weights[member] = 1;
+        }
         WiringProblem problem = new WiringProblem(
                 0,
                 degree,
@@ -71,7 +75,7 @@ final class LocalProblems {
                 costs,
                 members,
                 members,
-                null,
+                weights,
                 union(ids.ids(candidates), Self.NO_PEERS),
                 Wiring.of(ids.ids(current)),
                 inquiry.seed,
