@@ -97,6 +97,28 @@ class LauncherTest {
     }
 
     @Test
+    void theJarsOfModeLiveAreBuiltOnRequestAndLeaveTheRunningJarAlone() throws Exception {
+        for (String module : List.of("node", "sim/live")) {
+            Files.createDirectories(project.resolve(module + "/src/main"));
+            Files.writeString(project.resolve(module + "/pom.xml"), module);
+        }
+        script(project.resolve("mvnw"), """
+            echo "$*" >>builds
+            while [ "$1" != -pl ]; do shift; done
+            echo jar >"$2/target/egoist-$(basename "$2").jar"
+            """);
+        egoist(project);
+        List<String> command = List.of(project.resolve("egoist").toString(), "--live-jars");
+        run(folder, command);
+        assertEquals("node/target/egoist-node.jar\nsim/live/target/egoist-live.jar\n", run(folder, command).output);
+        assertEquals(
+                List.of("-pl sim", "-pl node", "-Dshade.skip -pl sim/live"),
+                Files.readAllLines(project.resolve("builds")).stream()
+                        .map(line -> line.replaceAll(".*-Dquick | -am.*", ""))
+                        .toList());
+    }
+
+    @Test
     void aFailedBuildShowsTheCompilerOutput() throws Exception {
         Files.writeString(project.resolve("log"), """
             [INFO] Compiling 2 source files

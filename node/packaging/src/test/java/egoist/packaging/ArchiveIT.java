@@ -90,6 +90,15 @@ class ArchiveIT {
     }
 
     @Test
+    void modeLiveFindsItsNodes() throws Exception {
+        Files.writeString(folder.resolve("two.yaml"), """
+            {mode: live, peers: 2, k: 1, seeds: 1, policies: [k-random], warmup: 0s, sample: 1s, duration: 1s}
+            """);
+        String output = said(folder, home.resolve("egoist").toString(), "sim", "run", "two.yaml");
+        assertTrue(output.contains("in the live cell") && !output.contains("SLF4J"), output);
+    }
+
+    @Test
     void includesManualsAndCompletion() throws Exception {
         for (String page : List.of("egoist", "egoist-sim-run", "egoist-node-start")) {
             assertTrue(Files.isRegularFile(home.resolve("man/man1/" + page + ".1")), page);

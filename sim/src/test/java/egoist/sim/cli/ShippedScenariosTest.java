@@ -87,6 +87,10 @@ class ShippedScenariosTest {
             Path matrix = new GeneratedDelays(40).write(folder.resolve("delays.csv"));
             arguments.addAll(List.of("--set", "network.latency.file=" + matrix));
         }
+        if (text.contains("\nmode: [game, protocol, live]")) {
+            // Real nodes are not on this module's class path.
+            arguments.addAll(List.of("--set", "mode=game,protocol"));
+        }
         List<String> checked = new ArrayList<>(List.of("validate", arguments.get(1)));
         checked.addAll(arguments.subList(arguments.indexOf("--set"), arguments.size()));
         Run.egoist(checked.toArray(new String[0])).expect(ExitCodes.OK);

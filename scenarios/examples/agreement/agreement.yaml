@@ -1,0 +1,27 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: agreement
+description: >
+  Do real nodes give the results of the simulator? Five policies, one of them in Python, run on 20 PlanetLab hosts, first
+  without and then with churn. The data set is downloaded on first use.
+mode: [protocol, live]
+peers: 20
+k: 4
+policies:
+  - best-response
+  - {policy: best-response, links: both-ways, as: best-response-both-ways}
+  - bounded-best-response
+  - close-random
+  - spread.py
+seeds: 5
+seed: 1
+speed-up: 10
+join-over: 30s
+warmup: 6m
+duration: 11m
+sample: 15s
+network:
+  latency: {model: matrix, data: planetlab}
+# With a node's defaults, these periods would be shorter than PlanetLab's longest round trips after the speed-up.
+protocol: {link-ping: 30s, path-probe: 60s, keep-alive: 15s, keep-alive-donated: 15s}
+sweep:
+  churn: [none, {model: exponential, session: 20m, absence: 2m, crashes: 0.5}]

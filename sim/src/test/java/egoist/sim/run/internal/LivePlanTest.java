@@ -1,0 +1,139 @@
+package egoist.sim.run.internal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.cli.UserError;
+import egoist.config.Checked;
+import egoist.sim.experiment.Cell;
+import egoist.sim.experiment.ExperimentRunner;
+import egoist.sim.experiment.Grid;
+import egoist.sim.experiment.Replication;
+import egoist.sim.realtime.internal.Distortion;
+import egoist.sim.scenario.ScenarioReader;
+import egoist.sim.scenario.Sweep;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the simulator decides about live cells before any node starts. */
+class LivePlanTest {
+    private static final long GIGABYTE = 1L << 30;
+    private static final MachineRoom LAPTOP = new MachineRoom(2, 30_000, 100_000, 4 * GIGABYTE, 8 * GIGABYTE);
+    private static final String SCENARIO = """
+        mode: [protocol, live]
+        peers: 4
+        k: 2
+        seeds: 3
+        policies: [k-random]
+        duration: 10m
+        warmup: 5m
+        network: {latency: euclidean}
+        """;
+
+    private static Checked<Sweep> read(String... overrides) {
+        return new ScenarioReader().readSweep(Path.of("live.yaml"), SCENARIO, List.of(overrides), Path.of(""));
+    }
+
+    private static Grid grid(String... overrides) {
+        return Grid.of(Objects.requireNonNull(read(overrides).value()));
+    }
+
+    private static LivePlan plan(MachineRoom room, int mostAtOnce, String... overrides) {
+        Grid grid = grid(overrides);
+        return new LivePlan(grid, grid.cells(), () -> room, mostAtOnce);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        metric=bandwidth                                   | the metric bandwidth
+        policies=[mercury]                                 | the policy mercury
+        groups={g: {count: 2, policy: short-random-rings}} | the policy short-random-rings
+        policies=[full-mesh]                               | the policy full-mesh among 70 peers
+        k=65                                               | k = 65
+        faults=[{fault: loss}, {fault: reorder}]           | the fault reorder
+        faults=[{fault: duplicate}]                        | the fault duplicate
+        faults=[{fault: drift}]                            | the fault drift
+        workload=flood                                     | the flood workload
+        """)
+    void aSettingThatCannotWorkIsRefusedByName(String setting, String name) {
+        String refusal = name + " cannot run in mode live: ";
+        assertTrue(read("peers=70", setting).problems().stream().anyMatch(problem -> problem.message().contains(refusal)));
+    }
+
+    @Test
+    void cellsRunAtOnceAsFarAsTheyFit() {
+        assertEquals(3, plan(LAPTOP, 9).atOnce());
+        assertEquals(600, plan(LAPTOP, 9).seconds(), 10);
+        assertEquals(1800, plan(LAPTOP, 1).seconds(), 10);
+        assertFalse(plan(LAPTOP, 9).overloads());
+        LivePlan large = plan(LAPTOP, 9, "peers=200", "speed-up=10");
+        assertEquals(1, large.atOnce());
+        assertTrue(large.overloads() && large.fit().endsWith("200 do not fit"), large.fit());
+        large.check();
+    }
+
+    @Test
+    void nodesWithoutThreadsAreRefused() {
+        LivePlan plan = plan(new MachineRoom(2, 500, 100_000, GIGABYTE, GIGABYTE), 9, "peers=50");
+        String message = String.valueOf(assertThrows(UserError.class, plan::check).getMessage());
+        assertTrue(message.contains("needs 50 real nodes, but this process has threads for about 14"), message);
+    }
+
+    @Test
+    void liveCellsRunAfterAllOthersAndAreDeliveredInOrder() {
+        Grid grid = grid("mode=live,protocol");
+        List<Cell> cells = grid.cells();
+        ConcurrentLinkedQueue<Boolean> ranLive = new ConcurrentLinkedQueue<>();
+        List<Cell> delivered = new ArrayList<>();
+        ExperimentRunner.Listener listener = new ExperimentRunner.Listener() {
+            @Override
+            public void done(int done, int total) {}
+
+            @Override
+            public void result(Replication replication) {
+                delivered.add(replication.cell());
+            }
+
+            @Override
+            public void failed(Cell cell, RuntimeException cause) {
+                throw cause;
+            }
+        };
+        assertTrue(new ExperimentRunner(1)
+                .run(
+                        cells,
+                        grid.twins(cells),
+                        (cell, stopped) -> {
+                            ranLive.add(LivePlan.isLive(grid, cell));
+                            return new Replication(cell, Map.of(), 0, List.of());
+                        },
+                        listener,
+                        cell -> LivePlan.isLive(grid, cell),
+                        3));
+        assertEquals(List.of(false, false, false, true, true, true), List.copyOf(ranLive));
+        assertEquals(cells, delivered);
+    }
+
+    @Test
+    void aDistortedCellIsNamedInAWarning() {
+        List<Cell> cells = grid().cells();
+        Replication simulated = new Replication(cells.get(0), Map.of(), 0, List.of());
+        Replication good = new Replication(cells.get(3), Map.of(), 0, new Distortion(2, 9, 0.2, 0.004).measures());
+        Replication bad = new Replication(cells.get(4), Map.of(), 0, new Distortion(2, 9, 2, 0.04).measures());
+        assertEquals(List.of(), LiveNotes.of(List.of(simulated)));
+        assertFalse(LiveNotes.of(List.of(simulated, good)).stream().anyMatch(LiveNotes::isWarning));
+        List<String> notes = LiveNotes.of(List.of(simulated, good, bad));
+        assertTrue(notes.get(0).contains("at most 2.00 ms and 4.0 % (bound 3 %)"), notes.get(0));
+        assertTrue(LiveNotes.isWarning(notes.get(1)));
+        assertTrue(notes.get(1).contains("1 of 2 live cells beyond the bounds (" + bad.cell()), notes.get(1));
+    }
+}
