@@ -85,7 +85,8 @@ public final class LiveVerification {
     public Optional<String> summary() {
         return fingerprints.isEmpty()
                 ? Optional.empty()
-                : Optional.of("replayed " + journals + " journals of " + fingerprints.size() + (fingerprints.size() == 1 ? " live cell" : " live cells") + ", with "
-                        + inputs + " inputs and " + decisions + " decisions; live cells are not run again");
+                : Optional.of("replayed " + journals + " journals of " + fingerprints.size()
+                        + (fingerprints.size() == 1 ? " live cell" : " live cells") + ", with " + inputs
+                        + " inputs and " + decisions + " decisions; live cells are not run again");
     }
 }

@@ -1,6 +1,5 @@
 package egoist.sim.realtime.internal;
 
-import egoist.sim.network.LinkCosts;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -24,6 +23,7 @@ import egoist.sim.engine.internal.LocalIds;
 import egoist.sim.engine.internal.RunConditions;
 import egoist.sim.fault.Fault;
 import egoist.sim.fault.FaultModels;
+import egoist.sim.network.LinkCosts;
 import egoist.sim.random.SeedStreams;
 import java.util.Arrays;
 import java.util.List;
@@ -64,8 +64,7 @@ class NodeInputsTest {
                 policy("k-random"),
                 Metrics.registry().get("delay").create(Map.of()),
                 Preference.UNIFORM);
-        return new Setting(
-                config, PEERS, (from, to, at) -> cost(from, to), new Costs(), new SeedStreams(3), options);
+        return new Setting(config, PEERS, (from, to, at) -> cost(from, to), new Costs(), new SeedStreams(3), options);
     }
 
     private static WiringPolicy policy(String name) {
@@ -79,7 +78,8 @@ class NodeInputsTest {
     @Test
     void peersJoinAndLeaveWhenTheyDoInTheSimulator() {
         Setting setting = setting(SimulatorOptions.DEFAULT.withChurn(List.of(
-                new ChurnEvent(400_000, 4, ChurnEvent.Kind.JOIN), new ChurnEvent(2_000_000, 1, ChurnEvent.Kind.CRASH))));
+                new ChurnEvent(400_000, 4, ChurnEvent.Kind.JOIN),
+                new ChurnEvent(2_000_000, 1, ChurnEvent.Kind.CRASH))));
         List<ChurnEvent> events = setting.conditions().events();
         assertEquals(PEERS + 1, events.size());
         try (Simulator simulator = new Simulator(setting)) {
@@ -125,7 +125,8 @@ class NodeInputsTest {
     void theOtherPeersKeepTheirOrder() {
         LocalIds ids = new LocalIds(2);
         assertArrayEquals(
-                new int[] {-1, 2, 0, 1, 3}, IntStream.range(-1, 4).map(ids::toScenario).toArray());
+                new int[] {-1, 2, 0, 1, 3},
+                IntStream.range(-1, 4).map(ids::toScenario).toArray());
         // A node that has heard only of peer 0 has fewer ids than its own id in the scenario.
         assertArrayEquals(new int[] {7, -1, 5}, ids.byScenarioId(new int[] {5, 7}, -1));
     }

@@ -66,7 +66,8 @@ class LivePlanTest {
         """)
     void aSettingThatCannotWorkIsRefusedByName(String setting, String name) {
         String refusal = name + " cannot run in mode live: ";
-        assertTrue(read("peers=70", setting).problems().stream().anyMatch(problem -> problem.message().contains(refusal)));
+        assertTrue(read("peers=70", setting).problems().stream()
+                .anyMatch(problem -> problem.message().contains(refusal)));
     }
 
     @Test
@@ -84,7 +85,8 @@ class LivePlanTest {
     @Test
     void nodesWithoutThreadsAreRefused() {
         LivePlan plan = plan(new MachineRoom(2, 500, 100_000, GIGABYTE, GIGABYTE), 9, "peers=50");
-        String message = String.valueOf(assertThrows(UserError.class, plan::check).getMessage());
+        String message =
+                String.valueOf(assertThrows(UserError.class, plan::check).getMessage());
         assertTrue(message.contains("needs 50 real nodes, but this process has threads for about 14"), message);
     }
 

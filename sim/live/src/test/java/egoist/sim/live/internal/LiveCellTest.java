@@ -45,7 +45,9 @@ class LiveCellTest {
         List<Path> journals = study.journals();
         assertEquals(
                 List.of("peer-0-0.gz", "peer-1-0.gz", "peer-2-0.gz"),
-                journals.stream().map(file -> String.valueOf(file.getFileName())).toList());
+                journals.stream()
+                        .map(file -> String.valueOf(file.getFileName()))
+                        .toList());
 
         assertTrue(study.run(0, "--dry-run").contains("1 of them finished"));
         output = study.verify(0);

@@ -87,7 +87,8 @@ class LiveScenariosTest {
             """);
         study.run(0);
         assertEquals(links(study, "protocol"), links(study, "live"));
-        assertEquals(column(study, "runs.csv", "protocol", "cost_mean"), column(study, "runs.csv", "live", "cost_mean"));
+        assertEquals(
+                column(study, "runs.csv", "protocol", "cost_mean"), column(study, "runs.csv", "live", "cost_mean"));
         study.verify(0);
     }
 
@@ -194,7 +195,7 @@ class LiveScenariosTest {
             """);
         String output = study.run(4, "--allow-programs", "--only", "mode=live");
         assertTrue(output.contains("three are too many"), output);
-        assertEquals(List.of("next 0>1", "next 1>2", "next 2>3", "next 3>0"), links(study, "live"));
+        assertEquals(List.of("next.py 0>1", "next.py 1>2", "next.py 2>3", "next.py 3>0"), links(study, "live"));
         assertEquals(4, study.journals().size());
     }
 }
