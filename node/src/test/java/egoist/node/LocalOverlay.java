@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
@@ -56,6 +57,10 @@ final class LocalOverlay implements AutoCloseable {
 
     final TestNameServer nameServer = new TestNameServer();
     volatile boolean datagrams = true;
+    /** The rate at which each node sends published messages, or 0 for no limit. */
+    volatile long uplinkBitsPerSecond;
+    /** The number of writes of published messages that the network will lose. */
+    final AtomicInteger messageLosses = new AtomicInteger();
     /** The nodes whose outgoing datagrams are dropped, each by its first advertised endpoint. */
     final Set<Endpoint> muted = ConcurrentHashMap.newKeySet();
     /** The LAN of each node that is behind a NAT. Only nodes on the same LAN can dial it. */
@@ -133,6 +138,17 @@ final class LocalOverlay implements AutoCloseable {
             Integer j = index.get(to);
             boolean known = i != null && j != null && i < delaysMicros.length && j < delaysMicros.length;
             return known ? delaysMicros[i][j] : 0;
+        }
+
+        @Override
+        public long transitMicros(Endpoint from, Endpoint to, String kind) {
+            boolean lost = kind.equals("messages") && messageLosses.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
+            return lost ? -1 : delayMicros(from, to);
+        }
+
+        @Override
+        public long uplinkBitsPerSecond(Endpoint node) {
+            return uplinkBitsPerSecond;
         }
 
         @Override

@@ -88,6 +88,12 @@ class MessageLoadTest {
         return forwarder;
     }
 
+    private static void assertStops(NodeProcess process) throws Exception {
+        process.signal("TERM");
+        process.awaitEnd(60);
+        assertTrue(process.tail().contains(" left"), process::tail);
+    }
+
     private static Duration cpu(NodeProcess process) {
         return ProcessHandle.of(process.pid())
                 .orElseThrow()
@@ -134,6 +140,7 @@ class MessageLoadTest {
                     peakResidentMib(forwarder));
             assertTrue(seconds < SECONDS + Times.here(1000) / 1e3, seconds + " s");
         }
+        assertStops(forwarder);
     }
 
     private static void publish(Node source, int count, long beganNanos) {
@@ -152,15 +159,16 @@ class MessageLoadTest {
         }
     }
 
-    /** The forwarder's retained messages are at their limit, and so are those of its subscriber, which reads nothing. */
+    /** The forwarder's retained messages are at their limit, and each of its 16 HTTP subscribers stalls in a message. */
     @Test
     void theLargestMessagesFromFourSources() throws Exception {
-        int rounds = 12;
+        int rounds = 8;
         NodeProcess forwarder = star(4);
-        opened.add(subscribe(forwarder));
         Duration cpuBefore = cpu(forwarder);
         long began = System.nanoTime();
         for (int round = 1; round <= rounds; round++) {
+            opened.add(subscribe(forwarder));
+            opened.add(subscribe(forwarder));
             byte[] payload = Inbox.bytes(Topics.MAX_MESSAGE_BYTES, round);
             for (Inbox source : inboxes) {
                 source.node().publish(Inbox.TOPIC, payload);
@@ -182,6 +190,7 @@ class MessageLoadTest {
         assertTrue(forwarder.ready(), forwarder::tail);
         String counters = String.valueOf(forwarder.text("/v1/topics"));
         assertTrue(counters.matches("(?s).*\"discarded\" ?: ?[1-9].*"), counters);
+        assertStops(forwarder);
     }
 
     private Socket subscribe(NodeProcess node) throws IOException {

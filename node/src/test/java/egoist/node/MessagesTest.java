@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.journal.Replay;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.MessageSettings;
 import egoist.node.topic.MessageTraffic;
@@ -89,6 +90,8 @@ class MessagesTest {
         source.leave(Await.DEADLINE, true);
         overlay.nodes.remove(source);
         assertThrows(IllegalStateException.class, () -> Inbox.publish(source, "too late"));
+        assertNull(Replay.of(Files.readAllLines(directory.resolve("journal")).iterator())
+                .difference());
         Node restarted = overlay.start(journaled);
         Inbox.publish(restarted, "before it has links");
         for (Inbox inbox : inboxes) {
@@ -109,7 +112,7 @@ class MessagesTest {
     }
 
     @Test
-    void messagesCostNothingBeforeTheFirstAndShareSignatures() throws Exception {
+    void messagesCostNothingBeforeTheFirstShareSignaturesAndFeelTheEmulatedNetwork() throws Exception {
         overlay.await(
                 "the end of other tests' threads",
                 Await.DEADLINE,
@@ -138,9 +141,41 @@ class MessagesTest {
         }
         assertTrue(source.topics().traffic().chunksOut() < 5000, "messages do not share signatures");
         assertTrue(source.topics().flush(Await.DEADLINE));
+
+        overlay.delaysMicros = new int[][] {{0, 50_000}, {50_000, 0}};
+        overlay.uplinkBitsPerSecond = 1_000_000;
+        assertTrue(transferMillis(source, inboxes.get(1), 25_000) >= 200 + 50);
+        assertTrue(source.topics().flush(Await.DEADLINE));
+        overlay.messageLosses.set(2);
+        transferMillis(source, inboxes.get(1), 1);
+        assertEquals(0, overlay.messageLosses.get());
         overlay.close();
         overlay.await(
                 "the end of the threads", Await.DEADLINE, () -> messageThreads().isEmpty());
+    }
+
+    private static long transferMillis(Node source, Inbox inbox, int bytes) throws InterruptedException {
+        long began = System.nanoTime();
+        source.publish(Inbox.TOPIC, new byte[bytes]);
+        assertEquals(bytes, inbox.message().payload().length);
+        return (System.nanoTime() - began) / 1_000_000;
+    }
+
+    @Test
+    @Tag("live")
+    void aSourceThatLostItsDataAndWhoseClockWasSetBackIsHeardAgain() throws Exception {
+        Inbox inbox = Inbox.of(overlay.start(settings(0)));
+        overlay.clockAheadMillis.put(overlay.endpoint(1), 200_000L);
+        Node source = overlay.start(settings(1));
+        join();
+        Inbox.publish(source, "ahead");
+        inbox.expect(source, "ahead");
+        overlay.crash(source);
+        overlay.clockAheadMillis.clear();
+        Files.delete(source.settings().dataDirectory().resolve("life"));
+        Node again = overlay.start(settings(1));
+        Inbox.publish(again, "at once");
+        inbox.expect(again, "at once");
     }
 
     @Test

@@ -1,7 +1,8 @@
 package egoist.node.topic;
 
 /**
- * Reports that a subscriber has missed messages of one source. It comes before that source's next message.
+ * Reports that a subscriber has missed messages of one source. It comes before that source's next message, unless the
+ * missed messages are from an earlier run of the source.
  *
  * @param missed the number of missed messages on this topic, or {@link #UNKNOWN}
  */

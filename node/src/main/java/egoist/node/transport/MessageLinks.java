@@ -28,6 +28,7 @@ public final class MessageLinks {
     private final LinkContext context;
     private final Legs legs;
     private final Membership membership;
+    private final Sightings sightings;
     private final ConnectionQuota incoming;
 
     /**
@@ -38,7 +39,8 @@ public final class MessageLinks {
     @Internal
     public record Secured(Leg leg, SSLSocket tls) {}
 
-    MessageLinks(LinkContext context, Legs legs, Membership membership) {
+    MessageLinks(LinkContext context, Legs legs, Membership membership, Sightings sightings) {
+        this.sightings = sightings;
         this.context = context;
         this.legs = legs;
         this.membership = membership;
@@ -173,6 +175,15 @@ public final class MessageLinks {
      */
     public long incarnation() {
         return context.directory().self().issuedMicros();
+    }
+
+    /**
+     * Returns whether {@link #incarnation} can be trusted yet. A node that remembers no earlier run must first hear from
+     * the overlay, which may hold a later record of it.
+     */
+    public boolean knowsIncarnation() {
+        boolean joins = !context.settings().bootstraps().isEmpty();
+        return clock().remembersEarlierRun() || !(joins ? sightings.expectsList() : sightings.isCatchingUp());
     }
 
     public WallClock clock() {

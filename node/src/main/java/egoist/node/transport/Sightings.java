@@ -79,6 +79,11 @@ final class Sightings {
         return expectsList && nanoClock.getAsLong() - startNanos < CATCH_UP_NANOS;
     }
 
+    /** Returns whether this node knows of others, and has had no list of members from them, however long ago it started. */
+    boolean expectsList() {
+        return expectsList;
+    }
+
     /** Forgets the sightings that have expired, or that the peer's list of members has made unnecessary. */
     void forgetListed(List<Member> listed) {
         if (!sightings.isEmpty()) {

@@ -25,6 +25,7 @@ public final class WallClock {
     private final long readMicros;
     private final long startMicros;
     private final long startNanos;
+    private final boolean remembersEarlierRun;
     /**
      * Whether, at the last comparison, another node's time was closer to this node's steady clock than to the
      * machine's clock.
@@ -47,6 +48,12 @@ public final class WallClock {
         this.startNanos = nanoClock.getAsLong();
         this.readMicros = Math.multiplyExact(wallMillis.getAsLong(), MICROS_PER_MILLI);
         this.startMicros = Math.max(readMicros, earliestMicros);
+        this.remembersEarlierRun = earliestMicros > 0;
+    }
+
+    /** Returns whether the clock was started above the times of an earlier run. */
+    boolean remembersEarlierRun() {
+        return remembersEarlierRun;
     }
 
     /** Returns monotonic nanoseconds from an arbitrary origin. All timeouts of the transport are measured with it. */

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Delivers the batches that the core has put in order to the subscriptions, as far as the rules allow, and translates
@@ -114,8 +113,8 @@ final class Deliveries {
         return rules.sources().isEmpty();
     }
 
-    /** Returns the state of a source's incarnation, or null if a later incarnation has been delivered. */
-    private @Nullable Source source(GlobalId id, long incarnation) {
+    /** Returns the state of a source's latest incarnation, which is at least the given one. */
+    private Source source(GlobalId id, long incarnation) {
         Source source = sources.get(id);
         if (source == null || source.incarnation < incarnation) {
             settle();
@@ -128,7 +127,7 @@ final class Deliveries {
         if (!rules.sources().isEmpty()) {
             source.resolve();
         }
-        return source.incarnation == incarnation ? source : null;
+        return source;
     }
 
     /**
@@ -139,7 +138,7 @@ final class Deliveries {
      */
     synchronized void deliver(GlobalId id, long incarnation, long first, Body body) {
         Source source = source(id, incarnation);
-        if (source == null || first < source.next) {
+        if (source.incarnation != incarnation || first < source.next) {
             return;
         }
         if (unreported.remove(source) || (source.next >= 0 && first > source.next)) {
@@ -166,8 +165,13 @@ final class Deliveries {
 
     /** Notes that messages of a source are lost. The next batch may show how many of them each topic had. */
     synchronized void missed(GlobalId id, long incarnation, long first, long end) {
-        Source source = isIdle() ? null : source(id, incarnation);
-        if (source != null && end > source.next) {
+        if (isIdle()) {
+            return;
+        }
+        Source source = source(id, incarnation);
+        if (source.incarnation != incarnation) {
+            rules.sources().keySet().forEach(topic -> source.report(topic, TopicGap.UNKNOWN));
+        } else if (end > source.next) {
             source.next = source.next < 0 ? first : source.next;
             source.lostEnd = end;
             unreported.add(source);

@@ -188,7 +188,7 @@ final class Engine implements Lanes.Owner {
             long dueMicros;
             try {
                 dueMicros = round();
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | Error e) {
                 links.warn(
                         "",
                         "messages-failed",
@@ -263,7 +263,7 @@ final class Engine implements Lanes.Owner {
     /** Gives the core the latest snapshot of the links. Returns the core, or null while it has none. */
     private @Nullable Core applyView() {
         LinkWatch.View view = nextView.getAndSet(null);
-        if (view != null) {
+        if (view != null && (core != null || view.partners().ids().length > 0 || links.knowsIncarnation())) {
             if (core == null) {
                 core = new Core(settings, links, parts, view, this::setTimer);
                 if (lowered) {

@@ -146,7 +146,8 @@ class HostilePartnerTest {
                             .get(0));
             send(socket, message(author, 2, "last"));
             assertEquals("restarted", next(news));
-            assertInstanceOf(TopicGap.class, news.poll(Await.DEADLINE));
+            assertInstanceOf(TopicGap.class, news.poll(Await.DEADLINE), "for the late message");
+            assertInstanceOf(TopicGap.class, news.poll(Await.DEADLINE), "for the malformed batch");
             assertEquals("last", next(news));
             assertNull(node.traffic().rejected().get("peer-failed"));
         }
