@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 final class Prefetcher {
     private static final int BATCH = 32;
 
+    /** Fewer peers have too few events at a time, and their state stays in the caches anyway. */
+    private static final int MIN_PEERS = 2_000;
+
     private final int[] ids = new int[BATCH];
     private final @Nullable Message[] messages = new @Nullable Message[BATCH];
     private final @Nullable PartialPeer[] peers = new @Nullable PartialPeer[BATCH];
@@ -28,7 +31,7 @@ final class Prefetcher {
      * @param stored the messages in flight, by the index in their events
      */
     void advance(EventQueue queue, Population population, @Nullable Message[] stored) {
-        if (--ahead >= 0) {
+        if (population.size() < MIN_PEERS || --ahead >= 0) {
             return;
         }
         ahead = Math.min(BATCH - 1, queue.sorted());

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Drives the {@link Spreader} of one incarnation of a simulated peer. */
@@ -106,14 +105,22 @@ final class SpreadingPeer implements SpreadEnvironment {
 
     private PartnerSet partners(PartialPeer peer) {
         Wiring carrying = peer.carrying();
-        int[] ids = IntStream.concat(
-                        Arrays.stream(carrying.toArray()),
-                        Arrays.stream(peer.allPartners()).filter(partner -> !carrying.contains(partner)))
-                .toArray();
-        int[] costs = Arrays.stream(ids)
-                .map(partner -> Topology.additiveCost(PathAlgebra.ADDITIVE, peer.linkCost(partner)))
-                .toArray();
-        return new PartnerSet(id, ids, Arrays.stream(ids).asLongStream().toArray(), costs, carrying.size());
+        int[] all = peer.allPartners();
+        int[] ids = Arrays.copyOf(carrying.toArray(), all.length);
+        int count = carrying.size();
+        for (int partner : all) {
+            if (!carrying.contains(partner)) {
+                ids[count++] = partner;
+            }
+        }
+        // Every peer repeats this each second, which is too often for streams.
+        int[] costs = new int[count];
+        long[] keys = new long[count];
+        for (int i = 0; i < count; i++) {
+            costs[i] = Topology.additiveCost(PathAlgebra.ADDITIVE, peer.linkCost(ids[i]));
+            keys[i] = ids[i];
+        }
+        return new PartnerSet(id, ids, keys, costs, carrying.size());
     }
 
     void publish(int bytes) {

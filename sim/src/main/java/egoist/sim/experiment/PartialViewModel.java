@@ -1,70 +1,111 @@
 package egoist.sim.experiment;
 
+import egoist.protocol.forwarding.ForwardingRule;
+import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.protocol.policy.internal.LandmarkRule;
+import egoist.sim.group.internal.Group;
+import egoist.sim.group.internal.GroupShare;
+import egoist.sim.messages.internal.MessageLoad;
 import egoist.sim.scenario.Scenario;
 
-/** Estimates the time and memory of a simulation with partial views. Both are nearly linear in the number of peers. */
+/**
+ * Roughly estimates the time and memory of a simulation with partial views. Both are nearly linear in the number of
+ * peers.
+ */
 final class PartialViewModel {
-    /** The measured CPU time for one virtual second of one peer with four links, among 10,000 peers. */
-    private static final double PEER_SECONDS = 1.5e-6;
+    /** The CPU time for one virtual second of one peer among 10,000, without links or landmarks. */
+    private static final double PEER_SECONDS = 0.5e-6;
 
-    private static final double LANDMARK_PEER_SECONDS = 4e-6;
-    private static final double MEASURED_PEERS = 10_000;
-    private static final double MEASURED_LINKS = 4;
+    private static final double LINK_SECONDS = 0.15e-6;
+    private static final double LANDMARK_SECONDS = 0.05e-6;
+
+    /** The CPU time for one chunk of a published message on one link, with the notices about it. */
+    private static final double CHUNK_SECONDS = 5e-6;
 
     /** The work of a peer is constant, but less of a larger overlay fits into the processor's caches. */
-    private static final double CACHE_POWER = 0.2;
+    private static final double CACHE_POWER = 0.15;
+
+    private static final double CACHED_PEERS = 10_000;
 
     /** The time in which a search for shortest paths passes one link. */
     private static final double SEARCH_LINK_SECONDS = 25e-9;
 
-    private static final double BYTES_PER_PEER = 2_000;
+    private static final double BYTES_PER_PEER = 1_500;
     private static final double BYTES_PER_LINK = 100;
-    private static final double BYTES_PER_VIEW_ENTRY = 16;
+    private static final double BYTES_PER_VIEW_ENTRY = 12;
 
     /** Its own vectors, those of the candidates during a decision, and those in flight. */
-    private static final double BYTES_PER_LANDMARK = 80;
+    private static final double BYTES_PER_LANDMARK = 30;
 
     private static final double BYTES_PER_SAMPLE = 8;
+    private static final double BYTES_PER_CONNECTION = 500;
+    private static final double BYTES_PER_SOURCE = 500;
+    private static final double BYTES_PER_SOURCE_AND_LINK = 70;
+    private static final double BYTES_PER_KEPT_MESSAGE = 250;
 
     private final Scenario scenario;
-    private final double peers;
-    private final int links;
-    private final int landmarks;
+    private final int peers;
+
+    /** Means over the peers of all groups. */
+    private double links;
+
+    private double landmarks;
 
     PartialViewModel(Grid grid, Cell cell) {
         this.scenario = grid.scenario(cell);
         this.peers = cell.peers();
-        this.links = cell.degree();
-        // One peer with landmarks makes no others keep vectors, so groups are left out.
-        this.landmarks =
-                ForwardingPolicy.unwrap(scenario.policies().get(cell.policy()).made()) instanceof LandmarkRule rule
-                        ? rule.landmarks()
-                        : 0;
+        Scenario.Chosen<WiringPolicy> policy = scenario.policies().get(cell.policy());
+        Group.Policy common = new Group.Policy(policy.selection(), policy.made());
+        for (GroupShare group : GroupShare.of(scenario.groups(), common, peers, cell.degree())) {
+            links += group.share() * group.degree();
+            if (ForwardingPolicy.unwrap(group.policy().made()) instanceof LandmarkRule rule) {
+                landmarks += group.share() * rule.landmarks();
+            }
+        }
     }
 
     private double samples() {
         return (double) scenario.timing().durationMicros() / scenario.timing().sampleMicros();
     }
 
+    private double published(MessageLoad load) {
+        return load.rate() * Math.max(0, scenario.timing().durationMicros() - load.fromMicros()) / 1e6;
+    }
+
     /** Returns the time on one core. */
     double seconds() {
-        double epochs = scenario.speedUp().factor() * scenario.timing().durationMicros() / 1e6;
-        double perPeer = (landmarks > 0 ? LANDMARK_PEER_SECONDS : PEER_SECONDS) * links / MEASURED_LINKS;
-        double sources = scenario.sampled((int) peers) ? scenario.game().sources() : peers;
+        double unshortened = scenario.speedUp().factor() * scenario.timing().durationMicros() / 1e6;
+        double events = unshortened * (PEER_SECONDS + LINK_SECONDS * links + LANDMARK_SECONDS * landmarks);
+        if (scenario.publishes()) {
+            MessageLoad load = scenario.messages();
+            events += published(load)
+                    * Math.ceil((double) load.bytes() / ForwardingRule.CHUNK_BYTES)
+                    * links
+                    * CHUNK_SECONDS;
+        }
+        double sources =
+                scenario.sampled(peers) ? Math.min(peers, scenario.game().sources()) : peers;
         return peers
-                * (epochs * perPeer * StrictMath.pow(Math.max(1, peers / MEASURED_PEERS), CACHE_POWER)
+                * (events * StrictMath.pow(Math.max(1, peers / CACHED_PEERS), CACHE_POWER)
                         + samples() * sources * links * SEARCH_LINK_SECONDS);
     }
 
     /** Returns the peak live heap. */
     long bytes() {
-        return (long) (peers
-                * (BYTES_PER_PEER
-                        + BYTES_PER_LINK * links
-                        + BYTES_PER_VIEW_ENTRY * scenario.protocol().integer("view-size")
-                        + BYTES_PER_LANDMARK * landmarks
-                        + BYTES_PER_SAMPLE * samples()));
+        double each = BYTES_PER_PEER
+                + BYTES_PER_LINK * links
+                + BYTES_PER_VIEW_ENTRY * scenario.protocol().integer("view-size")
+                + BYTES_PER_LANDMARK * landmarks
+                + BYTES_PER_SAMPLE * samples();
+        if (scenario.publishes()) {
+            MessageLoad load = scenario.messages();
+            double sources = Math.min(Math.min(peers, load.sources()), published(load));
+            double kept = Math.min(published(load), load.rate() * load.limits().retentionMicros() / 1e6);
+            each += BYTES_PER_CONNECTION * links
+                    + sources * (BYTES_PER_SOURCE + BYTES_PER_SOURCE_AND_LINK * links)
+                    + kept * BYTES_PER_KEPT_MESSAGE;
+        }
+        return (long) (peers * each);
     }
 }

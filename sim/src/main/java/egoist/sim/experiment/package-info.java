@@ -5,12 +5,13 @@
  * <h2>Classes</h2>
  *
  * <ul>
- *   <li>Planning: {@code Grid}, {@code Cell}, {@code TimeEstimate}, {@code MemoryEstimate}.
+ *   <li>Planning: {@code Grid}, {@code Cell}, {@code TimeEstimate}, {@code MemoryEstimate}, and their models
+ *       {@code LargeGameModel} and {@code PartialViewModel}.
  *   <li>Scheduling: {@code ExperimentRunner}, {@code CellRun}, {@code CellWatch}.
  *   <li>One cell: {@code Experiment} prepares it with {@code Worlds}, {@code WorldWirings} and {@code CellPolicies},
  *       then uses {@code GameRun}, {@code SimulationRun} or {@code FloodRun}.
  *   <li>Measurement: {@code Observations} (state in {@code ObservationState}, background work in {@code BackgroundValue}),
- *       {@code RoutingViews}, {@code MisbehaviourCosts}, {@code RingLinks}.
+ *       {@code SampledPaths}, {@code RoutingViews}, {@code MisbehaviourCosts}, {@code RingLinks}.
  *   <li>Results: {@code Replication}, {@code KindTraffic}.
  * </ul>
  *
