@@ -2,6 +2,7 @@ package egoist.protocol.forwarding.internal;
 
 import static egoist.protocol.forwarding.internal.SpreadContext.NEVER;
 
+import java.util.Objects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -15,7 +16,7 @@ final class MessageStore {
     /** The largest difference between clocks that is assumed. A partner cannot make a later message look old. */
     private static final long MAX_SKEW_MICROS = 300_000_000;
 
-    /** The number of a source's verified incarnations that are kept, and that of its merely claimed ones. */
+    /** The number of a source's verified incarnations that are kept, and that of those which one partner merely claims. */
     private static final int MAX_INCARNATIONS = 3;
 
     /** Batches are released in this many steps in a retention period. */
@@ -85,11 +86,6 @@ final class MessageStore {
         if (incarnation <= source.floor) {
             return null;
         }
-        List<MessageStream> claimed =
-                source.streams.stream().filter(each -> !each.verified()).toList();
-        if (claimed.size() >= MAX_INCARNATIONS) {
-            drop(source, claimed.get(0));
-        }
         stream = new MessageStream(streamsCreated++, id, incarnation, context.startedMicros + MAX_SKEW_MICROS);
         int index = source.streams.size();
         for (; index > 0 && source.streams.get(index - 1).incarnation > incarnation; index--) {
@@ -97,6 +93,28 @@ final class MessageStore {
         }
         source.streams.add(index, stream);
         return stream;
+    }
+
+    /**
+     * Returns the stream that a partner claims to exist, like {@link #open}. A partner that invents incarnations
+     * displaces only its own claims.
+     */
+    @Nullable
+    MessageStream claimed(int id, long incarnation, Partner partner) {
+        Source source = sources.get(id);
+        if (source != null && find(id, incarnation) == null) {
+            int kept = 0;
+            for (int i = source.streams.size() - 1; i >= 0; i--) {
+                MessageStream stream = source.streams.get(i);
+                if (!stream.verified() && stream.claim(partner) != null && ++kept >= MAX_INCARNATIONS) {
+                    stream.claims.remove(stream.claim(partner));
+                }
+                if (!stream.verified() && stream.claims.isEmpty()) {
+                    drop(source, stream);
+                }
+            }
+        }
+        return open(id, incarnation);
     }
 
     /** Takes note of a signed header. The stream may be dropped as a result. */
@@ -196,15 +214,42 @@ final class MessageStore {
             releaseOldest(source);
         }
         while (bytes > context.limits.totalBytes()) {
-            Source largest = source;
-            for (Source other : sources.values()) {
-                largest = other.bytes > largest.bytes ? other : largest;
-            }
-            if (largest.bytes == bytes && count(largest) == 1) {
+            Source victim = victim();
+            if (victim.bytes == bytes && count(victim) == 1) {
                 return;
             }
-            releaseOldest(largest);
+            releaseOldest(victim);
         }
+    }
+
+    /**
+     * Returns the source that must give up memory. Of those that have at least the mean share, it is the one with the
+     * oldest delivered batch, because releasing any other batch causes a gap. If they have none, it is the largest.
+     */
+    private Source victim() {
+        long holders = sources.values().stream().filter(source -> source.bytes > 0).count();
+        Source largest = sources.firstEntry().getValue();
+        Source oldest = null;
+        long oldestMicros = NEVER;
+        for (Source source : sources.values()) {
+            largest = source.bytes > largest.bytes ? source : largest;
+            MessageStream stream = source.bytes * holders >= bytes ? oldestStream(source) : null;
+            StoredBatch first = stream == null ? null : stream.batches.firstEntry().getValue();
+            if (stream != null && first != null && first.batch.first() < stream.next && first.storedMicros < oldestMicros) {
+                oldest = source;
+                oldestMicros = first.storedMicros;
+            }
+        }
+        return oldest == null ? largest : oldest;
+    }
+
+    private static @Nullable MessageStream oldestStream(Source source) {
+        for (MessageStream stream : source.streams) {
+            if (!stream.batches.isEmpty()) {
+                return stream;
+            }
+        }
+        return null;
     }
 
     private static int count(Source source) {
@@ -216,12 +261,8 @@ final class MessageStore {
     }
 
     private void releaseOldest(Source source) {
-        for (MessageStream stream : source.streams) {
-            if (!stream.batches.isEmpty()) {
-                release(stream, stream.batches.firstEntry().getValue());
-                return;
-            }
-        }
+        MessageStream stream = Objects.requireNonNull(oldestStream(source));
+        release(stream, stream.batches.firstEntry().getValue());
     }
 
     private void release(MessageStream stream, StoredBatch stored) {

@@ -169,7 +169,7 @@ public final class Spreader {
             notices.receive(partner, list);
             list.notices().forEach(notice -> receive(partner, notice));
         } else if (partner != null && packet instanceof Packet.Offer offer) {
-            MessageStream stream = foreign(offer.source(), offer.incarnation());
+            MessageStream stream = offer.source() == context.self ? null : store.claimed(offer.source(), offer.incarnation(), partner);
             if (stream != null) {
                 repair.offered(stream, partner, offer);
             }
@@ -254,7 +254,7 @@ public final class Spreader {
         boolean own = notice.source() == context.self;
         MessageStream stream = own
                 ? store.find(context.self, notice.incarnation())
-                : store.open(notice.source(), notice.incarnation());
+                : store.claimed(notice.source(), notice.incarnation(), partner);
         if (stream != null) {
             stream.claimOrAdd(partner).update(notice, own ? Long.MAX_VALUE : stream.next, context.now());
             repair.watch(stream);

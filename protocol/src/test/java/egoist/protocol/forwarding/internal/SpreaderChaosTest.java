@@ -4,6 +4,7 @@ import static egoist.protocol.forwarding.internal.SpreadWorld.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.protocol.random.SplitMix64;
 import egoist.protocol.Effort;
 import egoist.protocol.forwarding.ForwardingRules;
 import java.util.Arrays;
@@ -58,6 +59,39 @@ class SpreaderChaosTest {
                     .missed("seed " + seed);
         }
         assertTrue(missed > 0, "the faults are too mild to cause a gap");
+    }
+
+    @Test
+    void aPartnerThatSendsRandomUnsignedPacketsCausesNoLoss() {
+        for (int seed = FIRST_SEED; seed < endSeed(3, 120); seed++) {
+            SpreadWorld world = new SpreadWorld(8, RULES.get(seed % RULES.size()), SpreadLimits.DEFAULT, seed);
+            int liar = 7;
+            long incarnation = world.now;
+            world.members[liar].withholds = true;
+            world.loss = 0.1;
+            for (int step = 0; step < 200; step++) {
+                world.publish(world.random.nextInt(2), 2, world.random.nextInt(30_000));
+                for (int victim : world.partners(liar)) {
+                    world.members[victim].spreader.receive(liar, lie(world.random, incarnation));
+                }
+                world.run(50_000);
+            }
+            world.run(50 * SECOND);
+            assertEquals(0, world.missed("seed " + seed), "seed " + seed);
+        }
+    }
+
+    private static Packet lie(SplitMix64 random, long incarnation) {
+        int source = random.nextInt(3);
+        long claimed = random.nextBoolean() ? incarnation : incarnation + random.nextInt(-5, 5);
+        long first = random.nextLong(1L << random.nextInt(12));
+        long end = first + 1 + random.nextLong(1L << random.nextInt(59));
+        Notice notice = new Notice(source, claimed, 0, random.nextBoolean() ? end : first, new long[] {first, end});
+        return switch (random.nextInt(3)) {
+            case 0 -> new Packet.Offer(source, claimed, first, end);
+            case 1 -> new Packet.Request(source, claimed, first, end, end, new long[] {random.nextLong()});
+            default -> new Packet.Notices(random.nextLong(), first, end, random.nextLong(), end, true, List.of(notice));
+        };
     }
 
     /** Publishes for 30 s under loss, reordering, withholding, restarts and partitions, and then lets the overlay settle. */

@@ -200,6 +200,21 @@ class SpreaderTest {
     }
 
     @Test
+    void deliveredMessagesMakeRoomBeforeOneThatIsStillArriving() {
+        SpreadWorld world = new SpreadWorld(2, "flood", new SpreadLimits(60 * SECOND, 100_000, 100_000, 1 << 20), 1);
+        publish(world, 1, 1, 50_000, SECOND);
+        world.published.put(new StreamId(8, 1), List.of(world.now));
+        world.members[0].spreader.receive(1, new Packet.Piece(new Batch(8, 1, 0, 1, 1, world.now, 0, null), 0, 0, false, 0L));
+        world.published.put(new StreamId(9, 1), List.of(world.now));
+        Batch batch = new Batch(9, 1, 0, 1, 51_000, world.now, 0, null);
+        Spreader spreader = world.members[0].spreader;
+        for (int index = 0; index < batch.chunks(); index++) {
+            spreader.receive(1, new Packet.Piece(batch, index, 0, false, (long) index));
+        }
+        assertEquals(3, spreader.counts().delivered());
+    }
+
+    @Test
     void falseNoticesAndAgesCauseNoGapAndNoLoss() {
         SpreadWorld world = world("tree");
         int liar = world.partners(5)[1];

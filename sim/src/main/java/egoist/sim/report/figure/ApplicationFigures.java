@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 /**
  * Builds the charts of the applications that have one label.
  *
- * @param label empty for the applications without a label
+ * @param label empty for the applications without a label, and for the messages of a run
  */
-record ApplicationFigures(String label, PropagationFigures propagation, GraphFigures graph) {
+record ApplicationFigures(String label, PropagationFigures messages, PropagationFigures propagation, GraphFigures graph) {
     /** Returns the charts of each label of a run. */
     static List<ApplicationFigures> of(ResultFolder folder) {
         boolean weighted = folder.manifest().path("weighted_peers").asBoolean(false);
@@ -26,14 +26,14 @@ record ApplicationFigures(String label, PropagationFigures propagation, GraphFig
                                     mean.treatment(), MeasureLabels.plain(mean.measure()), mean.at(), mean.value()))
                             .toList();
                     all.add(new ApplicationFigures(
-                            label, new PropagationFigures(means, weighted), new GraphFigures(means)));
+                            label, new PropagationFigures(PropagationFigures.Kind.MESSAGES, means, false), new PropagationFigures(PropagationFigures.Kind.APPLICATION, means, weighted), new GraphFigures(means)));
                 });
         return all;
     }
 
     /** Returns the measures to plot against each variable of the run. */
     Stream<Subject> subjects(List<Summary.Row> rows) {
-        return Stream.concat(propagation.subjects(rows).stream(), graph.subjects(rows).stream())
+        return Stream.of(messages.subjects(rows), propagation.subjects(rows), graph.subjects(rows)).flatMap(List::stream)
                 .map(subject -> new Subject(
                         MeasureLabels.labelled(label, subject.id()),
                         titled(subject.title()),
@@ -44,7 +44,7 @@ record ApplicationFigures(String label, PropagationFigures propagation, GraphFig
 
     /** Returns the curves of each setting at a point of the sweep. */
     Stream<Figure> curves(Point point, List<Summary.Row> rows) {
-        return Stream.concat(propagation.curves(point, rows).stream(), graph.curves(point, rows).stream())
+        return Stream.of(messages.curves(point, rows), propagation.curves(point, rows), graph.curves(point, rows)).flatMap(List::stream)
                 .map(this::labelled);
     }
 

@@ -83,7 +83,7 @@ public record Figure(
      * that share is reached.
      */
     public boolean isDistribution() {
-        return id.equals(PathFigures.ID) || MeasureLabels.plain(id).equals(PropagationFigures.CURVE_ID);
+        return id.equals(PathFigures.ID) || PropagationFigures.isCurve(MeasureLabels.plain(id));
     }
 
     /** Returns whether intervals are drawn as error bars, because x is not a number or bands would cover each other. */

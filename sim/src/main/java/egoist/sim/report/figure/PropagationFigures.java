@@ -1,5 +1,7 @@
 package egoist.sim.report.figure;
 
+import java.util.Locale;
+import egoist.sim.messages.internal.DeliveryLog;
 import egoist.sim.application.propagation.Propagation;
 import egoist.sim.report.Interval;
 import egoist.sim.report.Summary;
@@ -18,29 +20,64 @@ import java.util.regex.Pattern;
  * only the seeds in which messages arrived would be too low.
  */
 final class PropagationFigures {
-    static final String CURVE_ID = "propagation";
+    /** The application propagation, or the messages that peers publish during a run. */
+    enum Kind {
+        APPLICATION(
+                "propagation",
+                "propagation-reached",
+                Propagation.CURVE,
+                "A point is left out if any message fell short of %s %%.",
+                "A curve ends at the largest share that every message reached."),
+        MESSAGES(
+                "messages",
+                DeliveryLog.DELIVERED,
+                DeliveryLog.CURVE,
+                "A message that fell short of %s %% counts with its deadline.",
+                "A message that fell short of a share counts with its deadline.");
 
-    private static final Pattern QUANTILE = Pattern.compile("propagation-p([0-9.]+)-ms");
+        /** The start of the names of its measures and charts, and the id of its curves. */
+        private final String prefix;
+
+        private final String reached;
+        private final String curve;
+        private final String pointNote;
+        private final String curveNote;
+
+        Kind(String prefix, String reached, String curve, String pointNote, String curveNote) {
+            this.prefix = prefix;
+            this.reached = reached;
+            this.curve = curve;
+            this.pointNote = pointNote;
+            this.curveNote = curveNote;
+        }
+    }
+
     /** Every run has this quantile, whose chart would add little to those of 90 and 99 %. */
     private static final String NOT_DRAWN = "95";
 
-    private static final String REACHED = "propagation-reached";
-
+    private final Kind kind;
     private final Map<Treatment, List<MeasureMean>> means;
     /** The percentages whose times get a chart. */
     private final List<String> quantiles;
     /** What the shares are shares of. */
     private final String whole;
 
-    PropagationFigures(List<MeasureMean> all, boolean weighted) {
+    /** Returns whether a chart's id, without its label, is that of a curve of the share reached over time. */
+    static boolean isCurve(String id) {
+        return Arrays.stream(Kind.values()).anyMatch(kind -> kind.prefix.equals(id));
+    }
+
+    PropagationFigures(Kind kind, List<MeasureMean> all, boolean weighted) {
+        Pattern quantile = Pattern.compile(kind.prefix + "-p([0-9.]+)-ms");
+        this.kind = kind;
         this.whole = weighted ? "weighted peers" : "peers";
         this.means = Figures.groups(
                 all.stream()
-                        .filter(mean -> mean.measure().startsWith("propagation-"))
+                        .filter(mean -> mean.measure().startsWith(kind.prefix + "-"))
                         .toList(),
                 MeasureMean::treatment);
         this.quantiles = all.stream()
-                .map(mean -> QUANTILE.matcher(mean.measure()))
+                .map(mean -> quantile.matcher(mean.measure()))
                 .filter(Matcher::matches)
                 .map(name -> name.group(1))
                 .filter(percent -> !percent.equals(NOT_DRAWN))
@@ -56,20 +93,27 @@ final class PropagationFigures {
         List<Subject> subjects = new ArrayList<>();
         for (String percent : quantiles) {
             subjects.add(new Subject(
-                    "propagation-p" + percent,
+                    kind.prefix + "-p" + percent,
                     "Time to reach " + percent + " % of the " + whole,
-                    "Mean over messages and seeds; less is better. A point is left out if any message fell short of "
-                            + percent + " %.",
+                    "Mean over messages and seeds; less is better. " + String.format(Locale.ROOT, kind.pointNote, percent),
                     "time to reach " + percent + " % (ms)",
-                    row -> mean(row, "propagation-p" + percent + "-ms")));
+                    row -> mean(row, kind.prefix + "-p" + percent + "-ms")));
         }
-        if (rows.stream().anyMatch(row -> mean(row, REACHED).mean() < 1)) {
+        if (rows.stream().anyMatch(row -> mean(row, kind.reached).mean() < 1)) {
             subjects.add(new Subject(
-                    REACHED,
+                    kind.reached,
                     "Share of the " + whole + " reached",
                     "Share of the " + whole + " that get a message at all, as a mean over messages and seeds.",
                     "share of " + whole + " reached",
-                    row -> mean(row, REACHED)));
+                    row -> mean(row, kind.reached)));
+        }
+        if (kind == Kind.MESSAGES && !means.isEmpty()) {
+            subjects.add(new Subject(
+                    "messages-copies",
+                    "Copies of a message",
+                    "Bytes that peers received, divided by the bytes that were new to them; 1 is the least.",
+                    "copies received",
+                    row -> mean(row, "messages-copies")));
         }
         return subjects;
     }
@@ -96,7 +140,7 @@ final class PropagationFigures {
                 "Propagation of a message",
                 "Time until a share of the " + whole
                         + " has a message, as a mean over messages and seeds; further left is"
-                        + " better. A curve ends at the largest share that every message reached.",
+                        + " better. " + kind.curveNote,
                 "time since the message was sent (ms)",
                 "share of " + whole + " reached");
         List<Figure> figures = new ArrayList<>();
@@ -107,14 +151,14 @@ final class PropagationFigures {
                             .filter(curve -> curve.x().length > 0)
                             .toList();
                     if (!series.isEmpty()) {
-                        figures.add(new Figure(CURVE_ID, Figure.Kind.LINES, words, setting, List.of(), series));
+                        figures.add(new Figure(kind.prefix, Figure.Kind.LINES, words, setting, List.of(), series));
                     }
                 });
         return figures;
     }
 
     private Figure.Series curve(Summary.Row row) {
-        List<MeasureMean> times = complete(row, Propagation.CURVE);
+        List<MeasureMean> times = complete(row, kind.curve);
         double[] half = new double[times.size()];
         Arrays.fill(half, Double.NaN);
         return new Figure.Series(
