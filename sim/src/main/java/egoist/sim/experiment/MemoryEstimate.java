@@ -137,9 +137,10 @@ public record MemoryEstimate(long bytes, String biggest) {
     }
 
     private static long bytes(Grid grid, Cell cell) {
-        return grid.scenario(cell).partialViews()
+        long peers = grid.scenario(cell).partialViews()
                 ? new PartialViewModel(grid, cell).bytes()
                 : simulationBytes(cell.peers(), grid.links(cell));
+        return peers + new MessageModel(grid, cell).bytes();
     }
 
     /**

@@ -109,12 +109,14 @@ public record TimeEstimate(double seconds, int known, long cores) {
         Scenario scenario = grid.scenario(cell);
         double peers = cell.peers();
         if (scenario.partialViews()) {
-            return MIN_SECONDS + new PartialViewModel(grid, cell).seconds();
+            return MIN_SECONDS + new PartialViewModel(grid, cell).seconds() + new MessageModel(grid, cell).seconds();
         }
         if (scenario.simulated()) {
             double hours = scenario.timing().durationMicros() / HOUR_MICROS;
             double size = peers / HOUR_PEERS;
-            return MIN_SECONDS + HOUR_SECONDS * hours * size * size * grid.links(cell) / HOUR_LINKS;
+            return MIN_SECONDS
+                    + HOUR_SECONDS * hours * size * size * grid.links(cell) / HOUR_LINKS
+                    + new MessageModel(grid, cell).seconds();
         }
         if (scenario.largeGame(cell.peers())) {
             return new LargeGameModel(grid, cell).seconds();

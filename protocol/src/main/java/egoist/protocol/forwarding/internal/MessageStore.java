@@ -2,9 +2,9 @@ package egoist.protocol.forwarding.internal;
 
 import static egoist.protocol.forwarding.internal.SpreadContext.NEVER;
 
-import java.util.Objects;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -227,15 +227,20 @@ final class MessageStore {
      * oldest delivered batch, because releasing any other batch causes a gap. If they have none, it is the largest.
      */
     private Source victim() {
-        long holders = sources.values().stream().filter(source -> source.bytes > 0).count();
+        long holders =
+                sources.values().stream().filter(source -> source.bytes > 0).count();
         Source largest = sources.firstEntry().getValue();
         Source oldest = null;
         long oldestMicros = NEVER;
         for (Source source : sources.values()) {
             largest = source.bytes > largest.bytes ? source : largest;
             MessageStream stream = source.bytes * holders >= bytes ? oldestStream(source) : null;
-            StoredBatch first = stream == null ? null : stream.batches.firstEntry().getValue();
-            if (stream != null && first != null && first.batch.first() < stream.next && first.storedMicros < oldestMicros) {
+            StoredBatch first =
+                    stream == null ? null : stream.batches.firstEntry().getValue();
+            if (stream != null
+                    && first != null
+                    && first.batch.first() < stream.next
+                    && first.storedMicros < oldestMicros) {
                 oldest = source;
                 oldestMicros = first.storedMicros;
             }

@@ -26,7 +26,7 @@ public record SpreadLimits(long retentionMicros, long sourceBytes, long totalByt
     }
 
     /** Returns what a batch of the given size counts for. */
-    static long charge(int bytes) {
+    public static long charge(int bytes) {
         return bytes + (long) CHUNK_OVERHEAD * (1 + bytes / ForwardingRule.CHUNK_BYTES);
     }
 }

@@ -169,7 +169,8 @@ public final class Spreader {
             notices.receive(partner, list);
             list.notices().forEach(notice -> receive(partner, notice));
         } else if (partner != null && packet instanceof Packet.Offer offer) {
-            MessageStream stream = offer.source() == context.self ? null : store.claimed(offer.source(), offer.incarnation(), partner);
+            MessageStream stream =
+                    offer.source() == context.self ? null : store.claimed(offer.source(), offer.incarnation(), partner);
             if (stream != null) {
                 repair.offered(stream, partner, offer);
             }

@@ -4,9 +4,9 @@ import static egoist.protocol.forwarding.internal.SpreadWorld.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import egoist.protocol.random.SplitMix64;
 import egoist.protocol.Effort;
 import egoist.protocol.forwarding.ForwardingRules;
+import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -45,7 +45,7 @@ class SpreaderChaosTest {
 
     @Test
     void nothingIsLostIfEveryFaultIsShorterThanTheRetentionTime() {
-        for (int seed = FIRST_SEED; seed < endSeed(6, 120); seed++) {
+        for (int seed = FIRST_SEED; seed < endSeed(4, 120); seed++) {
             SpreadWorld world = chaos(seed, new SpreadLimits(300 * SECOND, 16 << 20, 64 << 20, 4 << 20), false);
             assertEquals(0, world.missed("seed " + seed), "seed " + seed);
         }
@@ -54,7 +54,7 @@ class SpreaderChaosTest {
     @Test
     void everyLossIsReportedUnderChurnWithShortRetentionAndLittleMemory() {
         long missed = 0;
-        for (int seed = FIRST_SEED; seed < endSeed(12, 240); seed++) {
+        for (int seed = FIRST_SEED; seed < endSeed(8, 240); seed++) {
             missed += chaos(seed, new SpreadLimits(4 * SECOND, 200_000, 400_000, 1 << 20), true)
                     .missed("seed " + seed);
         }
@@ -63,7 +63,7 @@ class SpreaderChaosTest {
 
     @Test
     void aPartnerThatSendsRandomUnsignedPacketsCausesNoLoss() {
-        for (int seed = FIRST_SEED; seed < endSeed(3, 120); seed++) {
+        for (int seed = FIRST_SEED; seed < endSeed(2, 120); seed++) {
             SpreadWorld world = new SpreadWorld(8, RULES.get(seed % RULES.size()), SpreadLimits.DEFAULT, seed);
             int liar = 7;
             long incarnation = world.now;

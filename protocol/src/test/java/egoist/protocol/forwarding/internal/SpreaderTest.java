@@ -204,7 +204,8 @@ class SpreaderTest {
         SpreadWorld world = new SpreadWorld(2, "flood", new SpreadLimits(60 * SECOND, 100_000, 100_000, 1 << 20), 1);
         publish(world, 1, 1, 50_000, SECOND);
         world.published.put(new StreamId(8, 1), List.of(world.now));
-        world.members[0].spreader.receive(1, new Packet.Piece(new Batch(8, 1, 0, 1, 1, world.now, 0, null), 0, 0, false, 0L));
+        world.members[0].spreader.receive(
+                1, new Packet.Piece(new Batch(8, 1, 0, 1, 1, world.now, 0, null), 0, 0, false, 0L));
         world.published.put(new StreamId(9, 1), List.of(world.now));
         Batch batch = new Batch(9, 1, 0, 1, 51_000, world.now, 0, null);
         Spreader spreader = world.members[0].spreader;

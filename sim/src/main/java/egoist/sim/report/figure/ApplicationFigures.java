@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  *
  * @param label empty for the applications without a label, and for the messages of a run
  */
-record ApplicationFigures(String label, PropagationFigures messages, PropagationFigures propagation, GraphFigures graph) {
+record ApplicationFigures(
+        String label, PropagationFigures messages, PropagationFigures propagation, GraphFigures graph) {
     /** Returns the charts of each label of a run. */
     static List<ApplicationFigures> of(ResultFolder folder) {
         boolean weighted = folder.manifest().path("weighted_peers").asBoolean(false);
@@ -26,14 +27,18 @@ record ApplicationFigures(String label, PropagationFigures messages, Propagation
                                     mean.treatment(), MeasureLabels.plain(mean.measure()), mean.at(), mean.value()))
                             .toList();
                     all.add(new ApplicationFigures(
-                            label, new PropagationFigures(PropagationFigures.Kind.MESSAGES, means, false), new PropagationFigures(PropagationFigures.Kind.APPLICATION, means, weighted), new GraphFigures(means)));
+                            label,
+                            new PropagationFigures(PropagationFigures.Kind.MESSAGES, means, false),
+                            new PropagationFigures(PropagationFigures.Kind.APPLICATION, means, weighted),
+                            new GraphFigures(means)));
                 });
         return all;
     }
 
     /** Returns the measures to plot against each variable of the run. */
     Stream<Subject> subjects(List<Summary.Row> rows) {
-        return Stream.of(messages.subjects(rows), propagation.subjects(rows), graph.subjects(rows)).flatMap(List::stream)
+        return Stream.of(messages.subjects(rows), propagation.subjects(rows), graph.subjects(rows))
+                .flatMap(List::stream)
                 .map(subject -> new Subject(
                         MeasureLabels.labelled(label, subject.id()),
                         titled(subject.title()),
@@ -44,7 +49,8 @@ record ApplicationFigures(String label, PropagationFigures messages, Propagation
 
     /** Returns the curves of each setting at a point of the sweep. */
     Stream<Figure> curves(Point point, List<Summary.Row> rows) {
-        return Stream.of(messages.curves(point, rows), propagation.curves(point, rows), graph.curves(point, rows)).flatMap(List::stream)
+        return Stream.of(messages.curves(point, rows), propagation.curves(point, rows), graph.curves(point, rows))
+                .flatMap(List::stream)
                 .map(this::labelled);
     }
 

@@ -64,8 +64,8 @@ public final class Figures {
             }
         }
         // If a scenario measures message propagation, that is its main subject, so the propagation charts come first.
-        figures.sort(Comparator.comparing(
-                (Figure figure) -> !PropagationFigures.isCurve(MeasureLabels.plain(figure.id()))));
+        figures.sort(
+                Comparator.comparing((Figure figure) -> !PropagationFigures.isCurve(MeasureLabels.plain(figure.id()))));
         // Groups are the main subject of a scenario that has them.
         figures.sort(Comparator.comparing((Figure figure) -> !figure.id().startsWith(GroupFigures.PREFIX)));
         return figures;

@@ -1,8 +1,7 @@
 package egoist.sim.report.figure;
 
-import java.util.Locale;
-import egoist.sim.messages.internal.DeliveryLog;
 import egoist.sim.application.propagation.Propagation;
+import egoist.sim.messages.internal.DeliveryLog;
 import egoist.sim.report.Interval;
 import egoist.sim.report.Summary;
 import egoist.sim.report.results.ResultRows.MeasureMean;
@@ -11,6 +10,7 @@ import egoist.sim.sweep.Point;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -95,7 +95,8 @@ final class PropagationFigures {
             subjects.add(new Subject(
                     kind.prefix + "-p" + percent,
                     "Time to reach " + percent + " % of the " + whole,
-                    "Mean over messages and seeds; less is better. " + String.format(Locale.ROOT, kind.pointNote, percent),
+                    "Mean over messages and seeds; less is better. "
+                            + String.format(Locale.ROOT, kind.pointNote, percent),
                     "time to reach " + percent + " % (ms)",
                     row -> mean(row, kind.prefix + "-p" + percent + "-ms")));
         }

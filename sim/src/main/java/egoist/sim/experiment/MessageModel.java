@@ -1,0 +1,59 @@
+package egoist.sim.experiment;
+
+import egoist.protocol.forwarding.ForwardingRule;
+import egoist.protocol.forwarding.internal.SpreadLimits;
+import egoist.sim.messages.internal.MessageLoad;
+import egoist.sim.scenario.Scenario;
+
+/** Estimates roughly what published messages add to the time and memory of a simulation; 0 if there are none. */
+final class MessageModel {
+    /** The CPU time for one packet, from its sending to its effect. */
+    private static final double PACKET_SECONDS = 4e-6;
+
+    /** Notices are batched, so there are at most this many on a link in a second. */
+    private static final double NOTICES_PER_SECOND = 10;
+
+    private static final double BYTES_PER_PEER = 2_000;
+    private static final double BYTES_PER_LINK = 300;
+    private static final double BYTES_PER_SOURCE = 400;
+    private static final double BYTES_PER_SOURCE_AND_LINK = 70;
+    private static final double BYTES_PER_STORED_MESSAGE = 200;
+
+    private final MessageLoad load;
+    private final double peers;
+    private final double links;
+    private final double seconds;
+    private final double messages;
+
+    MessageModel(Grid grid, Cell cell) {
+        Scenario scenario = grid.scenario(cell);
+        this.load = scenario.messages();
+        this.peers = scenario.publishes() ? cell.peers() : 0;
+        this.links = grid.links(cell);
+        this.seconds =
+                Math.max(0, scenario.timing().durationMicros() - load.deadlineMicros() - load.fromMicros()) / 1e6;
+        this.messages = load.rate() * seconds;
+    }
+
+    /** Returns the time on one core. A rule that knows the overlay is assumed to send one copy, and any other to flood. */
+    double seconds() {
+        double chunks = Math.ceil((double) load.bytes() / ForwardingRule.CHUNK_BYTES);
+        double pieces = messages * chunks * (load.rule().needsOverlay() ? 1 : links);
+        double notices = links * Math.min(2 * messages, NOTICES_PER_SECOND * seconds);
+        return peers * (pieces + notices) * PACKET_SECONDS;
+    }
+
+    /** Returns the peak live heap. */
+    long bytes() {
+        double sources = Math.min(Math.min(load.sources(), peers), messages);
+        double retained = Math.min(messages, load.rate() * load.limits().retentionMicros() / 1e6);
+        double stored = Math.min(retained, (double) load.limits().totalBytes() / SpreadLimits.charge(load.bytes()));
+        double measured = Math.min(messages, load.rate() * load.deadlineMicros() / 1e6);
+        return (long) (peers
+                * (BYTES_PER_PEER
+                        + BYTES_PER_LINK * links
+                        + sources * (BYTES_PER_SOURCE + BYTES_PER_SOURCE_AND_LINK * links)
+                        + stored * BYTES_PER_STORED_MESSAGE
+                        + measured * Integer.BYTES));
+    }
+}
