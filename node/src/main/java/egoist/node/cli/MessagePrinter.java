@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Prints the messages of a subscription, and reports its gaps. Thread-safe, so that a timer or a signal can end it. */
+/** Prints the messages of a subscription, and reports its gaps. Thread-safe, so that another thread can end it on time. */
 final class MessagePrinter implements TopicFollower.Reader {
     /** The output format. */
     enum Format {
@@ -159,9 +159,9 @@ final class MessagePrinter implements TopicFollower.Reader {
         return MessageText.line(event.path(field).asString(""));
     }
 
+    /** Writes once, so that the output ends with a whole line even after Ctrl-C. */
     private void line(String text) throws IOException {
-        out.write(text.getBytes(StandardCharsets.UTF_8));
-        out.write('\n');
+        out.write((text + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     private void failed(IOException e) {

@@ -1,6 +1,7 @@
 package egoist.node.cli;
 
 import java.io.BufferedReader;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -15,7 +16,29 @@ final class ServerEvents {
     record Event(String id, String data) {}
 
     ServerEvents(InputStream in) {
-        lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
+        this(in, () -> {});
+    }
+
+    /**
+     * Creates a reader.
+     *
+     * @param beforeRead runs before each read of the stream, which may block
+     */
+    ServerEvents(InputStream in, Runnable beforeRead) {
+        InputStream blocking = new FilterInputStream(in) {
+            @Override
+            public int read(byte[] bytes, int offset, int length) throws IOException {
+                beforeRead.run();
+                return super.read(bytes, offset, length);
+            }
+
+            /** The JDK's HTTP client would decode the whole socket buffer, in time that grows with its square. */
+            @Override
+            public int available() {
+                return 0;
+            }
+        };
+        lines = new BufferedReader(new InputStreamReader(blocking, StandardCharsets.UTF_8));
     }
 
     /** Returns the next event or keep-alive, or null at the end of the response. */
@@ -36,10 +59,5 @@ final class ServerEvents {
             }
         }
         return null;
-    }
-
-    /** Returns whether more input has already arrived. */
-    boolean isReady() throws IOException {
-        return lines.ready();
     }
 }

@@ -63,7 +63,7 @@ final class TopicFollower {
                     connection.setRequestProperty("Last-Event-ID", lastId);
                 }
                 check(access, connection);
-                return read(access, new ServerEvents(connection.getInputStream()), reader);
+                return read(access, new ServerEvents(connection.getInputStream(), reader::idle), reader);
             } finally {
                 connection.disconnect();
             }
@@ -104,8 +104,7 @@ final class TopicFollower {
                 if (!reader.event(data)) {
                     return false;
                 }
-            }
-            if (!events.isReady() && !reader.idle()) {
+            } else if (!reader.idle()) {
                 return false;
             }
         }

@@ -303,7 +303,7 @@
       ["members", status.members], ["unreachable", status.cost.unreachable],
       [`mean ${costHeading()}, overlay`, cost(status.cost.meanPath)], [`mean ${costHeading()}, direct`, cost(status.cost.meanDirect)],
       ["links out / in", status.outLinks + " / " + status.inLinks], ["streams", streams.streams.length + streams.flows.length],
-      ["messages out / in", status.messages.published.toLocaleString("en") + " / " + status.messages.received.toLocaleString("en")],
+      ["published / received", status.messages.published.toLocaleString("en") + " / " + status.messages.received.toLocaleString("en")],
     ];
     box.replaceChildren(...rows.map(([title, value]) => {
       const item = make("div");

@@ -9,6 +9,8 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -23,16 +25,7 @@ class DevCommandTest {
     @Test
     @Timeout(180)
     void aDetourWins() throws Exception {
-        Process overlay = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        ClassPath.text(),
-                        NodeCli.class.getName(),
-                        "dev",
-                        "--api-port=0",
-                        "--for=120")
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
+        Process overlay = start();
         try (BufferedReader out = overlay.inputReader()) {
             Matcher map = MAP.matcher(lineWith(out, "live map"));
             assertTrue(map.find());
@@ -47,6 +40,36 @@ class DevCommandTest {
             overlay.destroy();
             overlay.waitFor();
         }
+    }
+
+    @Test
+    @Timeout(180)
+    void aMessageSpreadsToAllNodes() throws Exception {
+        Process overlay = start();
+        try (BufferedReader out = overlay.inputReader()) {
+            lineWith(out, "a message from n5 spreads");
+            Set<String> reached = new TreeSet<>();
+            for (int hop = 0; hop < 4; hop++) {
+                reached.add(out.readLine().replaceAll(" +n\\d -> (n\\d) after \\d+ ms", "$1"));
+            }
+            assertEquals(Set.of("n1", "n2", "n3", "n4"), reached);
+        } finally {
+            overlay.destroy();
+            overlay.waitFor();
+        }
+    }
+
+    private static Process start() throws IOException {
+        return new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        ClassPath.text(),
+                        NodeCli.class.getName(),
+                        "dev",
+                        "--api-port=0",
+                        "--for=120")
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
     }
 
     private static String lineWith(BufferedReader out, String words) throws IOException {

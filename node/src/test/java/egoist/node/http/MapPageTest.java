@@ -116,7 +116,6 @@ class MapPageTest {
                     rows(browser, "routes"));
             assertTrue(rows(browser, "links").contains("n1|n2|20 ms"), "a link of 10 ms one way, as a round trip");
             assertNotEquals(light, background(browser));
-            browser.picture(PICTURES.resolve("dark.png"));
 
             node.carryMessages();
             node.carryFlows(2, 4);
@@ -127,6 +126,7 @@ class MapPageTest {
             browser.await("document.querySelectorAll('svg path.link.message').length === 2");
             assertEquals("news|n1 n2|1|12|3,400|5;logs|not listed|0|30|0|0", rows(browser, "topics"));
             assertEquals("n1|2.0 kB|900 kB|0 B;n2|800 kB|1.0 kB|16 kB", rows(browser, "partners"));
+            browser.picture(PICTURES.resolve("dark.png"));
 
             server.showSpread(List.of(
                     new MessageHop(FakeNode.id(3), FakeNode.id(4), 10_000),
