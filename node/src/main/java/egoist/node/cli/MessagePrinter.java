@@ -84,14 +84,18 @@ final class MessagePrinter implements TopicFollower.Reader {
     synchronized void stop() {
         idle();
         stopped = true;
+        notifyAll();
     }
 
     synchronized long messages() {
         return messages;
     }
 
-    synchronized boolean hasSubscribed() {
-        return announced;
+    /** Waits until the subscription is open, or the printer has stopped. */
+    synchronized void awaitSubscription() throws InterruptedException {
+        while (!announced && !stopped) {
+            wait();
+        }
     }
 
     synchronized boolean hasMissed() {
@@ -113,6 +117,7 @@ final class MessagePrinter implements TopicFollower.Reader {
     private void subscribed(JsonNode event) {
         if (!announced) {
             announced = true;
+            notifyAll();
             notes.accept("subscribed to " + text(event, "topic") + " from " + text(event, "from"));
         }
     }

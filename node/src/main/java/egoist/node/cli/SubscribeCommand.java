@@ -56,7 +56,7 @@ final class SubscribeCommand implements Callable<Integer> {
     @Option(
             names = "--for",
             paramLabel = "SECONDS",
-            description = "Stop after this many seconds; fails if --count has not been reached by then.")
+            description = "Stop this many seconds after subscribing; fails if --count has not been reached by then.")
     private @Nullable Long seconds;
 
     @Option(
@@ -80,7 +80,7 @@ final class SubscribeCommand implements Callable<Integer> {
         if (printer.isPipeClosed()) {
             return ExitCodes.OK;
         }
-        if (!printer.hasSubscribed() || reconnection.isFailing()) {
+        if (reconnection.isFailing()) {
             throw new UserError(NodeExitCodes.UNREACHABLE, "the node was unavailable when the time was up");
         }
         if (count != null && printer.messages() < limit) {
@@ -102,13 +102,18 @@ final class SubscribeCommand implements Callable<Integer> {
     private static void follow(TopicFollower follower, MessagePrinter printer, long seconds)
             throws InterruptedException {
         FutureTask<Boolean> task = new FutureTask<>(() -> {
-            follower.follow(printer);
-            return true;
+            try {
+                follower.follow(printer);
+                return true;
+            } finally {
+                printer.stop();
+            }
         });
         Thread thread = new Thread(task, "subscription");
         thread.setDaemon(true);
         thread.start();
         try {
+            printer.awaitSubscription();
             task.get(seconds, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             task.cancel(false);
