@@ -2,7 +2,7 @@
 name: messages-churn
 description: >
   Do published messages arrive while peers crash and join, how fast, and at what cost? Sessions last ten minutes on average, and
-  half of them end in a crash. Two messages of 62 kB are published each second, and spread by three rules.
+  half of them end in a crash. One message of 62 kB is published each second, and spreads by three rules.
 mode: protocol
 peers: 50
 k: 8
@@ -14,7 +14,7 @@ duration: 8m
 warmup: 3m
 churn: {model: exponential, session: 10m, absence: 1m}
 protocol: {defaults: node}
-messages: {rate: 2, kbytes: 62, from: 170s}
+messages: {rate: 1, kbytes: 62, from: 170s}
 sweep:
   messages.forwarding: [flood, gossip, tree]
 assert: |

@@ -1,12 +1,10 @@
 package egoist.sim.experiment;
 
-import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.protocol.policy.internal.LandmarkRule;
 import egoist.sim.group.internal.Group;
 import egoist.sim.group.internal.GroupShare;
-import egoist.sim.messages.internal.MessageLoad;
 import egoist.sim.scenario.Scenario;
 
 /**
@@ -19,9 +17,6 @@ final class PartialViewModel {
 
     private static final double LINK_SECONDS = 0.15e-6;
     private static final double LANDMARK_SECONDS = 0.05e-6;
-
-    /** The CPU time for one chunk of a published message on one link, with the notices about it. */
-    private static final double CHUNK_SECONDS = 5e-6;
 
     /** The work of a peer is constant, but less of a larger overlay fits into the processor's caches. */
     private static final double CACHE_POWER = 0.15;
@@ -39,10 +34,6 @@ final class PartialViewModel {
     private static final double BYTES_PER_LANDMARK = 30;
 
     private static final double BYTES_PER_SAMPLE = 8;
-    private static final double BYTES_PER_CONNECTION = 500;
-    private static final double BYTES_PER_SOURCE = 500;
-    private static final double BYTES_PER_SOURCE_AND_LINK = 70;
-    private static final double BYTES_PER_KEPT_MESSAGE = 250;
 
     private final Scenario scenario;
     private final int peers;
@@ -69,21 +60,10 @@ final class PartialViewModel {
         return (double) scenario.timing().durationMicros() / scenario.timing().sampleMicros();
     }
 
-    private double published(MessageLoad load) {
-        return load.rate() * Math.max(0, scenario.timing().durationMicros() - load.fromMicros()) / 1e6;
-    }
-
     /** Returns the time on one core. */
     double seconds() {
         double unshortened = scenario.speedUp().factor() * scenario.timing().durationMicros() / 1e6;
         double events = unshortened * (PEER_SECONDS + LINK_SECONDS * links + LANDMARK_SECONDS * landmarks);
-        if (scenario.publishes()) {
-            MessageLoad load = scenario.messages();
-            events += published(load)
-                    * Math.ceil((double) load.bytes() / ForwardingRule.CHUNK_BYTES)
-                    * links
-                    * CHUNK_SECONDS;
-        }
         double sources =
                 scenario.sampled(peers) ? Math.min(peers, scenario.game().sources()) : peers;
         return peers
@@ -98,14 +78,6 @@ final class PartialViewModel {
                 + BYTES_PER_VIEW_ENTRY * scenario.protocol().integer("view-size")
                 + BYTES_PER_LANDMARK * landmarks
                 + BYTES_PER_SAMPLE * samples();
-        if (scenario.publishes()) {
-            MessageLoad load = scenario.messages();
-            double sources = Math.min(Math.min(peers, load.sources()), published(load));
-            double kept = Math.min(published(load), load.rate() * load.limits().retentionMicros() / 1e6);
-            each += BYTES_PER_CONNECTION * links
-                    + sources * (BYTES_PER_SOURCE + BYTES_PER_SOURCE_AND_LINK * links)
-                    + kept * BYTES_PER_KEPT_MESSAGE;
-        }
         return (long) (peers * each);
     }
 }
