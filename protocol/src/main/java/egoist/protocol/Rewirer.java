@@ -236,10 +236,14 @@ final class Rewirer {
     private boolean isNoise(WiringProblem problem, Wiring next) {
         boolean selfish = config.policy().connectivity() == Connectivity.SELFISH
                 && config.policy().linkUse() == WiringPolicy.LinkUse.ONE_WAY;
+        // A policy that follows a pattern, such as a ring, must get its links even if the present ones cost less.
+        WiringPolicy rule = config.policy().forPeer(self);
+        boolean byPaths =
+                !rule.followsMembershipAlone() && rule.nearestNeeded(config.degree()) == WiringPolicy.ALL_PEERS;
         // A neighbour added after the problem was created may have an id beyond the problem's range.
         boolean posed = Arrays.stream(chosen.toArray())
                 .allMatch(id -> id < problem.overlay().peers());
-        if (!selfish || !posed || next.equals(chosen) || next.size() != chosen.size()) {
+        if (!selfish || !byPaths || !posed || next.equals(chosen) || next.size() != chosen.size()) {
             return false;
         }
         WiringCost held = WiringCost.of(problem, chosen);

@@ -47,6 +47,12 @@ public final class JournaledPeer implements Machine, StateMachine {
      */
     static final String DISTANT_MEMBERS = "distant-members";
 
+    /**
+     * Header key: the peer ignores noise only under a policy that evaluates paths. Journals up to commit bdcdcf1 lack it;
+     * their peers also kept links that cost less than a policy's fixed pattern.
+     */
+    static final String NOISE = "noise";
+
     /** Prefix of a journal line that records a peer's position on the ring, the circular order of all peers. */
     static final String PLACE = "place ";
 
@@ -115,6 +121,7 @@ public final class JournaledPeer implements Machine, StateMachine {
         lines.accept(TIES + " own");
         lines.accept(ORPHAN_TURNS + " ring");
         lines.accept(DISTANT_MEMBERS + " known");
+        lines.accept(NOISE + " paths");
         recipe.protocol().forEach((key, value) -> lines.accept("protocol." + key + " " + value));
         lines.accept("begin");
     }

@@ -12,6 +12,7 @@ import egoist.protocol.message.Message;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.protocol.policy.internal.ObservedDeliveries;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -227,16 +228,35 @@ public final class Replay {
         if (!header.containsKey(JournaledPeer.DISTANT_MEMBERS)) {
             protocol.put("distant-members", "false");
         }
+        WiringPolicy made = known
+                ? WiringPolicies.registry().get(policy).create(parameters)
+                : (WiringPolicy)
+                        own.open(OwnPolicy.read(policy, header)).entry().create(parameters);
         return new PeerRecipe(
                 Integer.parseInt(required(header, "degree")),
                 policy,
                 parameters,
                 required(header, "metric"),
                 protocol,
-                known
-                        ? null
-                        : (WiringPolicy)
-                                own.open(OwnPolicy.read(policy, header)).entry().create(parameters));
+                header.containsKey(JournaledPeer.NOISE) ? made : new AsIfByPaths(made));
+    }
+
+    /** Makes a peer treat any policy as one that evaluates paths, as it did before {@link JournaledPeer#NOISE}. */
+    private record AsIfByPaths(WiringPolicy policy) implements ForwardingPolicy {
+        @Override
+        public WiringPolicy around(WiringPolicy other) {
+            return new AsIfByPaths(other);
+        }
+
+        @Override
+        public boolean followsMembershipAlone() {
+            return false;
+        }
+
+        @Override
+        public int nearestNeeded(int degree) {
+            return ALL_PEERS;
+        }
     }
 
     private static Map<String, String> under(Map<String, String> header, String prefix) {

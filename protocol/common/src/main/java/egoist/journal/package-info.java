@@ -14,6 +14,7 @@
  * ties own
  * orphan-turns ring
  * distant-members known
+ * noise paths
  * protocol.ping 2s
  * begin
  * 1763815000000000 0.35 start
