@@ -3,6 +3,7 @@ package egoist.sim.scenario;
 import egoist.config.Section;
 import egoist.config.Selection;
 import egoist.config.Setting;
+import egoist.config.Shape;
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.parameter.Durations;
 import egoist.protocol.parameter.Parameter;
@@ -74,6 +75,13 @@ public record SpeedUp(double factor) {
                 .flatMap(scenario -> SpeedUpNotes.of(scenario).stream())
                 .distinct()
                 .toList();
+    }
+
+    /** Says on which clock the results are reported. */
+    public String clockNote() {
+        return "speed-up " + Shape.number(factor)
+                + ": times and rates are those of the shortened run, so periodic traffic" + " per second is up to "
+                + Shape.number(factor) + " times as high as without it";
     }
 
     /** Returns whether the factor is above 1. */

@@ -27,9 +27,7 @@ final class SpeedUpNotes {
             return notes;
         }
         String factor = Shape.number(scenario.speedUp().factor());
-        notes.add("speed-up " + factor
-                + ": times and rates are those of the shortened run, so periodic traffic per second is " + factor
-                + " times as high as without it");
+        notes.add(scenario.speedUp().clockNote());
         if (!scenario.simulated()) {
             return notes;
         }

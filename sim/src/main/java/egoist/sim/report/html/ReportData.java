@@ -18,6 +18,7 @@ import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.FolderModes;
 import egoist.sim.report.results.internal.GroupSummary;
 import egoist.sim.report.results.internal.ModeSummary;
+import egoist.sim.scenario.SpeedUp;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -102,6 +103,10 @@ final class ReportData {
         meta.put("status", manifest.path("status").asString(""));
         meta.put("scenario", manifest.path("scenario").asString(""));
         List<String> notes = new ArrayList<>();
+        SpeedUp speedUp = new SpeedUp(manifest.path("speed_up").asDouble(1));
+        if (speedUp.shortens()) {
+            notes.add(speedUp.clockNote());
+        }
         manifest.path("notes").forEach(note -> notes.add(note.asString("")));
         manifest.path("policy_notes").forEach(note -> notes.add(note.asString("")));
         meta.put("notes", notes);

@@ -65,7 +65,7 @@ function penaltySentence(rows, unit) {
 function showHeadline() {
   const notes = data.meta.notes.map(note => make('p', { class: 'quiet' }, 'Note: ' + note));
   const trends = trendsOf(chosen);
-  byId('headline').replaceChildren(...trends, ...(trends.length ? [make('h3', {}, 'At ' + chosen.point)] : []), make('p', {}, sentence(chosen)), ...notes);
+  byId('headline').replaceChildren(...trends, ...(trends.length || data.modes.names.length > 1 ? [make('h3', {}, 'At ' + chosen.point)] : []), make('p', {}, sentence(chosen)), ...notes);
 }
 
 const isPart = column => ['path-cost', 'unreachable-share'].includes(column.name);
