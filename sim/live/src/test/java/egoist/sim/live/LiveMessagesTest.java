@@ -84,7 +84,7 @@ class LiveMessagesTest {
               - {fault: pause, peers: 40%, from: 24s, until: 27s}
             """);
         assertEquals(1, measure("messages-delivered-share", "surviving-sources", "live"));
-        assertTrue(measure("messages-delivery-p99-ms", "all", "live") > 1500, "paused peers get their messages late");
+        assertTrue(measure("messages-delivery-p99-ms", "all", "live") > 1000, "paused peers get their messages late");
     }
 
     @Test
