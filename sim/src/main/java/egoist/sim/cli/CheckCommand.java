@@ -8,6 +8,7 @@ import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.run.PolicyTrial;
+import egoist.sim.run.internal.RuleTrial;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Locale;

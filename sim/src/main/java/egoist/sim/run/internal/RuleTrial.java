@@ -1,4 +1,4 @@
-package egoist.sim.cli;
+package egoist.sim.run.internal;
 
 import egoist.config.InvalidProgramException;
 import egoist.protocol.forwarding.Forwarding;
@@ -8,13 +8,14 @@ import egoist.protocol.forwarding.Topology;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.RandomSample;
 import egoist.protocol.random.SplitMix64;
+import egoist.sim.run.Stopwatch;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /** Tests a user's forwarding rule on random problems, which include peers without partners. */
-final class RuleTrial {
-    static final int PROBLEMS = 1000;
+public final class RuleTrial {
+    public static final int PROBLEMS = 1000;
 
     private static final int PEERS = 30;
     private static final int MAX_PARTNERS = 12;
@@ -28,14 +29,14 @@ final class RuleTrial {
      * @param rule a rule that validates its own answers
      * @throws InvalidProgramException if the rule fails, or its answers depend on earlier problems
      */
-    static double run(ForwardingRule rule) {
+    public static double run(ForwardingRule rule) {
         SplitMix64 random = new SplitMix64(1);
         Topology topology = topology(random);
         List<ForwardingProblem> problems = IntStream.range(0, PROBLEMS)
                 .mapToObj(i -> problem(rule, topology, random))
                 .toList();
         List<Forwarding> answers = problems.stream().map(rule::forward).toList();
-        long beganNanos = System.nanoTime();
+        Stopwatch watch = new Stopwatch();
         for (int i = PROBLEMS - 1; i >= 0; i--) {
             Forwarding again = rule.forward(problems.get(i));
             if (!again.equals(answers.get(i))) {
@@ -43,7 +44,7 @@ final class RuleTrial {
                         + " and " + again + ": a rule must depend only on the problem");
             }
         }
-        return PROBLEMS * 1e9 / Math.max(1, System.nanoTime() - beganNanos);
+        return PROBLEMS / watch.seconds();
     }
 
     private static Topology topology(SplitMix64 random) {
