@@ -4,7 +4,7 @@
 #
 #   sudo EGOIST=./egoist node/src/test/sh/record.sh
 #
-# Needs root, /dev/net/tun, iproute2, curl and a C compiler. Everything runs in network namespaces of its own. KEEP=FOLDER keeps the
+# Needs an idle machine, root, /dev/net/tun, iproute2, curl and a C compiler. Everything runs in network namespaces of its own. KEEP=FOLDER keeps the
 # logs and results.
 set -u
 egoist=$(realpath "${EGOIST:-./egoist}")

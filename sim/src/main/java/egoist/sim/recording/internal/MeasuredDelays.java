@@ -1,6 +1,7 @@
 package egoist.sim.recording.internal;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,16 @@ final class MeasuredDelays {
             }
         }
         return matrix;
+    }
+
+    /** Returns by how much the reports on a typical pair differ: the median over the pairs of their range, as a share of the delay. */
+    double variation() {
+        double[] shares = measured.entrySet().stream()
+                .mapToDouble(pair -> (double) (Collections.max(pair.getValue()) - Collections.min(pair.getValue()))
+                        / Math.max(1, median(pair.getKey())))
+                .sorted()
+                .toArray();
+        return shares.length == 0 ? 0 : shares[shares.length / 2];
     }
 
     private int median(Pair pair) {

@@ -19,6 +19,10 @@ final class RecordedScenario {
     private static final int WARMUP_EPOCHS = 10;
 
     private static final int WARMUP_PINGS = 3;
+
+    /** The variation of delays above which a note says that the simulation lacks it. */
+    private static final double NOISY = 0.1;
+
     private static final int MAX_LISTED = 8;
 
     private final Recording recording;
@@ -122,6 +126,12 @@ final class RecordedScenario {
                         + setup.name());
         notes.add(
                 "control traffic, packet loss and changes of delays are not recorded; each link counts with the median delay of its pair");
+        double variation = recording.delays.variation();
+        if (variation > NOISY) {
+            notes.add("the reports on a typical pair's delay vary by " + Math.round(100 * variation)
+                    + " %; nodes ignore differences"
+                    + " within such noise, so the simulation will be too good unless you add 'network.jitter'");
+        }
         notes.addAll(setup.notes());
         addPolicyNotes(notes);
         long unknown = IntStream.range(0, names.size())

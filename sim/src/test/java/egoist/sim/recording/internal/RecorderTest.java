@@ -46,6 +46,7 @@ class RecorderTest {
         String metric = "delay";
         long lastCrashesAt = Long.MAX_VALUE;
         boolean lastIsLinked = true;
+        int skew;
         long stopAt = Long.MAX_VALUE;
         LongPredicate silent = time -> false;
         long now;
@@ -142,7 +143,9 @@ class RecorderTest {
                     costs,
                     to -> to == from || (hidden.contains(from) && hidden.contains(to))
                             ? null
-                            : Math.abs(to - from) == 1 ? 10_000 : 100_000);
+                            : Math.abs(to - from) == 1
+                                    ? 10_000 + (from < to ? skew : -skew)
+                                    : 100_000 + (from < to ? 10 : -10) * skew);
             return Arrays.asList(costs);
         }
     }
@@ -264,9 +267,11 @@ class RecorderTest {
 
     @Test
     void aGapIsBridgedAndALostApiKeepsTheRecording() throws IOException {
+        overlay.skew = 1000;
         overlay.silent = time -> (time >= 3 * SECOND && time < 6 * SECOND) || time > 10 * SECOND;
         String notes = record(600, Recorder.End.LOST).notes().toString();
         assertTrue(notes.contains("covers 10s of 10m, because the API stopped answering"), notes);
+        assertTrue(notes.contains("vary by 20 %"), notes);
         assertEquals(7, costs("real", 1).length);
         assertEquals(70 * SECOND, overlay.now);
     }
