@@ -104,8 +104,8 @@ final class AlignedVectors {
 
     private long[] align(long[] vector) {
         long[] lanes = new long[words];
-        int at = 0;
-        for (int lane = 0; lane < reference.length; lane++) {
+        int at = alignCommonStart(vector, lanes);
+        for (int lane = at; lane < reference.length; lane++) {
             long first = reference[lane] & ~MAX_DISTANCE;
             while (at < vector.length && vector[at] < first) {
                 at++;
@@ -114,11 +114,35 @@ final class AlignedVectors {
             if (distance > MAX_DISTANCE) {
                 Lanes.put(lanes, lane, Lanes.FAR);
             } else {
-                Lanes.put(lanes, lane, distance == 0 ? 0 : units(distance));
+                Lanes.put(lanes, lane, laneOf(distance));
                 at++;
             }
         }
         return lanes;
+    }
+
+    /**
+     * Fills whole words for as long as a vector has the landmarks of the reference, which is usually to its end. Returns
+     * the number of lanes filled.
+     */
+    private int alignCommonStart(long[] vector, long[] lanes) {
+        int end = Math.min(vector.length, reference.length) / Lanes.PER_WORD;
+        for (int word = 0; word < end; word++) {
+            int at = word * Lanes.PER_WORD;
+            long first = vector[at] ^ (reference[at] & ~MAX_DISTANCE);
+            long second = vector[at + 1] ^ (reference[at + 1] & ~MAX_DISTANCE);
+            long third = vector[at + 2] ^ (reference[at + 2] & ~MAX_DISTANCE);
+            long fourth = vector[at + 3] ^ (reference[at + 3] & ~MAX_DISTANCE);
+            if ((first | second | third | fourth) > MAX_DISTANCE) {
+                return at;
+            }
+            lanes[word] = Lanes.word(laneOf(first), laneOf(second), laneOf(third), laneOf(fourth));
+        }
+        return end * Lanes.PER_WORD;
+    }
+
+    private int laneOf(long distance) {
+        return distance == 0 ? 0 : units(distance);
     }
 
     /** Lowers {@code least}, which has the landmarks of the reference, to the distances over a link. */

@@ -6,7 +6,7 @@ package egoist.protocol.policy.bounded.internal;
  * minimum of {@code short} values.
  */
 public final class Lanes {
-    static final int PER_WORD = 4;
+    public static final int PER_WORD = 4;
 
     /**
      * Vectors are padded with zeros to a multiple of this many words, the size of a cache line. A loop over one line has
@@ -31,6 +31,11 @@ public final class Lanes {
     /** Sets a lane of a vector, which must be 0. */
     public static void put(long[] words, int lane, int value) {
         words[lane / PER_WORD] |= (long) value << (16 * (lane % PER_WORD));
+    }
+
+    /** Returns the word with the given lanes. */
+    public static long word(int first, int second, int third, int fourth) {
+        return first | (long) second << 16 | (long) third << 32 | (long) fourth << 48;
     }
 
     /** Returns a word with the same value in all lanes. */
