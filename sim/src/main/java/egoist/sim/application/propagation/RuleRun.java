@@ -146,7 +146,12 @@ final class RuleRun {
             if (++received[peer] == chunks) {
                 arrivals[peer] = now;
             }
-            if (!surroundings.silent().get(peer)) {
+            if (surroundings.silent().get(peer)) {
+                return;
+            }
+            if (validationMicros == 0) {
+                forward(now, peer, chunk.index);
+            } else {
                 later(now + validationMicros, new Task(Kind.FORWARD, peer, chunk.index));
             }
         }
