@@ -117,13 +117,17 @@ class MapPageTest {
             assertTrue(rows(browser, "links").contains("n1|n2|20 ms"), "a link of 10 ms one way, as a round trip");
             assertNotEquals(light, background(browser));
 
+            // The arrows of a burst of messages disappear at the next poll, which a slow test could miss.
+            browser.value(
+                    "new MutationObserver(() => window.arrows ||= document.querySelectorAll('path.link.message').length)"
+                            + ".observe(document.getElementById('map'), {childList: true})");
             node.carryMessages();
             node.carryFlows(2, 4);
             node.measureRoutes(2, 4);
             browser.await("document.querySelectorAll('#streams tbody tr').length === 2");
             assertTrue(rows(browser, "streams").startsWith("127.0.0.1:40124|n4:53/udp|direct over TCP, 30 ms|"));
 
-            browser.await("document.querySelectorAll('svg path.link.message').length === 2");
+            browser.await("window.arrows === 2");
             assertEquals("news|n1 n2|1|12|3,400|5;logs|not listed|0|30|0|0", rows(browser, "topics"));
             assertEquals("n1|2.0 kB|900 kB|0 B;n2|800 kB|1.0 kB|16 kB", rows(browser, "partners"));
             browser.picture(PICTURES.resolve("dark.png"));
