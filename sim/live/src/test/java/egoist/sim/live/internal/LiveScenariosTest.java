@@ -82,11 +82,11 @@ class LiveScenariosTest {
             groups:
               both: {names: [2, 5], policy: random-regular}
               closed: {names: [3], accepts-links: false}
-            warmup: 20s
-            duration: 25s
+            warmup: 55s
+            duration: 60s
             """);
-        study.run(0);
-        assertEquals(links(study, "protocol"), links(study, "live"));
+        String output = study.run(0);
+        assertEquals(links(study, "protocol"), links(study, "live"), output);
         assertEquals(
                 column(study, "runs.csv", "protocol", "cost_mean"), column(study, "runs.csv", "live", "cost_mean"));
         study.verify(0);
