@@ -48,7 +48,8 @@ import picocli.CommandLine.Spec;
         name = "verify",
         description =
                 "Repeats the run in a folder's manifest and compares the fingerprint of every cell and the bytes of"
-                        + " every CSV file. The folder may have moved: input files are found by their digests in or beside it. Live cells are not repeated; their nodes' journals are replayed.",
+                        + " every CSV file. The folder may have moved: input files are found by their digests in or beside it."
+                        + " Live cells are not repeated; their nodes' journals are replayed.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExample:%n",
         footer = "  egoist sim verify results/quickstart",
