@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Subscribers get every message of the surviving sources, once and in order, while nodes crash or are cut off. */
 @Timeout(900)
 class MessageFailuresTest {
+    private static final int NODES = Integer.getInteger("egoist.nodes", 30);
     private static final long SEED = Long.getLong("egoist.seed", 1);
 
     @TempDir
@@ -43,8 +44,8 @@ class MessageFailuresTest {
     @Tag("live")
     void aTenthOfTheNodesIsKilled() throws Exception {
         try (LocalOverlay overlay = new LocalOverlay(directory, 165, LocalOverlay.quick(4))) {
-            overlay.delaysMicros = delays(30);
-            killDuringMessages(overlay, 30, 3, 10_000, 2);
+            overlay.delaysMicros = delays(NODES);
+            killDuringMessages(overlay, NODES, NODES / 10, 10_000, 2);
         }
     }
 
