@@ -9,7 +9,6 @@ import egoist.node.identity.GlobalId;
 import egoist.node.view.Access;
 import egoist.node.view.LinkHealth;
 import egoist.node.view.Member;
-import egoist.node.view.NodeEvent;
 import egoist.node.view.Refusal;
 import egoist.node.wire.CallMe;
 import egoist.node.wire.StreamPing;
@@ -27,7 +26,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.IntPredicate;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -120,8 +118,12 @@ public class NodeTransport implements AutoCloseable {
                 context.directory(), keys, tag, direct, new CallAnswers(context, direct, legs, calls), clock::nanos);
         this.revocations = new RevocationExchange(
                 context.directory(), context.verifier().revocations(), direct, outbound::sendFrame, clock::nanos);
-        this.secrets =
-                new SecretFiles(context.directory(), context.verifier(), membership, revocations, new Enforcement());
+        this.secrets = new SecretFiles(
+                context.directory(),
+                context.verifier(),
+                membership,
+                revocations,
+                new Enforcement(context.reporter(), own, outbound, links));
         Surroundings surroundings = new Surroundings(context, LocalNetwork.KERNEL, links, outbound, own);
         try {
             this.probes = new ProbeSocket(context, keys, ports.udp(), new Datagrams(), legs.datagrams());
@@ -302,28 +304,6 @@ public class NodeTransport implements AutoCloseable {
             if (refusal != null) {
                 context.refuse(from.node().id().toString(), refusal, "a call-back request was dropped");
             }
-        }
-    }
-
-    private final class Enforcement implements SecretFiles.Effects {
-        @Override
-        public void report(NodeEvent event) {
-            context.reporter().happened(event);
-        }
-
-        @Override
-        public void renewRecord() {
-            own.renew();
-        }
-
-        @Override
-        public void resetBackoff() {
-            outbound.resetBackoff();
-        }
-
-        @Override
-        public void closeLinks(Predicate<GlobalId> to) {
-            links.closeIf(link -> to.test(link.node().id()), "admission");
         }
     }
 

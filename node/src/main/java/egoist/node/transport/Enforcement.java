@@ -1,0 +1,29 @@
+package egoist.node.transport;
+
+import egoist.node.identity.GlobalId;
+import egoist.node.view.NodeEvent;
+import java.util.function.Predicate;
+
+/** Applies changes of the secret files to a node's record and connections. */
+record Enforcement(Reporter reporter, OwnRecord own, Outbound outbound, LinkTransport links)
+        implements SecretFiles.Effects {
+    @Override
+    public void report(NodeEvent event) {
+        reporter.happened(event);
+    }
+
+    @Override
+    public void renewRecord() {
+        own.renew();
+    }
+
+    @Override
+    public void resetBackoff() {
+        outbound.resetBackoff();
+    }
+
+    @Override
+    public void closeLinks(Predicate<GlobalId> to) {
+        links.closeIf(link -> to.test(link.node().id()), "admission");
+    }
+}
