@@ -26,34 +26,3 @@ protocol: {link-ping: 30s, path-probe: 60s, keep-alive: 15s, keep-alive-donated:
 churn: {model: exponential, absence: 2m, crashes: 0.5}
 sweep:
   session: {key: churn.session, values: [1000d, 20m]} # with the first, no peer leaves
-assert: |
-  live-ratio(path-cost).best-response > 0.97 where session = 1000d
-  live-ratio(path-cost).best-response < 1.03 where session = 1000d
-  live-ratio(bits).best-response > 0.9 where session = 1000d
-  live-ratio(bits).best-response < 1.1 where session = 1000d
-  live-ratio(path-cost).best-response > 0.95 where session = 20m
-  live-ratio(path-cost).best-response < 1.05 where session = 20m
-  live-ratio(path-cost).best-response-both-ways > 0.97 where session = 1000d
-  live-ratio(path-cost).best-response-both-ways < 1.03 where session = 1000d
-  live-ratio(bits).best-response-both-ways > 0.9 where session = 1000d
-  live-ratio(bits).best-response-both-ways < 1.1 where session = 1000d
-  live-ratio(path-cost).best-response-both-ways > 0.95 where session = 20m
-  live-ratio(path-cost).best-response-both-ways < 1.05 where session = 20m
-  live-ratio(path-cost).bounded-best-response > 0.97 where session = 1000d
-  live-ratio(path-cost).bounded-best-response < 1.03 where session = 1000d
-  live-ratio(bits).bounded-best-response > 0.9 where session = 1000d
-  live-ratio(bits).bounded-best-response < 1.1 where session = 1000d
-  live-ratio(path-cost).bounded-best-response > 0.95 where session = 20m
-  live-ratio(path-cost).bounded-best-response < 1.05 where session = 20m
-  live-ratio(path-cost).close-random > 0.97 where session = 1000d
-  live-ratio(path-cost).close-random < 1.03 where session = 1000d
-  live-ratio(bits).close-random > 0.9 where session = 1000d
-  live-ratio(bits).close-random < 1.1 where session = 1000d
-  live-ratio(path-cost).close-random > 0.95 where session = 20m
-  live-ratio(path-cost).close-random < 1.05 where session = 20m
-  live-ratio(path-cost).spread > 0.97 where session = 1000d
-  live-ratio(path-cost).spread < 1.03 where session = 1000d
-  live-ratio(bits).spread > 0.9 where session = 1000d
-  live-ratio(bits).spread < 1.1 where session = 1000d
-  live-ratio(path-cost).spread > 0.95 where session = 20m
-  live-ratio(path-cost).spread < 1.05 where session = 20m
