@@ -10,6 +10,7 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.Effort;
 import egoist.sim.checkpoint.CheckpointFile;
+import egoist.sim.engine.Simulator;
 import egoist.sim.group.internal.Group;
 import egoist.sim.group.internal.Membership;
 import egoist.sim.report.CellRows;
@@ -20,7 +21,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -41,6 +44,9 @@ class PartialCombinationsTest {
 
     private boolean publishes;
 
+    /** The number of each peer's open links, at every virtual second. */
+    private final Map<Long, int[]> outLinks = new TreeMap<>();
+
     private record Outcome(Replication result, Membership groups) {}
 
     static LongStream seeds() {
@@ -57,7 +63,16 @@ class PartialCombinationsTest {
                 .orThrow();
         Grid grid = Grid.of(scenario);
         Cell cell = grid.cells().get(0);
-        Experiment experiment = new Experiment(grid, List.of(cell));
+        Experiment experiment = new Experiment(grid, List.of(cell), 1, new CellWatch() {
+            @Override
+            public void advanced(Cell which, Simulator simulator, long durationMicros) {
+                outLinks.put(
+                        simulator.nowMicros(),
+                        IntStream.range(0, simulator.peers())
+                                .map(peer -> simulator.wiring(peer).size())
+                                .toArray());
+            }
+        });
         Outcome whole = Objects.requireNonNull(
                 experiment.run(cell, () -> false, (result, world) -> new Outcome(result, experiment.groups(cell))));
         checkLinks(scenario, cell, whole, text);
@@ -88,7 +103,7 @@ class PartialCombinationsTest {
         });
     }
 
-    private static void checkLinks(Scenario scenario, Cell cell, Outcome run, String text) {
+    private void checkLinks(Scenario scenario, Cell cell, Outcome run, String text) {
         Wiring[] wirings = run.result.wirings();
         for (int peer = 0; peer < wirings.length; peer++) {
             int self = peer;
@@ -97,7 +112,15 @@ class PartialCombinationsTest {
                     ? scenario.policies().get(0).made()
                     : group.policy().made();
             String where = "peer " + peer + " of " + group.name() + "\n" + text;
-            assertTrue(wirings[peer].size() <= policy.degree(group.degree(cell.degree()), wirings.length, peer), where);
+            int budget = policy.degree(group.degree(cell.degree()), wirings.length, peer);
+            // Old links stay open until all requests for new ones are answered or time out, which takes 3 s unless the
+            // peer is paused. Two such swaps may follow each other between observations.
+            int allowedSeconds = 2 * 4 + (text.contains("pause") ? 60 : 0);
+            int seconds = 0;
+            for (int[] counts : outLinks.values()) {
+                seconds = counts[peer] > budget ? seconds + 1 : 0;
+                assertTrue(seconds <= allowedSeconds && counts[peer] <= 2 * budget, where);
+            }
             assertFalse(!group.acceptsLinks() && Arrays.stream(wirings).anyMatch(other -> other.contains(self)), where);
         }
         assertTrue(Arrays.stream(wirings).filter(wiring -> wiring.size() > 0).count() > wirings.length / 3, text);
