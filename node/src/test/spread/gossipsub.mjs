@@ -1,4 +1,4 @@
-// Runs libp2p nodes with GossipSub in one process, all with their defaults. rivals.py describes the commands.
+// Runs libp2p nodes with GossipSub in one process. GossipSub has its defaults. rivals.py describes the commands.
 // Usage: node gossipsub.mjs DIALS ADDRESS...
 /* global console, performance, process, setTimeout, clearTimeout */
 import { randomBytes } from "node:crypto";
@@ -29,6 +29,8 @@ for (const address of addresses) {
     transports: [tcp({ dialOpts: { localAddress: address } })],
     connectionEncrypters: [noise()],
     streamMuxers: [yamux()],
+    // Its pings would wait behind large messages, time out, and close all connections of a source.
+    connectionMonitor: { enabled: false },
     services: { identify: identify(), pubsub: gossipsub() },
   });
   node.services.pubsub.addEventListener("message", (event) => current?.arrived(event.detail));

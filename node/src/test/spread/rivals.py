@@ -111,7 +111,7 @@ class System:
         times = json.loads(self.ask(f"publish {source} {1000 * kbytes}"))
         seconds, after, counts = time.monotonic() - began, cpu_seconds(self.process.pid), self.network.counts()
         if len(times) < self.nodes:
-            print(f"{self.name}: {kbytes} kB from node {source} reached only {len(times)} nodes", flush=True)
+            print(f"{self.name}: {kbytes} kB from node {source} reached only {len(times)} nodes; {self.ask('describe')}", flush=True)
         p90, received = ninetieth(times, self.nodes), (counts.bytes + self.await_quiet()) / (self.nodes - 1) / 1000
         return Result(self.name, kbytes, p90, p90, received, (after[0] - before[0]) / seconds, (after[1] - before[1]) / seconds, counts.late_ms)
 
