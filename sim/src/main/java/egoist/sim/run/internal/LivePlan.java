@@ -34,7 +34,7 @@ public final class LivePlan {
 
     private static final double REHEARSAL_SECONDS = 8;
 
-    /** Cells of up to this many nodes start with less work than a rehearsal would take. */
+    /** Up to this many nodes in all start with less work than a rehearsal would take. */
     private static final int FEW_NODES = 4;
 
     private static final long POLL_MILLIS = 100;
@@ -173,7 +173,7 @@ public final class LivePlan {
     }
 
     private boolean rehearses() {
-        return cells.stream().anyMatch(cell -> cell.peers() > FEW_NODES);
+        return cells.stream().mapToLong(Cell::peers).sum() > FEW_NODES;
     }
 
     private void rehearse(BooleanSupplier stopped) {

@@ -63,7 +63,7 @@ class LiveScenariosTest {
             protocol: {epoch: 4s, ping: 10s, link-ping: 0s, path-probe: 0s}
             policies: %s
             """.formatted(policies));
-        study.run(0);
+        study.run(0, "-j", "14");
         List<Row> runs = study.rows("runs.csv");
         assertEquals(policies.size(), runs.size());
         for (Row run : runs) {
