@@ -236,6 +236,7 @@ final class MergeCommand implements Callable<Integer> {
             spec.commandLine().getOut().print(ResultTable.of(rows, output.format(), whole.policyNotes(sweep)));
             spec.commandLine().getOut().print(ModeTables.of(folder.modes(), output.format()));
             spec.commandLine().getOut().flush();
+            new RunMessages(err, quiet).printNotes(folder);
             if (!quiet) {
                 err.println(cells.size() + " cells of " + byIndex.size() + " parts; results in " + out + otherBuild);
                 err.flush();

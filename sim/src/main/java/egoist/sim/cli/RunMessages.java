@@ -107,6 +107,18 @@ final class RunMessages {
         return lines;
     }
 
+    /** Prints the notes on the results. A warning is printed even with {@code --quiet}. */
+    void printNotes(RunFolder folder) {
+        for (String note : folder.notes()) {
+            if (LiveNotes.isWarning(note)) {
+                err.println("warning: " + note);
+                err.flush();
+            } else {
+                info("note: " + note);
+            }
+        }
+    }
+
     /** Prints the closing summary of a run. */
     void close(Sweep sweep, RunFolder folder, SweepRun run, double seconds, boolean failFast, boolean interrupted) {
         if (!run.speed().text().isEmpty()) {
@@ -116,14 +128,7 @@ final class RunMessages {
         int total = run.cells().size();
         String counts = total + " cells: " + folder.finished() + " ok, " + failed + " failed, "
                 + (total - folder.finished() - failed) + " skipped";
-        for (String note : folder.notes()) {
-            if (LiveNotes.isWarning(note)) {
-                err.println("warning: " + note);
-                err.flush();
-            } else {
-                info("note: " + note);
-            }
-        }
+        printNotes(folder);
         String plain = ofEachMode(sweep).map(Engines::plain).collect(Collectors.joining());
         info(counts + " in " + Stopwatch.text(seconds) + (plain.isEmpty() ? "" : ", " + plain) + "; results in "
                 + folder.directory());

@@ -3,6 +3,7 @@ package egoist.sim.store;
 import egoist.protocol.Peer;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Experiment;
+import egoist.sim.realtime.internal.LiveDriver;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -30,6 +31,8 @@ public final class Build {
     private static final Pattern RESULT_CLASSES = Pattern.compile(
             "(egoist/(protocol|sim)/(?!cli/|run/|spark/|report/[a-z]+/)|org/jgrapht/|org/apache/commons/math3/).*\\.class");
 
+    private static final Pattern NODE_CLASSES = Pattern.compile("egoist/(node/(?!cli/)|sim/live/).*\\.class");
+
     /** The hash, once it is known; the code of a running process does not change. */
     private static final AtomicReference<String> KNOWN = new AtomicReference<>();
 
@@ -39,19 +42,24 @@ public final class Build {
     public static String fingerprint() throws IOException {
         String hash = KNOWN.get();
         if (hash == null) {
-            hash = computed();
+            hash = of(List.of(Experiment.class, Peer.class, Graph.class, TDistribution.class), RESULT_CLASSES);
             KNOWN.set(hash);
         }
         return hash;
     }
 
-    private static String computed() throws IOException {
+    /** Returns the hash of the further code that the results of live cells depend on: the node and its driver. */
+    static String ofNodes(LiveDriver driver) throws IOException {
+        return of(List.of(driver.getClass(), driver.nodeClass()), NODE_CLASSES);
+    }
+
+    private static String of(List<Class<?>> parts, Pattern classes) throws IOException {
         Map<String, Long> checksums = new TreeMap<>();
-        for (Class<?> part : List.of(Experiment.class, Peer.class, Graph.class, TDistribution.class)) {
+        for (Class<?> part : parts) {
             CodeSource source = part.getProtectionDomain().getCodeSource();
             if (source != null) {
                 try {
-                    collect(Path.of(source.getLocation().toURI()), checksums);
+                    collect(Path.of(source.getLocation().toURI()), classes, checksums);
                 } catch (URISyntaxException e) {
                     throw new IOException("cannot read the location of Egoist's classes: " + source.getLocation(), e);
                 }
@@ -60,12 +68,12 @@ public final class Build {
         return Hash.of(checksums.toString());
     }
 
-    private static void collect(Path location, Map<String, Long> checksums) throws IOException {
+    private static void collect(Path location, Pattern classes, Map<String, Long> checksums) throws IOException {
         if (Files.isDirectory(location)) {
             try (Stream<Path> files = Files.walk(location)) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     String name = location.relativize(file).toString().replace('\\', '/');
-                    if (RESULT_CLASSES.matcher(name).matches()) {
+                    if (classes.matcher(name).matches()) {
                         CRC32 checksum = new CRC32();
                         checksum.update(Files.readAllBytes(file));
                         checksums.put(name, checksum.getValue());
@@ -76,7 +84,7 @@ public final class Build {
         }
         try (ZipFile jar = new ZipFile(location.toFile())) {
             for (ZipEntry entry : jar.stream().toList()) {
-                if (RESULT_CLASSES.matcher(entry.getName()).matches()) {
+                if (classes.matcher(entry.getName()).matches()) {
                     checksums.put(entry.getName(), entry.getCrc());
                 }
             }

@@ -3,15 +3,20 @@ package egoist.sim.store;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.realtime.internal.Journals;
+import egoist.sim.realtime.internal.LiveDriver;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Stores the finished cells of a result folder, one file each, named by the cell's {@link CellKeys key}. Files are
@@ -100,9 +105,44 @@ public final class CellStore {
         return new Journals(directory.resolve(key + JOURNALS));
     }
 
+    /**
+     * Notes the code with which live cells are about to run. A key cannot include it, because a clone builds the node only
+     * when it is needed.
+     */
+    public void runOn(LiveDriver driver, List<String> keys) throws IOException {
+        String build = Build.ofNodes(driver);
+        for (String key : keys) {
+            Files.writeString(nodeBuild(key), build);
+        }
+    }
+
+    /**
+     * Forgets those of the finished live cells that ran on other code than the driver's, and returns their number. The
+     * driver is only requested if there is a cell to check.
+     */
+    public int forgetOtherNodes(Supplier<LiveDriver> driver, List<String> keys) throws IOException {
+        List<String> known = keys.stream()
+                .filter(key -> has(key) && Files.exists(nodeBuild(key)))
+                .toList();
+        byte[] build = (known.isEmpty() ? "" : Build.ofNodes(driver.get())).getBytes(StandardCharsets.UTF_8);
+        int forgotten = 0;
+        for (String key : known) {
+            if (!Arrays.equals(Files.readAllBytes(nodeBuild(key)), build)) {
+                forget(key);
+                forgotten++;
+            }
+        }
+        return forgotten;
+    }
+
+    private Path nodeBuild(String key) {
+        return directory.resolve(key + ".nodes");
+    }
+
     /** Deletes a cell's record, checkpoint and journals. */
     public void forget(String key) throws IOException {
         Files.deleteIfExists(file(key));
+        Files.deleteIfExists(nodeBuild(key));
         journals(key).delete();
         Files.deleteIfExists(checkpoint(key));
     }

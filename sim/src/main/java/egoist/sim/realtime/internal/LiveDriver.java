@@ -16,6 +16,9 @@ public interface LiveDriver {
         void sample(long atMicros, ObservedPeers peers);
     }
 
+    /** Returns a class of the node, by which its code can be located. */
+    Class<?> nodeClass();
+
     /** Makes the node's code run at full speed from the start of a cell. Only the first call takes time. */
     void rehearse(BooleanSupplier stopped) throws IOException;
 

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
-/** Tells the reader of a run's results how much the machine distorted its live cells. */
+/** Writes the notes on how much the machine distorted a run's live cells. */
 public final class LiveNotes {
     private static final String DISTORTED = "this machine distorted ";
     private static final int MAX_LISTED = 3;

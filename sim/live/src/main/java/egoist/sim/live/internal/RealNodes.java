@@ -1,5 +1,6 @@
 package egoist.sim.live.internal;
 
+import egoist.node.Node;
 import egoist.sim.engine.internal.ObservedPeers;
 import egoist.sim.realtime.internal.LiveCell;
 import egoist.sim.realtime.internal.LiveDriver;
@@ -15,6 +16,11 @@ public final class RealNodes implements LiveDriver {
     private final Semaphore handshakes = new HandshakeTurns(Runtime.getRuntime().availableProcessors());
 
     private boolean rehearsed;
+
+    @Override
+    public Class<?> nodeClass() {
+        return Node.class;
+    }
 
     @Override
     public synchronized void rehearse(BooleanSupplier stopped) throws IOException {

@@ -1,12 +1,14 @@
 package egoist.sim.live.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One small cell on real nodes. It asserts nothing that depends on how fast the nodes run. */
+/** Small cells on real nodes. Nothing here depends on how fast the nodes run. */
 class LiveCellTest {
     @TempDir
     private Path folder;
@@ -57,6 +59,30 @@ class LiveCellTest {
         output = study.verify(3);
         assertTrue(output.contains("are missing or have changed"), output);
         assertTrue(output.contains("peer-1-0.gz, line ") && output.contains("but the replay produced"), output);
+    }
+
+    @Test
+    @Timeout(300)
+    void aCellIsReusedOnlyWithTheSameNodeAndMergesWithItsDistortion() throws Exception {
+        Study study = Study.in(folder, """
+            {mode: live, peers: 2, k: 1, seeds: 1, policies: [k-random], warmup: 0s, sample: 1s, duration: 1s, join-over: 0s}
+            """);
+        study.run(0, "--shard", "1/1");
+        assertFalse(study.run(0, "--shard", "1/1").contains("code has changed"));
+        try (DirectoryStream<Path> builds =
+                Files.newDirectoryStream(study.results().resolve("cells"), "*.nodes")) {
+            Files.writeString(builds.iterator().next(), "another build");
+        }
+        String output = study.run(0, "--shard", "1/1");
+        assertTrue(output.contains("the node's code has changed, so 1 live cell runs again"), output);
+
+        output = Study.egoist(
+                0,
+                "merge",
+                study.results().toString(),
+                "--out",
+                folder.resolve("whole").toString());
+        assertTrue(output.contains("of the timers fired within"), output);
     }
 
     private static void claimOneMoreOutput(Path journal) throws IOException {
