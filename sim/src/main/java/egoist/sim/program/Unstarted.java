@@ -9,6 +9,8 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.Discovering;
+import egoist.protocol.policy.internal.Discovery;
 import egoist.sim.churn.ChurnEvent;
 import egoist.sim.churn.ChurnModel;
 import egoist.sim.data.FileSummary;
@@ -21,7 +23,7 @@ import java.util.List;
  * Placeholder for a policy, rule, metric or model whose program was not started, so that the rest of the scenario can still
  * be validated.
  */
-record Unstarted(String name) implements WiringPolicy, ForwardingRule, Metric, LatencyModel, ChurnModel {
+record Unstarted(String name) implements WiringPolicy, Discovering, ForwardingRule, Metric, LatencyModel, ChurnModel {
     private IllegalStateException refusal() {
         return new IllegalStateException(name + " was not started");
     }
@@ -29,6 +31,11 @@ record Unstarted(String name) implements WiringPolicy, ForwardingRule, Metric, L
     @Override
     public Wiring choose(WiringProblem problem) {
         throw refusal();
+    }
+
+    @Override
+    public Discovery discovery(int degree) {
+        return Discovery.everything(degree);
     }
 
     @Override

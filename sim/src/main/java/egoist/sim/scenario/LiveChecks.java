@@ -9,6 +9,7 @@ import egoist.sim.fault.FaultModels;
 import egoist.sim.messages.internal.MessageLoad;
 import egoist.sim.network.internal.SendingKeys;
 import egoist.sim.policy.internal.PolicyProfile;
+import egoist.sim.sweep.Condition;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -48,10 +49,17 @@ final class LiveChecks {
                     "the metric bandwidth",
                     "the nodes' probes would measure this machine, not the scenario's network");
         }
+        for (Selection metric : selected(scenario, "metric")) {
+            if (metric.program() != null) {
+                refuse(scenario, "metric", "the metric " + metric.name(), "a node has only the built-in metrics");
+            }
+        }
         if (scenario.sound("k") && Collections.max(scenario.sweep("k")) > MAX_LINKS) {
             tooManyLinks(scenario, "k", "k = " + Collections.max(scenario.sweep("k")));
         }
-        selected(scenario, "policies").forEach(policy -> policy(scenario, "policies", policy));
+        selected(scenario, "policies").stream()
+                .filter(this::runsLive)
+                .forEach(policy -> policy(scenario, "policies", policy));
         if (scenario.sound(GroupFormat.KEY)) {
             scenario.sections(GroupFormat.KEY).values().forEach(this::group);
         }
@@ -91,6 +99,18 @@ final class LiveChecks {
 
     private static List<Selection> selected(Section block, String key) {
         return block.sound(key) ? block.selections(key) : List.of();
+    }
+
+    /** Returns false if {@code where} leaves out a policy's live cells by their mode and policy alone. */
+    private boolean runsLive(Selection policy) {
+        Map<String, String> cell = Map.of(Mode.KEY, Mode.LIVE.toString(), "policy", policy.label());
+        Condition where = Modes.where(scenario);
+        try {
+            return !cell.keySet().containsAll(where.names()) || where.holds(cell);
+        } catch (IllegalArgumentException e) {
+            // SweepChecks reports the invalid condition.
+            return true;
+        }
     }
 
     private void group(Section group) {

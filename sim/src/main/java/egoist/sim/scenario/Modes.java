@@ -67,14 +67,18 @@ final class Modes {
     }
 
     private static boolean selectsByMode(Section scenario) {
+        return where(scenario).names().contains(Mode.KEY);
+    }
+
+    /** Returns the condition that selects the runs; one that selects all if it is invalid. */
+    static Condition where(Section scenario) {
         try {
             return scenario.sound("where")
-                    && Condition.parse(scenario.parameters().text("where"))
-                            .names()
-                            .contains(Mode.KEY);
+                    ? Condition.parse(scenario.parameters().text("where"))
+                    : Condition.ALL;
         } catch (IllegalArgumentException e) {
             // SweepChecks reports the invalid condition.
-            return false;
+            return Condition.ALL;
         }
     }
 

@@ -95,11 +95,13 @@ public final class CellKeys {
     }
 
     /**
-     * Returns whether a setting can be left out, so that scenarios of earlier versions keep their keys. The effect of
-     * {@code protocol.defaults} is in the values of the other settings.
+     * Returns whether a setting can be left out of the key. The effect of {@code protocol.defaults} is in the values of
+     * the other settings. The defaults of a forwarding rule follow from its code, and are unknown to {@code merge}, which
+     * starts no program.
      */
     private static boolean addsNothing(Scenario scenario, Setting setting) {
         return (!scenario.publishes() && setting.path().startsWith("messages."))
+                || (setting.origin().isDefault() && setting.path().contains(".forwarding."))
                 || setting.path().equals("protocol.defaults")
                 || (setting.path().equals(SpeedUp.KEY) && Double.parseDouble(setting.value()) == 1);
     }

@@ -119,11 +119,20 @@ final class ProblemLine {
     }
 
     private void links(Overlay overlay) {
-        if (rows.length != overlay.peers()) {
+        int before = rows.length;
+        if (before != overlay.peers()) {
             rows = new int[overlay.peers()][];
+        }
+        if (before > rows.length) {
+            line.put(",\"ids\":").put(rows.length);
         }
         line.put(",\"links\":[");
         boolean first = true;
+        // The last problem may have been another peer's. A program that ignores "ids" must lose its links too.
+        for (int peer = rows.length; peer < before; peer++) {
+            line.put(first ? "[" : ",[").put(peer).put("]");
+            first = false;
+        }
         for (int peer = 0; peer < rows.length; peer++) {
             int from = peer * overlay.stride();
             int[] row = rows[peer];

@@ -1,6 +1,6 @@
 """Runs a policy or a forwarding rule written in Python for Egoist: python3 driver.py my-policy.py.
 
-Each line of standard input is a question in JSON, each line of standard output its answer. The script itself never sees them.
+Each line of standard input is a request in JSON, and each line of standard output is an answer. The script itself never sees them.
 """
 
 from __future__ import annotations
@@ -44,7 +44,7 @@ known_modules = set(sys.modules)
 
 
 def say(answer: Mapping[str, Any]) -> None:
-    """Answers, in one line."""
+    """Writes an answer as one line."""
     answers.write(json.dumps(answer, separators=(",", ":")).encode() + b"\n")
     answers.flush()
 
@@ -130,7 +130,7 @@ class Problem:
         return low - (1 << 32) if low >> 31 else low, peer
 
     def best_response(self, among: Iterable[int] | None = None, k: int | None = None) -> list[int]:
-        """The links that Egoist's own engine would choose, if need be among these peers only."""
+        """The links that Egoist's own engine would choose, optionally among these peers only."""
         ask: dict[str, Any] = {"ask": "best-response"}
         if among is not None:
             ask["among"] = [operator.index(peer) for peer in among]
@@ -179,7 +179,7 @@ def own_frames(error: BaseException) -> list[traceback.FrameSummary]:
 
 
 def fail(turn: int, error: BaseException) -> None:
-    """Tells what went wrong, and in which line."""
+    """Reports an error and its line in the script."""
     frames = own_frames(error)
     if isinstance(error, SyntaxError):
         line = error.lineno or 0
@@ -283,7 +283,7 @@ reads = Reads()
 
 
 def load(role: str) -> types.ModuleType:
-    """The script, begun anew with all modules beside it. It must have the function that the role names."""
+    """Reloads the script and all modules beside it. It must have the function that the role names."""
     for name in [name for name, module in sys.modules.items() if name not in known_modules and is_beside(module)]:
         del sys.modules[name]
     module = types.ModuleType("policy")
@@ -317,7 +317,7 @@ def described(name: str, parameter: inspect.Parameter, about: str) -> dict[str, 
 
 
 def describe(module: types.ModuleType, role: str) -> dict[str, Any]:
-    """What Egoist has to know of the script before it asks anything."""
+    """Describes the script and its parameters, in answer to the first request."""
     text = inspect.getdoc(getattr(module, role)) or module.__doc__ or ""
     about = dict(line.strip().split(": ", 1) for line in text.splitlines()[1:] if ": " in line)
     keywords = list(inspect.signature(getattr(module, role), eval_str=True).parameters.items())[1:]
@@ -364,7 +364,7 @@ def reseed(seed: int) -> None:
 
 
 class Cell:
-    """One cell: the script as it was loaded for it, and what was told since."""
+    """The script as it was loaded for one cell, and the parts of earlier problems that requests do not repeat."""
 
     def __init__(self, given: dict[str, Any]) -> None:
         self.given = given
@@ -377,6 +377,8 @@ class Cell:
         me = asked["self"]
         for peer, *row in asked["links"]:
             self.links[peer] = types.MappingProxyType(dict(zip(row[::2], row[1::2], strict=True)))
+        if "ids" in asked:  # this problem has fewer ids than the last one
+            self.links = {peer: links for peer, links in self.links.items() if peer < asked["ids"]}
         for name in ("k", "paths", "members", "weights"):
             if name in asked:
                 self.standing[name] = tuple(asked[name]) if isinstance(asked[name], list) else asked[name]
@@ -458,8 +460,8 @@ def watch(parent: int) -> None:
 
 
 def main() -> None:
-    """Answers until the questions end."""
-    signal.signal(signal.SIGINT, signal.SIG_IGN)  # Ctrl-C is for Egoist, which then ends the questions
+    """Answers requests until standard input is closed."""
+    signal.signal(signal.SIGINT, signal.SIG_IGN)  # Egoist handles Ctrl-C, and then closes standard input
     threading.Thread(target=watch, args=(os.getppid(),), daemon=True).start()
     sys.addaudithook(reads.hear)
     cell: Cell | Rule | None = None
@@ -477,7 +479,7 @@ def main() -> None:
             if "given" in asked or cell is None:
                 cell = (Cell if role == "choose" else Rule)(asked.get("given", {}))
             say(cell.answer(asked))
-        except (Exception, SystemExit) as error:  # noqa: BLE001 - whatever the script does wrong is told
+        except (Exception, SystemExit) as error:  # noqa: BLE001 - every error of the script is reported
             fail(turn, error)
 
 
