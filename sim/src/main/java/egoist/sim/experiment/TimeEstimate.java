@@ -112,7 +112,8 @@ public record TimeEstimate(double seconds, int known, long cores) {
             return MIN_SECONDS + new PartialViewModel(grid, cell).seconds() + new MessageModel(grid, cell).seconds();
         }
         if (scenario.simulated()) {
-            double hours = scenario.timing().durationMicros() / HOUR_MICROS;
+            // A speed-up shortens the periods with the duration, so it saves no work.
+            double hours = scenario.speedUp().factor() * scenario.timing().durationMicros() / HOUR_MICROS;
             double size = peers / HOUR_PEERS;
             return MIN_SECONDS
                     + HOUR_SECONDS * hours * size * size * grid.links(cell) / HOUR_LINKS

@@ -51,6 +51,9 @@ final class TodaysLinks {
         if (!Files.isRegularFile(links(delays))) {
             return "there is no " + links(delays).getFileName() + " beside the delays";
         }
+        if (scenario.partialViews()) {
+            return "peers with partial views cannot follow a file of links";
+        }
         if (scenario.network().latency().maxPeers() < members) {
             return "some of the " + members
                     + " members are left out for missing delays; 'network.latency.coverage: 0' keeps them";

@@ -159,4 +159,32 @@ class ModesInRunsTest {
         Run refused = egoist(cluster, "run", path("s.yaml"), "--set", "mode=protocol,live", "--out", path("far"));
         assertTrue(refused.expect(2).err().contains("--only 'mode != live'"), refused.err());
     }
+
+    @Test
+    void aSpeedUpSavesNoTimeInASimulation() {
+        List<String> times = Stream.of("speed-up=1", "speed-up=10")
+                .map(speed ->
+                        run("unused", "--dry-run", "--set", "mode=protocol", "--set", "peers=1000", "--set", speed))
+                .map(run -> run.out().replaceFirst("(?s).*\ntime ", ""))
+                .toList();
+        assertEquals(times.get(0), times.get(1));
+    }
+
+    @Test
+    void aConditionMayLeaveOutTheLiveCellsOfAPolicyThatCannotRunLive() {
+        String[] validate = {
+            "validate",
+            path("s.yaml"),
+            "--set",
+            "mode=protocol,live",
+            "--set",
+            "policies=k-random,mercury",
+            "--set",
+            "where=mode = live or policy = k-random"
+        };
+        Run refused = egoist(validate).expect(2);
+        assertTrue((refused.out() + refused.err()).contains("mercury cannot run in mode live"), refused.err());
+        validate[validate.length - 1] = "where=mode != live or policy = k-random";
+        egoist(validate).expect(0);
+    }
 }

@@ -214,6 +214,17 @@ class RecorderTest {
         assertEquals(line, row("what-if", "today").cost().mean(), 1e-6);
         assertTrue(sim(0, "validate", "../scenarios/what-if.yaml", "--set", delays, "--set", "peers=3", "--set", "k=1")
                 .contains("exactly the 4 members"));
+        assertTrue(sim(
+                        0,
+                        "validate",
+                        "DIR/real/scenario.yaml",
+                        "--set",
+                        "today=true",
+                        "--set",
+                        "policies=k-random",
+                        "--set",
+                        "protocol.view=partial")
+                .contains("left out: peers with partial views"));
     }
 
     @Test
