@@ -48,14 +48,14 @@ public record Misbehaviour(
                     "factor by which misbehaving peers multiply the announced costs of their links"),
             Parameter.number("hide", 0.0, 0, 1, "share of its links that a misbehaving peer does not announce"),
             Parameter.number(
-                    "deny", 0.0, 0, 1, "share of its in-links that a misbehaving peer denies; mode protocol only"),
+                    "deny", 0.0, 0, 1, "share of its in-links that a misbehaving peer denies; not in mode game"),
             Parameter.number(
                     "displace",
                     0.0,
                     0,
                     1e4,
                     "distance in ms by which a misbehaving peer shifts its announced network coordinate, in a random"
-                            + " direction; mode protocol only"),
+                            + " direction; not in mode game"),
             Parameter.flag("relay", true, "whether misbehaving peers forward other peers' traffic"),
             Parameter.choice(
                     "audit",

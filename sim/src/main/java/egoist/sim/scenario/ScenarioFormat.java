@@ -186,7 +186,11 @@ public final class ScenarioFormat {
                         "0s",
                         "period during which the initial peers join, in modes protocol and live"),
                 Key.of(SpeedUp.parameter()),
-                duration("decision", "100ms", "0s", "time that a peer takes to choose a wiring, in mode protocol"),
+                duration(
+                        "decision",
+                        "100ms",
+                        "0s",
+                        "time that a peer takes to choose a wiring, in modes protocol and live"),
                 Key.of(Parameter.choice(
                         "engine",
                         "quick",
