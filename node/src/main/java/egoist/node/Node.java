@@ -312,6 +312,7 @@ public final class Node implements NodeView, AutoCloseable {
     private void afterInput() {
         machine.afterInput();
         snapshots.afterInput();
+        topics.afterInput();
     }
 
     private void failed(RuntimeException e) {

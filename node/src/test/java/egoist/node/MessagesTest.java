@@ -3,6 +3,7 @@ package egoist.node;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +12,7 @@ import egoist.journal.Replay;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.MessageSettings;
 import egoist.node.topic.MessageTraffic;
+import egoist.node.topic.TopicGap;
 import egoist.node.topic.TopicMessage;
 import egoist.node.topic.Topics;
 import egoist.node.view.NodeEvent;
@@ -208,6 +210,39 @@ class MessagesTest {
     }
 
     @Test
+    @Tag("live")
+    void aMemberThatWasCutOffUntilTheSourceFellIdleGetsAGap() throws Exception {
+        MessageSettings forgetful = MessageSettings.DEFAULT.withRetention(Duration.ofSeconds(1));
+        overlay.cut(overlay.endpoint(0), overlay.endpoint(1));
+        Node source = overlay.start(settings(0).withMessages(forgetful));
+        Inbox inbox = Inbox.of(overlay.start(settings(1).withMessages(forgetful)));
+        Inbox.publish(source, "unheard");
+        overlay.await(
+                "the end of the threads", Await.DEADLINE, () -> messageThreads().isEmpty());
+        overlay.heal();
+        assertEquals(
+                source.id().toString(),
+                assertInstanceOf(TopicGap.class, inbox.item()).source());
+    }
+
+    @Test
+    @Tag("live")
+    void aRuleAcceptsANamedSourceThatHasLeft() throws Exception {
+        overlay.start(settings(0));
+        Node source = overlay.start(settings(1));
+        join();
+        overlay.cut(overlay.endpoint(2), overlay.endpoint(0));
+        Node late = overlay.start(settings(2));
+        late.follow(TopicRules.parse(Inbox.TOPIC + " from n1"));
+        Inbox inbox = new Inbox(late, late.subscribe(Inbox.TOPIC));
+        Inbox.publish(source, "last words");
+        source.leave(Await.DEADLINE);
+        overlay.heal();
+        TopicMessage message = inbox.message();
+        assertEquals("n1: last words", message.sourceName() + ": " + message.text());
+    }
+
+    @Test
     void aFastPublisherIsSlowedAndAFailingRuleLosesNothing() throws Exception {
         MessageSettings slow = MessageSettings.DEFAULT
                 .withMemory(MessageSettings.MIN_BYTES, MessageSettings.MIN_BYTES)
@@ -231,5 +266,7 @@ class MessagesTest {
         assertTrue(source.topics().traffic().publishWaitMicros() > 0);
         assertThrows(
                 IllegalArgumentException.class, () -> source.publish("large", new byte[Topics.MAX_MESSAGE_BYTES + 1]));
+        source.leave(Duration.ofMillis(50));
+        assertTrue(overlay.log.stream().anyMatch(line -> line.contains("the last published messages")));
     }
 }

@@ -17,7 +17,7 @@ final class TopicRoutes implements AutoCloseable {
     static final String PUBLISH = "/v1/publish";
     static final String SUBSCRIBE = "/v1/subscribe";
 
-    /** Short enough for a response to end in order before the server cuts it off. */
+    /** Short enough for a response to end cleanly before the server cuts it off. */
     static final Duration RESPONSE_TIME = Duration.ofSeconds(SlowClientLimits.RESPONSE_SECONDS - 20);
 
     private final NodeView view;

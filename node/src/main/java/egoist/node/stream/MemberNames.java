@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,12 +67,16 @@ final class MemberNames {
     }
 
     /** Returns whether a name or id prefix in a rule refers to that member. */
-    synchronized boolean isCalled(GlobalId id, String word) {
+    boolean isCalled(GlobalId id, String word) {
+        return isCalled(id, word, members);
+    }
+
+    private synchronized boolean isCalled(GlobalId id, String word, Supplier<List<Member>> among) {
         if (isWholeId(word)) {
             return NameMatching.isPrefix(word, id.toString());
         }
         try {
-            GlobalId found = resolve(word);
+            GlobalId found = resolve(word, among.get());
             // Pin the word also when checking another member. A name like db01 is pinned even to a failed member,
             // because it would be read as an id prefix once its owner has left.
             if (found.equals(id) || NameMatching.looksLikeId(word) || isAlive(found)) {
@@ -146,6 +151,32 @@ final class MemberNames {
         return audience.admits(word -> isCalled(id, word));
     }
 
+    /**
+     * Returns whether the source of a message is among those that a rule applies to. A message can arrive before its
+     * source is listed as a member, or after the source has left.
+     *
+     * @param claimed the name in the source's record
+     */
+    boolean admitsSource(Audience audience, GlobalId source, String claimed) {
+        return audience.admits(word -> isCalled(source, word, () -> membersWith(source, claimed)));
+    }
+
+    /** Returns the same as {@link #verifiedName} for the source of a message, like {@link #admitsSource}. */
+    String sourceName(GlobalId source, String claimed) {
+        String name = Objects.requireNonNullElse(certified.apply(source), claimed);
+        return !name.isEmpty() && isCalled(source, name, () -> membersWith(source, claimed)) ? name : source.toString();
+    }
+
+    /** Returns the members with a source. Unless it is alive it counts as failed, so a live namesake has precedence. */
+    private List<Member> membersWith(GlobalId source, String claimed) {
+        String digits = source.toString();
+        Member.State state = isAlive(source) ? Member.State.ALIVE : Member.State.FAILED;
+        return Stream.concat(
+                        members.get().stream().filter(member -> !member.id().equals(digits)),
+                        Stream.of(new Member(digits, claimed, "", state, false, -1, -1, "none")))
+                .toList();
+    }
+
     /** Returns the TCP service with that number if it is exposed to that member. */
     Optional<Exposure> exposure(StreamRules rules, GlobalId id, int service) {
         return exposure(rules, id, Protocol.TCP, service);
@@ -208,7 +239,10 @@ final class MemberNames {
     }
 
     private GlobalId resolve(String word) throws StreamFailure {
-        List<Member> all = members.get();
+        return resolve(word, members.get());
+    }
+
+    private GlobalId resolve(String word, List<Member> all) throws StreamFailure {
         // Include members that this node considers failed, because a relay may still reach them.
         List<Member> present = all.stream()
                 .filter(member -> member.state() == Member.State.ALIVE || member.state() == Member.State.FAILED)

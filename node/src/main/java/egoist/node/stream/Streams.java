@@ -185,14 +185,18 @@ public final class Streams implements AutoCloseable {
         }
     }
 
-    /** Returns whether a member is among those that a rule names. Takes time in proportion to the number of members. */
-    public boolean admits(Audience audience, GlobalId member) {
-        return names.admits(audience, member);
+    /**
+     * Returns whether a rule names the source of a message. Takes time in proportion to the number of members.
+     *
+     * @param claimed the name in the source's record
+     */
+    public boolean admitsSource(Audience audience, GlobalId source, String claimed) {
+        return names.admitsSource(audience, source, claimed);
     }
 
-    /** Returns a member's name if that name refers to this member, otherwise its id. */
-    public String verifiedName(GlobalId member) {
-        return names.verifiedName(member);
+    /** Returns the name of a message's source if that name refers to it, otherwise its id. */
+    public String sourceName(GlobalId source, String claimed) {
+        return names.sourceName(source, claimed);
     }
 
     /**

@@ -34,8 +34,8 @@ public interface Topics {
 
     /**
      * Waits until another member has all that this node has published so far, so that it spreads even if this node
-     * stops. Returns false on a timeout,
-     * which is also the result if the node has published and has no partner that carries messages.
+     * stops. Returns false on a timeout, which is also the result if the node has published and has no partner that
+     * carries messages.
      */
     boolean flush(Duration timeout) throws InterruptedException;
 

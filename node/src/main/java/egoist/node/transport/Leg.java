@@ -35,7 +35,7 @@ public final class Leg implements AutoCloseable {
         CALL(ProbeRecord.CALL),
         /** The called node is asked to relay the circuit to the node {@link Leg#about}. */
         OPEN(ProbeRecord.OPEN),
-        /** The connection is no part of a circuit, and carries published messages between its two ends. */
+        /** The connection is not part of a circuit, and carries published messages between its two ends. */
         MESSAGES(ProbeRecord.MESSAGES);
 
         private final byte type;

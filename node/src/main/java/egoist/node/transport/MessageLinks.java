@@ -121,6 +121,12 @@ public final class MessageLinks {
         return node != null && !node.roster() && !node.carriesMessages();
     }
 
+    /** Returns the name in a node's record, which proves nothing; empty if there is no record. */
+    public String claimedName(GlobalId id) {
+        KnownNode node = context.directory().record(id);
+        return node == null ? "" : node.name();
+    }
+
     public boolean isHidden(GlobalId id) {
         return legs.reach().isHidden(id);
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.node.identity.GlobalId;
 import egoist.node.internal.NameAdvice;
+import egoist.node.stream.rule.Audience;
 import egoist.node.stream.rule.StreamRules;
 import egoist.node.view.Member;
 import egoist.node.view.Namesakes;
@@ -61,6 +62,21 @@ class MemberNamesTest {
         assertFalse(names().forget("db1"));
         assertEquals(SECOND, names().find("db1"));
         assertTrue(names().isCalled(SECOND, "db1"));
+    }
+
+    @Test
+    void aSourceKeepsItsNameBeforeItIsListedAndAfterItHasLeft() {
+        Audience rule = Audience.parse("db1");
+        assertTrue(names().admitsSource(rule, FIRST, "db1"));
+        member(FIRST, "db1", Member.State.LEFT);
+        assertTrue(names().admitsSource(rule, FIRST, "db1"));
+        assertEquals("db1", names().sourceName(FIRST, "db1"));
+        assertFalse(names().admits(rule, FIRST), "a member that has left opens no streams");
+        assertFalse(names().admitsSource(rule, SECOND, "db1"), "the name is pinned");
+        assertEquals(SECOND.toString(), names().sourceName(SECOND, "db1"));
+
+        member(SECOND, "db2", Member.State.ALIVE);
+        assertFalse(names().admitsSource(Audience.parse("db2"), FIRST, "db2"), "a live member has precedence");
     }
 
     @Test

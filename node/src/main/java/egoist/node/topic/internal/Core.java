@@ -12,15 +12,19 @@ import egoist.protocol.forwarding.internal.SpreadLimits;
 import egoist.protocol.forwarding.internal.Spreader;
 import java.security.SecureRandom;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.LongConsumer;
 
 /** Connects the protocol's {@link Spreader} to the lanes and the subscribers. Not thread-safe. */
 final class Core implements SpreadEnvironment {
     /** The local id of this node. */
     private static final int SELF = 0;
+
+    private static final int MAX_IGNORED = 256;
 
     private final MessageLinks links;
     private final Parts parts;
@@ -30,6 +34,8 @@ final class Core implements SpreadEnvironment {
     private final Spreader spreader;
     /** The member behind each source that the spreader knows, since a local id can be given to another member. */
     private final Map<Integer, GlobalId> sources = new HashMap<>();
+    /** The latest sources whose notices were dropped because they were not members. Partners do not repeat those. */
+    private final Set<GlobalId> ignored = new LinkedHashSet<>();
 
     private LinkWatch.View view;
     private long nowMicros;
@@ -85,9 +91,20 @@ final class Core implements SpreadEnvironment {
             if (!links.admits(source.getValue())) {
                 spreader.forget(source.getKey());
                 sources.remove(source.getKey());
+                ignored(source.getValue());
             }
         }
+        if (ignored.removeIf(links::admits)) {
+            spreader.requestNotices();
+        }
         parts.outcomes.settle();
+    }
+
+    /** Notes that a source is not a member, so that its messages are fetched if it becomes one. */
+    void ignored(GlobalId source) {
+        if (ignored.add(source) && ignored.size() > MAX_IGNORED) {
+            ignored.remove(ignored.iterator().next());
+        }
     }
 
     boolean hasPartners() {

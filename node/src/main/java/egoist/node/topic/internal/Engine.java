@@ -6,6 +6,7 @@ import egoist.node.identity.GlobalId;
 import egoist.node.topic.MessageSettings;
 import egoist.node.transport.MessageLinks;
 import egoist.protocol.Peer;
+import egoist.protocol.forwarding.internal.PartnerSet;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -28,6 +29,7 @@ final class Engine implements Lanes.Owner {
     private static final long BATCH_MICROS = 5_000;
 
     private static final long MAINTAIN_MICROS = 200_000;
+    private static final long IDLE_CHECK_MICROS = 1_000_000;
     private static final long NEVER = Long.MAX_VALUE;
     private static final long CHECKS_PER_SECOND = 4000;
     private static final long BURST_NANOS = 1_000_000_000L;
@@ -50,6 +52,11 @@ final class Engine implements Lanes.Owner {
     private final AtomicReference<LinkWatch.@Nullable View> nextView = new AtomicReference<>();
     private volatile @Nullable Thread thread;
     private volatile boolean closed;
+    /** The partners that the core knows; null before the first message. */
+    private volatile @Nullable PartnerSet partners;
+
+    // Used only by the peer's thread.
+    private long idleCheckMicros;
 
     // Guarded by the lock.
     private @Nullable Core core;
@@ -99,7 +106,8 @@ final class Engine implements Lanes.Owner {
                 new FrameDecoder(node.overlay(), settings.retention().toMillis(), counters),
                 new Pacer(() -> settings.totalBitsPerSecond() / Byte.SIZE, BURST_NANOS, links.clock()::nanos),
                 new Pacer(() -> CHECKS_PER_SECOND, BURST_NANOS, links.clock()::nanos),
-                (partner, packet) -> call(ready -> ready.receive(partner, packet)));
+                (partner, packet) -> call(ready -> ready.receive(partner, packet)),
+                source -> call(ready -> ready.ignored(source)));
     }
 
     private long uplinkBytesPerSecond() {
@@ -168,6 +176,23 @@ final class Engine implements Lanes.Owner {
         }
     }
 
+    /**
+     * Restarts the thread if the node has gained a partner since it ended. That partner may have been cut off, and learns
+     * only from notices what it has missed. Must be called on the peer's thread.
+     */
+    void checkForNewPartners() {
+        PartnerSet known = partners;
+        if (known == null || running.get() || links.clock().micros() < idleCheckMicros) {
+            return;
+        }
+        idleCheckMicros = links.clock().micros() + IDLE_CHECK_MICROS;
+        onPeerThread.accept(peer -> {
+            if (!Arrays.stream(watch.snapshot(peer).partners().ids()).allMatch(known::contains)) {
+                start();
+            }
+        });
+    }
+
     private void wake() {
         start();
         LockSupport.unpark(thread);
@@ -183,6 +208,7 @@ final class Engine implements Lanes.Owner {
 
     private void run() {
         thread = Thread.currentThread();
+        nextView.set(null); // the previous thread may have left one, which is outdated
         maintainMicros = 0;
         while (!closed) {
             long dueMicros;
@@ -272,6 +298,7 @@ final class Engine implements Lanes.Owner {
             } else {
                 core.follow(view);
             }
+            partners = view.partners();
             current = true;
             viewed.signalAll();
         }

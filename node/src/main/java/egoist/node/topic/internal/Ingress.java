@@ -6,6 +6,7 @@ import egoist.protocol.forwarding.internal.Packet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,9 +35,15 @@ final class Ingress implements Channel.Receiver, FrameDecoder.Sources {
      * @param bytes limits the input from all partners
      * @param checks limits the signature checks for all partners
      * @param core takes each valid packet with its sender
+     * @param unknown takes each source whose input is dropped because it is not a member
      */
     record Shared(
-            MessageLinks links, FrameDecoder decoder, Pacer bytes, Pacer checks, BiConsumer<GlobalId, Packet> core) {}
+            MessageLinks links,
+            FrameDecoder decoder,
+            Pacer bytes,
+            Pacer checks,
+            BiConsumer<GlobalId, Packet> core,
+            Consumer<GlobalId> unknown) {}
 
     Ingress(GlobalId partner, Shared shared) {
         this.partner = partner;
@@ -68,6 +75,9 @@ final class Ingress implements Channel.Receiver, FrameDecoder.Sources {
                 Thread.sleep(POLL_MILLIS);
                 key = links.publicKey(source);
             }
+        }
+        if (key == null) {
+            shared.unknown.accept(source);
         }
         return key;
     }

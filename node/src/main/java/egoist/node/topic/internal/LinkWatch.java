@@ -60,9 +60,7 @@ final class LinkWatch {
     }
 
     private PartnerSet withBridges(PartnerSet linked) {
-        int[] added = Arrays.stream(bridges)
-                .filter(id -> Arrays.stream(linked.ids()).noneMatch(partner -> partner == id))
-                .toArray();
+        int[] added = Arrays.stream(bridges).filter(id -> !linked.contains(id)).toArray();
         int from = linked.ids().length;
         int[] ids = Arrays.copyOf(linked.ids(), from + added.length);
         long[] keys = Arrays.copyOf(linked.keys(), ids.length);

@@ -25,6 +25,7 @@ import java.util.function.Consumer;
 /** The topics of a running node. Thread-safe. */
 public final class NodeTopics implements Topics, AutoCloseable {
     private final MessageCounters counters = new MessageCounters();
+    private final MessageLinks links;
     private final Subscriptions subscriptions;
     private final Deliveries deliveries;
     private final Outcomes outcomes;
@@ -46,10 +47,11 @@ public final class NodeTopics implements Topics, AutoCloseable {
             Streams streams) {
         MessageSettings fitted =
                 HeapShare.fit(settings.messages(), Runtime.getRuntime().maxMemory());
+        this.links = links;
         this.subscriptions = new Subscriptions(fitted.subscriberBytes());
         this.deliveries = new Deliveries(
                 subscriptions,
-                new StreamNames(streams),
+                new StreamNames(streams, links),
                 counters,
                 settings.limits().members(),
                 links.clock()::nanos);
@@ -62,15 +64,15 @@ public final class NodeTopics implements Topics, AutoCloseable {
         }
     }
 
-    private record StreamNames(Streams streams) implements Deliveries.Names {
+    private record StreamNames(Streams streams, MessageLinks links) implements Deliveries.Names {
         @Override
         public boolean admits(Audience audience, GlobalId member) {
-            return streams.admits(audience, member);
+            return streams.admitsSource(audience, member, links.claimedName(member));
         }
 
         @Override
         public String verifiedName(GlobalId member) {
-            return streams.verifiedName(member);
+            return streams.sourceName(member, links.claimedName(member));
         }
     }
 
@@ -162,11 +164,16 @@ public final class NodeTopics implements Topics, AutoCloseable {
         return outcomes.watch(listener);
     }
 
+    /** Must be called on the peer's thread after each input. */
+    public void afterInput() {
+        engine.checkForNewPartners();
+    }
+
     /** Refuses further messages, and waits for the partners to receive the published ones. */
     public void leave(Duration timeout) throws InterruptedException {
         engine.queue().stop("the node is leaving");
-        if (engine.read(core -> core.hasPartners() ? 0 : 1) == 0) {
-            flush(timeout);
+        if (engine.read(core -> core.hasPartners() ? 0 : 1) == 0 && !flush(timeout)) {
+            links.warn("", "leave", "no partner has confirmed the last published messages, which may be lost");
         }
     }
 

@@ -22,6 +22,9 @@ final class MessageStore {
     /** Batches are released in this many steps in a retention period. */
     private static final int RELEASE_STEPS = 16;
 
+    /** The streams that {@link Repair} examines, by id. A dropped one leaves at once, so invented ones do not pile up. */
+    final TreeMap<Long, MessageStream> watched = new TreeMap<>();
+
     private final SpreadContext context;
     private final NoticeExchange notices;
     private final Sequencer sequencer;
@@ -318,6 +321,7 @@ final class MessageStore {
         List.copyOf(stream.batches.values()).forEach(stored -> discard(stream, stored));
         source.streams.remove(stream);
         stream.dropped = true;
+        watched.remove(stream.id);
         notices.dropped(stream);
     }
 }

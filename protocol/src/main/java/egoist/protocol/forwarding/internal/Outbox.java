@@ -21,6 +21,14 @@ final class Outbox {
         Lane(MessageStream stream) {
             this.stream = stream;
         }
+
+        /** Removes the released batches, which are the oldest, and returns whether none remain. */
+        boolean trim() {
+            while (!batches.isEmpty() && batches.firstEntry().getValue().stored.discarded()) {
+                batches.pollFirstEntry();
+            }
+            return batches.isEmpty();
+        }
     }
 
     private static final class Waiting {
@@ -40,10 +48,7 @@ final class Outbox {
     /** Adds a chunk, unless it is already waiting. */
     void add(MessageStream stream, StoredBatch stored, int index, boolean requested) {
         Lane lane = lane(stream);
-        while (!lane.batches.isEmpty()
-                && lane.batches.firstEntry().getValue().stored.discarded()) {
-            lane.batches.pollFirstEntry();
-        }
+        lane.trim();
         Waiting waiting = lane.batches.computeIfAbsent(stored.batch.first(), first -> new Waiting(stored));
         waiting.chunks.set(index);
         waiting.requested |= requested;
@@ -92,6 +97,11 @@ final class Outbox {
             return waiting.stored.piece(index, waiting.requested, nowMicros);
         }
         return null;
+    }
+
+    /** Removes the released batches, whose headers would otherwise stay for as long as the partner reads nothing. */
+    void trim() {
+        lanes.removeIf(Lane::trim);
     }
 
     boolean isEmpty() {

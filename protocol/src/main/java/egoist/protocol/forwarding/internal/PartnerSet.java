@@ -28,6 +28,10 @@ public record PartnerSet(long selfKey, int[] ids, long[] keys, int[] costs, int 
         return new PartnerSet(self, ids, Arrays.stream(ids).asLongStream().toArray(), costs, ids.length);
     }
 
+    public boolean contains(int id) {
+        return Arrays.stream(ids).anyMatch(partner -> partner == id);
+    }
+
     /**
      * Returns which of the carrying partners this peer selects for its mesh. Each link has a pseudo-random rank that is
      * the same at both ends, so the ends often agree, and a new partner displaces at most one other.

@@ -5,7 +5,6 @@ import static egoist.protocol.forwarding.internal.SpreadContext.NEVER;
 
 import egoist.protocol.forwarding.internal.MessageStream.Fetch;
 import java.util.List;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,8 +45,6 @@ final class Repair {
     private final SpreadContext context;
     private final MessageStore store;
     private final NoticeExchange notices;
-    /** The streams that may lack messages, by id. */
-    private final TreeMap<Long, MessageStream> watched = new TreeMap<>();
 
     private long dueMicros = NEVER;
     private long lengthenedWait;
@@ -73,7 +70,7 @@ final class Repair {
     /** Examines a stream soon if it lacks messages. */
     void watch(MessageStream stream) {
         if (stream.source != context.self && stream.lacks()) {
-            watched.put(stream.id, stream);
+            store.watched.put(stream.id, stream);
             dueMicros = Math.min(dueMicros, context.now() + (stream.fetches.isEmpty() ? 5 : 1) * STEP_MICROS);
             context.wakeBy(dueMicros);
         }
@@ -86,7 +83,7 @@ final class Repair {
         stream.fetches.removeIf(fetch -> !missesAny(stream, fetch));
         if (missing && stream.fetchOf(offer.first()) == null && claim.retryMicros <= context.now()) {
             request(stream, claim, offer.first(), offer.end(), null);
-            watched.put(stream.id, stream);
+            store.watched.put(stream.id, stream);
             dueMicros = Math.min(dueMicros, context.now() + ANSWER_MICROS + waitMicros());
             context.wakeBy(dueMicros);
         }
@@ -157,10 +154,10 @@ final class Repair {
         long now = context.now();
         if (now >= dueMicros) {
             long due = NEVER;
-            for (MessageStream stream : List.copyOf(watched.values())) {
+            for (MessageStream stream : List.copyOf(store.watched.values())) {
                 due = Math.min(due, stream.dropped ? NEVER : examine(stream, now));
                 if (stream.dropped || (!stream.lacks() && stream.fetches.isEmpty())) {
-                    watched.remove(stream.id);
+                    store.watched.remove(stream.id);
                 }
             }
             dueMicros = Math.max(due, now + STEP_MICROS);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * its {@link SpreadEnvironment}.
  *
  * <p>It delivers each message that was published after the peer started once and in its source's order, or reports it
- * in a gap. That holds under any rule, and whether packets are lost, duplicated or reordered. Until it meets a message,
+ * in a gap. That holds under any rule, and whether packets are lost, duplicated or reordered. Until its first message,
  * it sends nothing and sets no timer.
  */
 public final class Spreader {
@@ -266,6 +266,18 @@ public final class Spreader {
     public void expire() {
         context.woke();
         context.wakeBy(Math.min(Math.min(repair.expire(), store.expire()), notices.expire()));
+        for (Partner partner : partners.all()) {
+            if (partner.outbox != null) {
+                partner.outbox.trim();
+            }
+        }
+    }
+
+    /** Makes all partners send their notices again. A driver that has withheld notices calls it when it would pass them. */
+    public void requestNotices() {
+        for (Partner partner : partners.all()) {
+            notices.renew(partner);
+        }
     }
 
     /** Reports that the queue to a partner has room again. */

@@ -3,12 +3,14 @@ package egoist.protocol.forwarding.internal;
 import static egoist.protocol.forwarding.internal.SpreadWorld.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.protocol.forwarding.ForwardingRules;
 import egoist.protocol.forwarding.internal.SpreadWorld.Account;
 import egoist.protocol.forwarding.internal.SpreadWorld.Member;
 import egoist.protocol.forwarding.internal.SpreadWorld.StreamId;
+import java.lang.ref.WeakReference;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -213,6 +215,52 @@ class SpreaderTest {
             spreader.receive(1, new Packet.Piece(batch, index, 0, false, (long) index));
         }
         assertEquals(3, spreader.counts().delivered());
+    }
+
+    @Test
+    void aPeerThatHasDroppedNoticesGetsThemAgainOnRequest() {
+        SpreadWorld world = new SpreadWorld(2, "tree", SpreadLimits.DEFAULT, 1);
+        publish(world, 0, 1, 100, 5 * SECOND);
+        Member member = world.members[1];
+        member.spreader.forget(0);
+        member.accounts.clear();
+        world.run(20 * SECOND);
+        assertEquals(0, member.of(0).delivered.cardinality());
+        member.spreader.requestNotices();
+        world.run(2 * SECOND);
+        assertEquals(1, member.of(0).delivered.cardinality());
+    }
+
+    @Test
+    void neitherAStalledPartnerNorInventedIncarnationsKeepMemory() {
+        SpreadWorld world = new SpreadWorld(3, "flood", SpreadLimits.DEFAULT, 1);
+        world.members[2].stalled = true;
+        world.published.put(new StreamId(9, 1), List.of(world.now, world.now));
+        WeakReference<Object> released = receiveSealed(world, 0);
+        receiveSealed(world, 1);
+        world.run(70 * SECOND);
+        WeakReference<Object> displaced = receiveClaim(world, 1);
+        for (int incarnation = 2; incarnation < 10; incarnation++) {
+            receiveClaim(world, incarnation);
+        }
+        System.gc();
+        assertNull(released.get(), "the header of a released batch");
+        assertNull(displaced.get(), "the notice of a displaced incarnation");
+        assertEquals(2, world.members[0].spreader.counts().delivered());
+    }
+
+    private static WeakReference<Object> receiveSealed(SpreadWorld world, long number) {
+        Object seal = new Object();
+        Batch batch = new Batch(9, 1, number, 1, 100, world.now, world.now, seal);
+        world.members[0].spreader.receive(1, new Packet.Piece(batch, 0, 0, false, number * 1_000));
+        return new WeakReference<>(seal);
+    }
+
+    private static WeakReference<Object> receiveClaim(SpreadWorld world, long incarnation) {
+        Notice notice = new Notice(8, incarnation, 0, 1, new long[] {0, 1});
+        world.members[0].spreader.receive(1, new Packet.Notices(1, 0, 1, 0, 0, false, List.of(notice)));
+        world.members[0].spreader.receive(1, new Packet.Offer(8, incarnation, 0, 1));
+        return new WeakReference<>(notice);
     }
 
     @Test
