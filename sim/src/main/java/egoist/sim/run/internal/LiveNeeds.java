@@ -8,7 +8,7 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * Estimates what the nodes of a live cell need. The constants were measured with best response on Linux.
+ * Estimates what the nodes of a live cell need. The constants are rough figures for best response on Linux.
  *
  * @param links the number of directed links for each peer
  */
