@@ -93,15 +93,17 @@ class SilentStreamsTest {
                     0, threads.stream().filter(name -> name.contains("stream")).count());
             node.streams().follow(StreamRules.NONE);
             assertEquals(threads, threads());
+            // Connections for published messages begin like those for streams, so every node reads the first record.
             try (Socket leg = new Socket(node.endpoint().host(), node.endpoint().port())) {
                 leg.setSoTimeout(Await.DEADLINE_MILLIS);
                 leg.getOutputStream().write(0xE6);
+                leg.shutdownOutput();
                 assertEquals(-1, leg.getInputStream().read(), "closed without an answer");
             }
             overlay.await(
                     "counting it",
                     Await.DEADLINE,
-                    () -> node.traffic().rejected().containsKey("not-tls"));
+                    () -> node.traffic().rejected().containsKey("leg"));
 
             int port = StreamOverlay.freePort();
             node.streams().follow(StreamOverlay.rules("", port + " -> n2:1", ""));
