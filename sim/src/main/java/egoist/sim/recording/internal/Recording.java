@@ -2,6 +2,7 @@ package egoist.sim.recording.internal;
 
 import egoist.sim.network.internal.PeerResolver;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -12,7 +13,11 @@ import java.util.TreeMap;
 import java.util.stream.StreamSupport;
 import tools.jackson.databind.JsonNode;
 
-/** What one member has reported about its overlay. Members are numbered in the order in which they were first seen alive. */
+/**
+ * What one member has reported about its overlay. Members are numbered in the order in which they were first seen
+ * alive, and within a sample in the order of their ids. Nodes form their ring in that order, and simulated peers in
+ * the order of their numbers.
+ */
 public final class Recording {
     /** The digits of an id that tell members of the same name apart. */
     private static final int BRIEF_ID = 8;
@@ -43,7 +48,10 @@ public final class Recording {
     /** Adds a sample from the documents {@code /v1/members} and {@code /v1/lsdb}. */
     void add(long atMicros, JsonNode listed, JsonNode database) {
         Map<Integer, int[]> links = new TreeMap<>();
-        for (JsonNode member : listed.path("members")) {
+        List<JsonNode> inRingOrder = StreamSupport.stream(listed.path("members").spliterator(), false)
+                .sorted(Comparator.comparing(member -> member.path("id").asString("")))
+                .toList();
+        for (JsonNode member : inRingOrder) {
             String id = member.path("id").asString("");
             String state = member.path("state").asString("");
             if (state.equals("alive")) {

@@ -84,20 +84,8 @@ class RecorderTest {
                                                     setting("protocol.ping", "3s"),
                                                     setting("protocol.repair", "immediate"),
                                                     setting("protocol.of-a-later-version", "1")));
-                                case "/v1/members" ->
-                                    Map.of(
-                                            "members",
-                                            each(
-                                                    4,
-                                                    i -> Map.of(
-                                                            "id",
-                                                            id(i),
-                                                            "name",
-                                                            names.get(i),
-                                                            "hidden",
-                                                            hidden.contains(i),
-                                                            "state",
-                                                            i < alive() ? "alive" : "failed")));
+                                // Listed against the order of their ids, by which a recording must number them.
+                                case "/v1/members" -> Map.of("members", each(4, i -> member(3 - i)));
                                 case "/v1/lsdb" ->
                                     Map.of("origins", each(4, i -> Map.of("id", id(i), "links", links(i))));
                                 default ->
@@ -111,6 +99,18 @@ class RecorderTest {
 
         private int alive() {
             return now < lastCrashesAt ? 4 : 3;
+        }
+
+        private Map<String, Object> member(int i) {
+            return Map.of(
+                    "id",
+                    id(i),
+                    "name",
+                    names.get(i),
+                    "hidden",
+                    hidden.contains(i),
+                    "state",
+                    i < alive() ? "alive" : "failed");
         }
 
         private static String id(int member) {
