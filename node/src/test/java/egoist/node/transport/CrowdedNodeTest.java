@@ -82,6 +82,12 @@ class CrowdedNodeTest {
         Underlay gate = new Underlay() {
             @Override
             public long delayMicros(Endpoint from, Endpoint to) {
+                return 0;
+            }
+
+            // Blocking in delayMicros would also stop a connection that the node is still setting up.
+            @Override
+            public long transitMicros(Endpoint from, Endpoint to, String kind) {
                 if (held.contains(to)) {
                     released.join();
                 }
