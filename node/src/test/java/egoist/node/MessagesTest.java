@@ -253,8 +253,8 @@ class MessagesTest {
         Node source = overlay.start(settings(0).withMessages(slow));
         Inbox inbox = Inbox.of(overlay.start(settings(1)));
         join();
-        Inbox.publish(source, "fetched");
-        inbox.expect(source, "fetched");
+        Inbox.publish(source, "flooded");
+        inbox.expect(source, "flooded");
         assertTrue(overlay.log.stream()
                 .anyMatch(line -> line.contains("forwarding-failed") && line.contains(NodeEvent.Kind.WARNING.name())));
 

@@ -66,7 +66,8 @@ final class Core implements SpreadEnvironment {
                 SELF,
                 incarnation,
                 links.clock().startMicros(),
-                new GuardedRule(settings.forwarding(), links),
+                new GuardedRule(
+                        settings.forwarding(), links.clock()::nanos, text -> links.warn("", "forwarding-failed", text)),
                 limits,
                 this,
                 new SecureRandom().nextLong());

@@ -1,36 +1,41 @@
 package egoist.node.topic.internal;
 
-import egoist.node.transport.MessageLinks;
 import egoist.protocol.forwarding.Forwarding;
 import egoist.protocol.forwarding.ForwardingProblem;
 import egoist.protocol.forwarding.ForwardingRule;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
-/** Keeps a failing rule from losing messages: it pushes to nobody, and the partners fetch the batch after its notice. */
+/**
+ * Floods a node's messages for a minute after its forwarding rule has failed. The rule is not asked in that time,
+ * because a script that hangs would delay every message by its timeout.
+ */
 final class GuardedRule implements ForwardingRule {
-    private static final long WARNING_NANOS = 60_000_000_000L;
+    private static final long PAUSE_NANOS = 60_000_000_000L;
 
     private final ForwardingRule rule;
-    private final MessageLinks links;
-    private long warnedNanos;
+    private final LongSupplier nanoClock;
+    private final Consumer<String> warn;
+    private long failedNanos;
 
-    GuardedRule(ForwardingRule rule, MessageLinks links) {
+    GuardedRule(ForwardingRule rule, LongSupplier nanoClock, Consumer<String> warn) {
         this.rule = rule;
-        this.links = links;
-        this.warnedNanos = links.clock().nanos() - WARNING_NANOS;
+        this.nanoClock = nanoClock;
+        this.warn = warn;
+        this.failedNanos = nanoClock.getAsLong() - PAUSE_NANOS;
     }
 
     @Override
     public Forwarding forward(ForwardingProblem problem) {
-        try {
-            return rule.forward(problem).checked(problem);
-        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
-            if (links.clock().nanos() - warnedNanos >= WARNING_NANOS) {
-                warnedNanos = links.clock().nanos();
-                links.warn(
-                        "", "forwarding-failed", "the forwarding rule failed, so partners must fetch messages: " + e);
+        if (nanoClock.getAsLong() - failedNanos >= PAUSE_NANOS) {
+            try {
+                return rule.forward(problem).checked(problem);
+            } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
+                failedNanos = nanoClock.getAsLong();
+                warn.accept("the forwarding rule failed, so messages are flooded for a minute: " + e);
             }
-            return Forwarding.NONE;
         }
+        return Forwarding.pushTo(problem.othersByCost());
     }
 
     @Override

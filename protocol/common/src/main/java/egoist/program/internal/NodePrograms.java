@@ -14,7 +14,6 @@ import egoist.protocol.policy.WiringProblem;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -33,8 +32,6 @@ public final class NodePrograms {
 
     /** The environment of the process, or null if no program is started. */
     private final @Nullable Map<String, String> environment;
-
-    private final Consumer<String> log = System.err::println;
 
     private record Unstarted(String name) implements WiringPolicy, ForwardingRule {
         @Override
@@ -69,8 +66,7 @@ public final class NodePrograms {
 
     /** Returns a new loader of forwarding rules. */
     public Programs rules() {
-        return cached(named -> open(named, ForwardingRule.class, ScriptProgram.timeout(named, RULE_SECONDS))
-                .with(rule -> new FloodFallback((ForwardingRule) rule, log)));
+        return cached(named -> open(named, ForwardingRule.class, ScriptProgram.timeout(named, RULE_SECONDS)));
     }
 
     /** Loads a policy that is named on the command line, with default parameters. Returns null if no file is meant. */
@@ -116,7 +112,7 @@ public final class NodePrograms {
                 throw AllowList.refusal(named.file(), advice);
             }
         }
-        ScriptOutput output = ScriptOutput.unlimited(String.valueOf(named.file().getFileName()), log);
+        ScriptOutput output = ScriptOutput.unlimited(String.valueOf(named.file().getFileName()), System.err::println);
         return ScriptProgram.open(
                 named.name(), named.file(), wanted, decisionSeconds, ScriptProgram.python(environment), output);
     }

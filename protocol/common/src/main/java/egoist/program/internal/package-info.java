@@ -8,8 +8,7 @@
  *       node, and {@code UnstartedProgram} describes a program without running it.
  *   <li>Scripts: {@code ScriptProgram} loads one, {@code ScriptPolicy} or {@code ScriptRule} adapts it, {@code ScriptPool}
  *       holds its {@code ScriptProcess} instances, and {@code ScriptOutput} collects what they print.
- *   <li>{@code CheckedRule} validates every decision of a user's forwarding rule, and {@code FloodFallback}
- *       stands in for one that fails on a node.
+ *   <li>{@code CheckedRule} validates every decision of a user's forwarding rule.
  *   <li>Program protocol: {@code ProblemLine} and {@code LineBuffer} encode problems, {@code EngineAnswers} answers the
  *       script's queries, and the resource {@code driver.py} is the Python side.
  * </ul>
