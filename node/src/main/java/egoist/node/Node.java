@@ -179,7 +179,7 @@ public final class Node implements NodeView, AutoCloseable {
         rules.follow(about);
     }
 
-    /** Sets the topics that the node delivers to its applications, and from whom. At first it delivers none. */
+    /** Sets the topics, and their sources, that the node delivers to its applications. By default it delivers none. */
     public void follow(TopicRules listed) {
         topics.follow(listed);
         streams.pinNames(listed);

@@ -153,7 +153,7 @@ final class RecordCommand implements Callable<Integer> {
         try {
             Recorder.End end = recorder.record(duration, clock);
             if (!RecordingFiles.isUsable(recorder.recording())) {
-                String why = recorder.trouble().isEmpty() ? "" : " (" + recorder.trouble() + ")";
+                String why = recorder.lastError().isEmpty() ? "" : " (" + recorder.lastError() + ")";
                 throw new UserError(
                         end == Recorder.End.STOPPED ? ExitCodes.INTERRUPTED : ExitCodes.USAGE,
                         "nothing is written: a recording needs a sample after the start, and two members at the end"

@@ -166,7 +166,7 @@ final class MessageSpreading {
         long now = queue.nowMicros();
         int source = schedule.take(
                 id -> population.present(id) && !population.leaves(id) && network.pausedUntilMicros(id, now) <= now);
-        if (source != MessageSchedule.NOBODY) {
+        if (source != MessageSchedule.NO_SOURCE) {
             online(source).publish(bytes);
         }
         scheduleNext();

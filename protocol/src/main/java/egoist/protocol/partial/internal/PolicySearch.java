@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PolicySearch {
     private static final int MAX_EXCHANGES = 3;
-    private static final int NOBODY = -1;
+    private static final int NO_PEER = -1;
 
     private final Self self;
     private final PartnerTable table;
@@ -29,7 +29,7 @@ final class PolicySearch {
     private final Discovery needs;
     private int exchanges;
     /** The peer whose list is awaited. */
-    private int exchanging = NOBODY;
+    private int exchanging = NO_PEER;
 
     private int nearestBefore;
     private boolean hadChoice;
@@ -49,7 +49,7 @@ final class PolicySearch {
     /** Sends the first round of surveys. */
     void begin(Inquiry inquiry) {
         exchanges = 0;
-        exchanging = NOBODY;
+        exchanging = NO_PEER;
         if (!needs.measures()) {
             return;
         }
@@ -88,7 +88,7 @@ final class PolicySearch {
     @Nullable
     Wiring resume(Inquiry inquiry, WiringPolicy policy, int degree) {
         SurveyReply list = inquiry.reply(inquiry.slot(exchanging));
-        exchanging = NOBODY;
+        exchanging = NO_PEER;
         if (list != null && !inquiry.hurried) {
             askUnknown(inquiry, list.nearest());
         }

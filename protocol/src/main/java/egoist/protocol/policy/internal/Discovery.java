@@ -20,12 +20,17 @@ public record Discovery(
     /** For a policy that only draws random peers. */
     public static final Discovery RANDOM = new Discovery(false, 0, 0, 0, 0, false, false);
 
-    private static final int SPARE = 8;
-    private static final int FOREMOST = 3;
+    /** The near peers that a search remembers beyond those that the policy links to. */
+    private static final int EXTRA_KEPT = 8;
+
+    /** The number of nearest peers from which a search picks its partner for an exchange. */
+    private static final int EXCHANGE_CANDIDATES = 3;
 
     /** Returns the needs of a policy that links to the {@code count} nearest peers, and otherwise to random ones. */
     public static Discovery nearest(int count) {
-        return count == 0 ? RANDOM : new Discovery(true, SAMPLED, count + SPARE, FOREMOST, count, false, false);
+        return count == 0
+                ? RANDOM
+                : new Discovery(true, SAMPLED, count + EXTRA_KEPT, EXCHANGE_CANDIDATES, count, false, false);
     }
 
     /** Returns the needs of a policy that compares its links with {@code count} random peers in each epoch. */
@@ -35,7 +40,8 @@ public record Discovery(
 
     /** Returns the needs of an unknown policy, which may read near and random peers, and their links. */
     public static Discovery everything(int degree) {
-        return new Discovery(true, Math.max(SAMPLED, 2 * degree), degree + SPARE, FOREMOST, 0, true, false);
+        return new Discovery(
+                true, Math.max(SAMPLED, 2 * degree), degree + EXTRA_KEPT, EXCHANGE_CANDIDATES, 0, true, false);
     }
 
     /** Returns these needs for a policy that also scores its neighbours by their deliveries. */

@@ -7,7 +7,7 @@ import java.util.Arrays;
 
 /**
  * The parameter {@code relay} as a rule. Unlike the built-in rules that flood or announce, it serves the partners in
- * the given order, and a peer does not spare the source.
+ * the given order, and a peer may also send to the source.
  *
  * @param announced whether the partners get a notice instead of the message
  */

@@ -26,7 +26,7 @@ final class RuleRun {
     /** The size of a notice or a request. */
     private static final int NOTICE_BYTES = new Packet.Offer(0, 1, 1, 2).wireBytes();
 
-    private static final int NOBODY = ForwardingProblem.NO_SENDER;
+    private static final int NO_PEER = ForwardingProblem.NO_SENDER;
 
     private final Surroundings surroundings;
     private final ForwardingRule rule;
@@ -118,7 +118,7 @@ final class RuleRun {
         Spread spread() {
             arrivals[source] = 0;
             received[source] = chunks;
-            senders[source] = NOBODY;
+            senders[source] = NO_PEER;
             for (int index = 0; index < chunks; index++) {
                 forward(0, source, index);
             }

@@ -17,7 +17,7 @@ public final class MessageSchedule {
     public static final long END = Long.MAX_VALUE;
 
     /** The result of {@link #take} if no source is online. */
-    public static final int NOBODY = -1;
+    public static final int NO_SOURCE = -1;
 
     private static final double MICROS_PER_SECOND = 1e6;
     /** The number of random sources that are tried before all are searched. */
@@ -64,7 +64,7 @@ public final class MessageSchedule {
 
     /**
      * Moves on to the following message, and returns the source of the one that is due: a random source that can
-     * publish, or {@link #NOBODY}.
+     * publish, or {@link #NO_SOURCE}.
      */
     public int take(IntPredicate canPublish) {
         SplitMix64 draws = new SplitMix64(random.nextLong());
@@ -76,6 +76,6 @@ public final class MessageSchedule {
                 return sources[index];
             }
         }
-        return NOBODY;
+        return NO_SOURCE;
     }
 }

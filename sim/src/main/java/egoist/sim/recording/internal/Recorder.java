@@ -42,7 +42,7 @@ public final class Recorder {
     private final Consumer<String> progress;
     private long nextSurveyMicros;
     private int surveyedMembers;
-    private String trouble = "";
+    private String lastError = "";
 
     /**
      * Reads the member's settings.
@@ -67,8 +67,8 @@ public final class Recorder {
     }
 
     /** Returns why the last failed sample could not be taken; empty if none failed. */
-    public String trouble() {
-        return trouble;
+    public String lastError() {
+        return lastError;
     }
 
     /** Takes a sample at once, and then one in each period until the duration is over. */
@@ -133,10 +133,10 @@ public final class Recorder {
     }
 
     private void failed(String why) {
-        if (!why.equals(trouble)) {
+        if (!why.equals(lastError)) {
             progress.accept("no sample: " + why);
         }
-        trouble = why;
+        lastError = why;
     }
 
     /** Advances the survey if one is due. It continues after the next sample if it has not ended by then. */
@@ -173,7 +173,7 @@ public final class Recorder {
         if (missing > 0) {
             recording.notes.add(missing + " of " + (missing + recording.samples.size())
                     + " samples are missing and left out of the means ("
-                    + (trouble.isEmpty() ? "the recorder was late" : trouble) + ")");
+                    + (lastError.isEmpty() ? "the recorder was late" : lastError) + ")");
         }
         if (end != End.COMPLETE && !recording.samples.isEmpty()) {
             recording.notes.add("the recording covers "

@@ -101,7 +101,7 @@ final class CellMessages {
     private synchronized void publishNext(byte[] payload) throws InterruptedException {
         int peer =
                 schedule.take(id -> members[id] != null && members[id].online && !members[id].leaving && !isPaused(id));
-        Member source = peer == MessageSchedule.NOBODY ? null : members[peer];
+        Member source = peer == MessageSchedule.NO_SOURCE ? null : members[peer];
         if (source == null || source.node == null || !measures.isEmpty()) {
             return;
         }
