@@ -26,9 +26,14 @@ final class CallRequests {
     private final ProbeKeys keys;
     private final int tag;
     private final FrameLinks links;
-    private final Pinger.StreamSender outbound;
+    private final FrameSender outbound;
     private final Nonces nonces = new Nonces();
     private final Map<Long, Request> pending = new ConcurrentHashMap<>();
+
+    /** Sends a frame to a node over its connection, which is opened if necessary. */
+    interface FrameSender {
+        void send(int local, Outgoing frame);
+    }
 
     /** The progress of a request. */
     enum State {
@@ -118,7 +123,7 @@ final class CallRequests {
      *
      * @param outbound sends a frame to a via, and dials the via if necessary
      */
-    CallRequests(Directory directory, ProbeKeys keys, int tag, FrameLinks links, Pinger.StreamSender outbound) {
+    CallRequests(Directory directory, ProbeKeys keys, int tag, FrameLinks links, FrameSender outbound) {
         this.directory = directory;
         this.keys = keys;
         this.tag = tag;

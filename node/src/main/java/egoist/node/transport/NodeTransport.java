@@ -137,7 +137,7 @@ public class NodeTransport implements AutoCloseable {
         this.pinger = new Pinger(
                 context,
                 probes,
-                outbound::sendFrame,
+                outbound,
                 delivery,
                 timeoutMicros,
                 settings.peer().config().probing().patience());

@@ -61,6 +61,11 @@ final class Outbound {
         this.clock = clock;
     }
 
+    /** Returns whether a frame for a node would leave without waiting for a dial. */
+    boolean isConnected(int to) {
+        return links.link(to) != null;
+    }
+
     /** Sends a frame after those that are waiting for the same node. */
     void sendFrame(int to, Outgoing frame) {
         Dial dial;

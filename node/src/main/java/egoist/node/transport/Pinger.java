@@ -27,7 +27,7 @@ final class Pinger {
 
     private final LinkContext context;
     private final ProbeSocket socket;
-    private final StreamSender streams;
+    private final Outbound outbound;
     private final Delivery delivery;
     private final long timeoutNanos;
     /**
@@ -42,22 +42,17 @@ final class Pinger {
     private final Map<Integer, Path> paths = new ConcurrentHashMap<>();
     private volatile long sweptNanos;
 
-    /** Sends a frame to a node over its connection, which is opened if necessary. */
-    interface StreamSender {
-        void send(int local, Outgoing frame);
-    }
-
     /**
      * A ping that awaits its reply.
      *
      * @param at the destination address, or null if the ping was sent on a connection
-     * @param introduced whether this node's record was sent with the ping; the reply then includes the time to verify
-     *     it
+     * @param delayed whether the round trip includes other work: verifying the record that was sent with a datagram,
+     *     or opening the connection. Such a ping is repeated, and only the repetition is measured
      */
     private record Flight(
-            int to, @Nullable InetSocketAddress at, long sentNanos, boolean introduced, AtomicBoolean missed) {
-        private Flight(int to, @Nullable InetSocketAddress at, long sentNanos, boolean introduced) {
-            this(to, at, sentNanos, introduced, new AtomicBoolean());
+            int to, @Nullable InetSocketAddress at, long sentNanos, boolean delayed, AtomicBoolean missed) {
+        private Flight(int to, @Nullable InetSocketAddress at, long sentNanos, boolean delayed) {
+            this(to, at, sentNanos, delayed, new AtomicBoolean());
         }
     }
 
@@ -94,14 +89,14 @@ final class Pinger {
     Pinger(
             LinkContext context,
             ProbeSocket socket,
-            StreamSender streams,
+            Outbound outbound,
             Delivery delivery,
             long timeoutMicros,
             int patience) {
         this.context = context;
         this.socket = socket;
         this.sweptNanos = context.clock().nanos();
-        this.streams = streams;
+        this.outbound = outbound;
         this.delivery = delivery;
         this.timeoutNanos = timeoutMicros * NANOS_PER_MICRO;
         this.lateNanos = patience * timeoutNanos;
@@ -161,8 +156,8 @@ final class Pinger {
     /** Sends a ping over the connection to a node, which is opened if necessary. */
     void pingOnConnection(int to, Ping ping) {
         long nonce = nonces.next();
-        flights.put(nonce, new Flight(to, null, context.clock().nanos(), false));
-        streams.send(to, LinkFrames.ping(nonce, ping.sentMicros()));
+        flights.put(nonce, new Flight(to, null, context.clock().nanos(), !outbound.isConnected(to)));
+        outbound.sendFrame(to, LinkFrames.ping(nonce, ping.sentMicros()));
     }
 
     /** Sends the datagram that keeps this hidden node's NAT open for a member's pings. */
@@ -227,7 +222,7 @@ final class Pinger {
         long heldMicros = (context.clock().nanos() - question.atNanos) / NANOS_PER_MICRO;
         if (question.from == null) {
             int held = (int) Math.min(heldMicros, Integer.MAX_VALUE);
-            streams.send(to, LinkFrames.pong(question.nonce, pong.sentMicros(), pong.loadThousandths(), held));
+            outbound.sendFrame(to, LinkFrames.pong(question.nonce, pong.sentMicros(), pong.loadThousandths(), held));
         } else {
             long answer = ProbeRecord.pack(pong.loadThousandths(), heldMicros);
             ProbeRecord probe = new ProbeRecord(
@@ -267,7 +262,7 @@ final class Pinger {
             path.answeredNanos = atNanos;
             context.addresses().answered(node, flight.at);
         }
-        if (flight != null && flight.to == from && flight.introduced && flights.remove(probe.nonce(), flight)) {
+        if (flight != null && flight.to == from && flight.delayed && flights.remove(probe.nonce(), flight)) {
             path.answeredBy = node.issuedMicros();
             path.knownBy = ownIssuedMicros();
             path.misses.set(0);
@@ -280,8 +275,13 @@ final class Pinger {
         }
     }
 
-    /** Handles a reply that arrived on a connection. */
+    /** Handles a reply that arrived on a connection. A ping that had to wait for the connection is repeated. */
     void ponged(int from, StreamPong pong) {
+        Flight flight = flights.get(pong.getNonce());
+        if (flight != null && flight.to == from && flight.delayed && flights.remove(pong.getNonce(), flight)) {
+            pingOnConnection(from, new Ping(pong.getSentMicros()));
+            return;
+        }
         long heldMicros = Integer.toUnsignedLong(pong.getHeldMicros());
         answered(from, pong.getNonce(), context.clock().nanos(), heldMicros, pong.getLoadThousandths(), "tcp");
     }

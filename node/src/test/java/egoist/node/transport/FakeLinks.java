@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 final class FakeLinks implements FrameLinks {
     record Dial(Callee callee, DialResult result) {}
 
-    /** A connection that records the kinds of its frames. */
-    record Link(int local, KnownNode node, List<String> sent) implements FrameLink {
+    /** A connection that records its frames and their kinds. */
+    record Link(int local, KnownNode node, List<String> sent, List<Outgoing> frames) implements FrameLink {
         @Override
         public boolean isOpen() {
             return true;
@@ -22,6 +22,7 @@ final class FakeLinks implements FrameLinks {
         @Override
         public void send(Outgoing frame) {
             sent.add(frame.kind());
+            frames.add(frame);
         }
 
         @Override
@@ -36,7 +37,7 @@ final class FakeLinks implements FrameLinks {
     int room = Integer.MAX_VALUE;
 
     Link connect(int local, KnownNode node) {
-        return open.computeIfAbsent(local, id -> new Link(local, node, new ArrayList<>()));
+        return open.computeIfAbsent(local, id -> new Link(local, node, new ArrayList<>(), new ArrayList<>()));
     }
 
     @Override

@@ -25,7 +25,7 @@ class OutboundTest {
     private final int first = directory.local(FIRST.id());
     private final int second = directory.local(SECOND.id());
 
-    private static KnownNode node(int number) {
+    static KnownNode node(int number) {
         return new KnownNode(
                 new GlobalId(number, number),
                 new byte[32],
