@@ -421,7 +421,8 @@ final class LinkProber {
             if (known && noise.isOutlier(from, sample, Smoothing.value(state))) {
                 extraDue.set(from);
             } else if (sample != PathAlgebra.NO_LINK) {
-                news.measured(from, sample, store(from, sample, anew));
+                boolean restart = anew || (known && noise.disproves(sample, Smoothing.value(state)));
+                news.measured(from, sample, store(from, sample, restart));
             }
         }
         membership.heardFrom(from);

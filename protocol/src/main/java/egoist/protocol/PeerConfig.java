@@ -116,6 +116,8 @@ public record PeerConfig(
      *     measurement noise
      * @param distantMembers whether a member that only partners reach counts as distant and is pinged rarely; otherwise
      *     it is suspected again every few seconds
+     * @param smoothingReset whether, with {@code ignoreNoise}, a sample that is below the link's cost by more than the
+     *     noise restarts the moving average
      */
     public record Probing(
             long periodMicros,
@@ -127,7 +129,34 @@ public record PeerConfig(
             int indirect,
             int patience,
             boolean ignoreNoise,
-            boolean distantMembers) {
+            boolean distantMembers,
+            boolean smoothingReset) {
+        /** Creates ping settings with {@code smoothingReset} set to false. */
+        public Probing(
+                long periodMicros,
+                long timeoutMicros,
+                long linkMicros,
+                int limit,
+                int burst,
+                double smoothing,
+                int indirect,
+                int patience,
+                boolean ignoreNoise,
+                boolean distantMembers) {
+            this(
+                    periodMicros,
+                    timeoutMicros,
+                    linkMicros,
+                    limit,
+                    burst,
+                    smoothing,
+                    indirect,
+                    patience,
+                    ignoreNoise,
+                    distantMembers,
+                    false);
+        }
+
         /** Creates ping settings with {@code distantMembers} set to true. */
         public Probing(
                 long periodMicros,
@@ -443,7 +472,8 @@ public record PeerConfig(
                 protocol.integer("indirect-probes"),
                 protocol.integer("patience"),
                 protocol.flag("ignore-noise"),
-                protocol.flag("distant-members"));
+                protocol.flag("distant-members"),
+                protocol.flag("smoothing-reset"));
         if (probing.periodMicros > 0 && probing.timeoutMicros > probing.periodMicros) {
             throw new IllegalArgumentException("'ping-timeout' must not be longer than 'ping'");
         }

@@ -20,9 +20,12 @@ final class PingNoise {
     private static final int DECAY_DIVISOR = 16;
 
     private final boolean ignored;
+    private final boolean resets;
     private final boolean measuresTime;
     private final int leastNoticeable;
+    /** The latest samples minus the costs of their links. */
     private final int[] deviations = new int[PINGS];
+
     private int next;
     private int count;
     /** The members whose last round-trip sample was ignored as an outlier. */
@@ -33,6 +36,7 @@ final class PingNoise {
     PingNoise(PeerConfig config) {
         Metric metric = config.metric();
         this.ignored = config.ignoresNoise();
+        this.resets = ignored && config.probing().smoothingReset();
         this.leastNoticeable = metric.noticeable();
         this.measuresTime = metric.probe() == Metric.Probe.PING && metric.sameFromBothEnds();
     }
@@ -59,7 +63,7 @@ final class PingNoise {
     /** Updates the noise estimate with the difference between a sample and the smoothed cost of its link. */
     void missed(int sample, int cost) {
         if (ignored) {
-            deviations[next] = Math.abs(sample - cost);
+            deviations[next] = sample - cost;
             next = (next + 1) % PINGS;
             count = Math.min(count + 1, PINGS);
         }
@@ -81,8 +85,26 @@ final class PingNoise {
             return 0;
         }
         int[] sorted = Arrays.copyOf(deviations, count);
+        Arrays.setAll(sorted, i -> Math.abs(sorted[i]));
         Arrays.sort(sorted);
         return NOISE_FACTOR * sorted[count / 2];
+    }
+
+    /**
+     * Returns whether a sample shows that the link's cost is too high, so that the moving average should restart. Load
+     * and queues only ever add delay, so one fast ping is proof, whereas the average would need many periods to forget
+     * them, and the peer would change its links in each of these.
+     *
+     * <p>The noise is taken from the samples above their costs, because {@link #level} would count costs that are too
+     * high as noise. With symmetric jitter, the upper quartile of the deviations equals their median magnitude.
+     */
+    boolean disproves(int sample, int cost) {
+        if (!resets || sample >= cost || count == 0) {
+            return false;
+        }
+        int[] sorted = Arrays.copyOf(deviations, count);
+        Arrays.sort(sorted);
+        return cost - sample > (long) NOISE_FACTOR * sorted[3 * count / 4];
     }
 
     /** Returns the smallest change of a link's cost that is too large to be attributed to measurement noise. */

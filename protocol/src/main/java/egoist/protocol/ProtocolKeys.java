@@ -20,6 +20,8 @@ final class ProtocolKeys {
             "epoch-jitter",
             "0.1",
             "ignore-noise",
+            "true",
+            "smoothing-reset",
             "true");
 
     private ProtocolKeys() {}
@@ -77,6 +79,10 @@ final class ProtocolKeys {
                         false,
                         "repeats a late ping before it counts, and ignores cost differences within the noise of pings;"
                                 + " delay only"),
+                Parameter.flag(
+                        "smoothing-reset",
+                        false,
+                        "with ignore-noise, a ping that is faster by more than the noise replaces the link's cost"),
                 Parameter.duration("keep-alive", "5s", "0s", "1d", "time between keep-alives on a link; 0s for none"),
                 Parameter.duration(
                         "keep-alive-donated", "1s", "0s", "1d", "time between keep-alives on a donated link"),

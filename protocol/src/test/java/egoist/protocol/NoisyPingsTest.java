@@ -1,12 +1,16 @@
 package egoist.protocol;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.protocol.message.Message;
 import egoist.protocol.message.Pong;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Peers on a busy machine, where replies are occasionally some milliseconds late although the links have not changed.
@@ -28,8 +32,9 @@ class NoisyPingsTest {
         }
     }
 
-    private static TinyWorld overlay(boolean ignored, int[] alwaysMicros) {
-        TinyWorld world = new TinyWorld(PEERS, Configs.of(DEGREE, "ignore-noise", ignored, "path-probe", "0s"), 5);
+    private static TinyWorld overlay(boolean ignored, boolean reset, int[] alwaysMicros) {
+        TinyWorld world = new TinyWorld(
+                PEERS, Configs.of(DEGREE, "ignore-noise", ignored, "smoothing-reset", reset, "path-probe", "0s"), 5);
         for (int id = 0; id < PEERS; id++) {
             SplittableRandom random = new SplittableRandom(id);
             int[] always = id == 0 ? alwaysMicros : new int[1];
@@ -54,20 +59,66 @@ class NoisyPingsTest {
         return changes;
     }
 
-    @Test
-    void anOverlayConvergesDespiteLateReplies() {
-        TinyWorld restless = overlay(false, new int[1]);
-        TinyWorld calm = overlay(true, new int[1]);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOverlayConvergesDespiteLateReplies(boolean reset) {
+        TinyWorld restless = overlay(false, false, new int[1]);
+        TinyWorld calm = overlay(true, reset, new int[1]);
         long changed = linksChanged(restless, 900);
         long changedLess = linksChanged(calm, 900);
         assertTrue(4 * changedLess < changed, changedLess + " links changed instead of " + changed);
         assertEquals(1, calm.meanCostMicros() / restless.meanCostMicros(), 0.04, "paths are as good");
     }
 
+    /** Returns an overlay in which every reply has just been up to 30 ms late for three minutes, as under a heavy job. */
+    private static TinyWorld afterABusySpell(boolean reset) {
+        TinyWorld world = new TinyWorld(PEERS, Configs.of(DEGREE, "ignore-noise", true, "smoothing-reset", reset), 5);
+        int[] mostMicros = {30_000};
+        for (int id = 0; id < PEERS; id++) {
+            SplittableRandom random = new SplittableRandom(id);
+            world.lens(id, environment -> new Busy(random, mostMicros, environment));
+        }
+        world.joinAll();
+        world.run(180);
+        mostMicros[0] = 0;
+        return world;
+    }
+
+    /** Makes a peer's pongs appear late by a random time up to a limit that the test changes. */
+    private record Busy(SplittableRandom random, int[] mostMicros, Environment world) implements Lens {
+        @Override
+        public void send(int to, Message message) {
+            world.send(
+                    to,
+                    message instanceof Pong pong
+                            ? new Pong(pong.sentMicros() - random.nextInt(mostMicros[0] + 1), pong.loadThousandths())
+                            : message);
+        }
+    }
+
+    private static int[] costsOfFirstPeer(TinyWorld world) {
+        return IntStream.range(1, PEERS).map(world.peer(0)::linkCost).toArray();
+    }
+
     @Test
-    void aLinkThatIsSlowerFromNowOnCostsMoreAfterASecondPing() {
+    void costsAreRightWithinThreePingPeriodsAfterABusySpell() {
+        TinyWorld reset = afterABusySpell(true);
+        TinyWorld gradual = afterABusySpell(false);
+        reset.run(105);
+        gradual.run(105);
+        int[] soon = costsOfFirstPeer(reset);
+        int[] stillHigh = costsOfFirstPeer(gradual);
+        gradual.run(1800);
+        int[] right = costsOfFirstPeer(gradual);
+        assertArrayEquals(right, soon);
+        assertTrue(IntStream.range(0, right.length).allMatch(i -> stillHigh[i] > right[i] + 500));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLinkThatIsSlowerFromNowOnCostsMoreAfterASecondPing(boolean reset) {
         int[] slower = new int[1];
-        TinyWorld world = overlay(true, slower);
+        TinyWorld world = overlay(true, reset, slower);
         int before = world.peer(1).linkCost(0);
         slower[0] = 200_000;
         world.run(75); // The measured link cost must show the longer delay within two ping periods.

@@ -1,6 +1,8 @@
 package egoist.protocol;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +26,20 @@ class PingNoiseTest {
         noise.missed(20_100, 20_000);
         assertEquals(3 * 100, noise.level());
         assertEquals(NOTICEABLE, noise.noticeable(), "what the metric calls noticeable is the least");
+    }
+
+    @Test
+    void aFastSampleWithinTheJitterDoesNotRestartTheAverage() {
+        PingNoise noise = new PingNoise(PeerRecipe.bestResponse(3)
+                .with("ignore-noise", "true")
+                .with("smoothing-reset", "true")
+                .config());
+        for (int i = 0; i < 32; i++) {
+            noise.missed(20_000 + (i % 2 == 0 ? 1_000 : -1_000), 20_000);
+        }
+        assertFalse(noise.disproves(17_000, 20_000));
+        assertTrue(noise.disproves(16_999, 20_000));
+        assertFalse(noise.disproves(90_000, 20_000));
     }
 
     @Test

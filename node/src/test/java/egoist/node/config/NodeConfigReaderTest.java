@@ -137,6 +137,8 @@ class NodeConfigReaderTest {
                         "2s",
                         "ignore-noise",
                         "true",
+                        "smoothing-reset",
+                        "true",
                         "link-ping",
                         "3s",
                         "decision-pause",
