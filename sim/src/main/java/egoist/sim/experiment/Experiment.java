@@ -15,6 +15,7 @@ import egoist.sim.churn.ChurnEvent;
 import egoist.sim.churn.ChurnRate;
 import egoist.sim.engine.Setting;
 import egoist.sim.engine.internal.ObservedPeers;
+import egoist.sim.experiment.LiveRun.Stage;
 import egoist.sim.game.EpochSample;
 import egoist.sim.game.GameWatch;
 import egoist.sim.game.RewiringLog;
@@ -30,6 +31,7 @@ import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.misbehaviour.Claims;
 import egoist.sim.network.World;
 import egoist.sim.network.internal.PeerWeights;
+import egoist.sim.realtime.internal.Distortion;
 import egoist.sim.realtime.internal.Journals;
 import egoist.sim.realtime.internal.LiveCell;
 import egoist.sim.result.ResultColumn;
@@ -323,16 +325,19 @@ public final class Experiment implements CellRun {
             observations.withViews();
         }
         Observations honest = observations(scenario, cell, shared, metric);
+        List<Measured> baseline = List.of();
         if (!claims.honest()) {
             observations.among(claims, true);
             honest.among(claims, false);
-            try (ObservedPeers twin = drive(scenario, cell, settings.honest(), honest, CellWatch.NONE, stopped)) {
+            try (ObservedPeers twin = drive(scenario, cell, settings.honest(), honest, Stage.BASELINE, stopped)) {
                 if (twin == null) {
                     return null;
                 }
+                baseline = scenario.mode() == Mode.LIVE ? twin.measures() : baseline;
             }
         }
-        try (ObservedPeers simulator = drive(scenario, cell, settings.actual(), observations, watch, stopped)) {
+        Stage stage = claims.honest() ? Stage.ONLY : Stage.AFTER_BASELINE;
+        try (ObservedPeers simulator = drive(scenario, cell, settings.actual(), observations, stage, stopped)) {
             if (simulator == null) {
                 return null;
             }
@@ -358,7 +363,7 @@ public final class Experiment implements CellRun {
                             cell,
                             (double) observations.seen().donatedLinks
                                     / observations.afterWarmup().size()))
-                    .with(simulator.measures())
+                    .with(Distortion.raised(simulator.measures(), baseline))
                     .routed(relays);
             observed = observed.with(RouteCosts.of(scenario, observed, present, shared.seeds, 1, () -> false));
             IntFunction<Overlay> views = claims.honest() ? null : simulator::view;
@@ -373,16 +378,19 @@ public final class Experiment implements CellRun {
     }
 
     /** Runs the peers to the end, simulated or on real nodes. Returns null if the run was stopped. */
-    private static @Nullable ObservedPeers drive(
-            Scenario scenario,
-            Cell cell,
-            Setting setting,
-            Observations seen,
-            CellWatch watch,
-            BooleanSupplier stopped) {
+    private @Nullable ObservedPeers drive(
+            Scenario scenario, Cell cell, Setting setting, Observations seen, Stage stage, BooleanSupplier stopped) {
         return scenario.mode() == Mode.LIVE
-                ? new LiveRun(cell, seen, watch, stopped, scenario.timing().durationMicros()).run(scenario, setting)
-                : new SimulationRun(cell, setting, seen, watch).run(scenario.timing(), stopped);
+                ? new LiveRun(
+                                cell,
+                                stage,
+                                seen,
+                                watch,
+                                stopped,
+                                scenario.timing().durationMicros())
+                        .run(scenario, setting)
+                : new SimulationRun(cell, setting, seen, stage == Stage.BASELINE ? CellWatch.NONE : watch)
+                        .run(scenario.timing(), stopped);
     }
 
     private Observations observations(Scenario scenario, Cell cell, Worlds.Shared shared, Metric metric) {

@@ -15,14 +15,27 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the peers of a cell on real nodes, reporting to a {@link CellWatch}. */
-record LiveRun(Cell cell, Observations observations, CellWatch watch, BooleanSupplier stopped, long durationMicros)
+record LiveRun(
+        Cell cell,
+        Stage stage,
+        Observations observations,
+        CellWatch watch,
+        BooleanSupplier stopped,
+        long durationMicros)
         implements LiveDriver.Watcher {
+
+    /** The place of a run in its cell. With misbehaviour, a cell first runs with honest peers for comparison. */
+    enum Stage {
+        ONLY,
+        BASELINE,
+        AFTER_BASELINE
+    }
 
     /** Returns the peers at the end, or null if the run was stopped. Only a finished run leaves journals. */
     @Nullable
     ObservedPeers run(Scenario scenario, Setting setting) {
         try {
-            Path kept = watch.journals(cell);
+            Path kept = stage == Stage.BASELINE ? null : watch.journals(cell);
             Journals journals = new Journals(kept == null ? Files.createTempDirectory("egoist-live") : kept);
             journals.delete();
             Files.createDirectories(journals.folder());
@@ -46,7 +59,8 @@ record LiveRun(Cell cell, Observations observations, CellWatch watch, BooleanSup
 
     @Override
     public boolean advanced(long nowMicros) {
-        watch.ranLive(cell, nowMicros, durationMicros);
+        long beforeMicros = stage == Stage.AFTER_BASELINE ? durationMicros : 0;
+        watch.ranLive(cell, beforeMicros + nowMicros, stage == Stage.ONLY ? durationMicros : 2 * durationMicros);
         return !stopped.getAsBoolean();
     }
 

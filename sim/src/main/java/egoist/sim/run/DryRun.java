@@ -6,10 +6,13 @@ import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.MemoryEstimate;
 import egoist.sim.experiment.TimeEstimate;
+import egoist.sim.realtime.internal.LiveModule;
 import egoist.sim.run.internal.LivePlan;
 import egoist.sim.scenario.ScenarioCodes;
 import egoist.sim.store.CellKeys;
 import egoist.sim.store.CellStore;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,8 +57,9 @@ public record DryRun(
             Grid grid, List<Cell> cells, CellKeys keys, Path directory, boolean force, Engine engine, long heapBytes) {
         CellStore store = CellStore.existing(directory);
         int[] twins = grid.twins(cells);
+        List<String> outdated = force ? List.of() : outdated(store, LivePlan.keys(grid, cells, keys));
         List<Cell> left = cells.stream()
-                .filter(cell -> force || !store.has(keys.key(cell)))
+                .filter(cell -> force || !store.has(keys.key(cell)) || outdated.contains(keys.key(cell)))
                 .toList();
         List<Cell> run = left.stream()
                 .filter(cell -> twins[cell.index()] == cell.index())
@@ -71,6 +75,14 @@ public record DryRun(
                 engine,
                 heapBytes,
                 live.cells().isEmpty() ? null : live);
+    }
+
+    private static List<String> outdated(CellStore store, List<String> liveKeys) {
+        try {
+            return store.ranOnOtherNodes(LiveModule::driver, liveKeys);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /**

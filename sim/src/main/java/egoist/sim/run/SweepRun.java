@@ -132,10 +132,13 @@ public final class SweepRun {
     private void round() throws IOException {
         int columns = Integer.getInteger("egoist.terminal", 0);
         int[] twins = grid.twins(cells);
-        int outdated = folder.store().forgetOtherNodes(LiveModule::driver, liveKeys(cells));
-        if (outdated > 0 && !quiet) {
+        List<String> outdated = folder.store().ranOnOtherNodes(LiveModule::driver, LivePlan.keys(grid, cells, keys));
+        for (String key : outdated) {
+            folder.store().forget(key);
+        }
+        if (!outdated.isEmpty() && !quiet) {
             err.println("note: the node's code has changed, so "
-                    + (outdated == 1 ? "1 live cell runs" : outdated + " live cells run") + " again");
+                    + (outdated.size() == 1 ? "1 live cell runs" : outdated.size() + " live cells run") + " again");
             err.flush();
         }
         List<Cell> toRun = cells.stream()
@@ -145,7 +148,7 @@ public final class SweepRun {
         LivePlan live = new LivePlan(grid, toRun, engine.liveAtOnce());
         if (!live.cells().isEmpty()) {
             // In a clone this may start a build, which should fail before any cell has run, and not disturb one.
-            folder.store().runOn(LiveModule.driver(), liveKeys(toRun));
+            folder.store().runOn(LiveModule.driver(), LivePlan.keys(grid, toRun, keys));
         }
         TimeLeft timeLeft = new TimeLeft(grid, toRun, live.cells().isEmpty() ? engine.atOnceInAll() : live.atOnce());
         try (Progress progress = new Progress(err, cells.size(), timeLeft, quiet, columns)) {
@@ -153,14 +156,6 @@ public final class SweepRun {
             Engine.Work work = new Engine.Work(spec, grid, cells, twins, folder.store(), keys, watch);
             complete = engine.run(work, folder.begin(progress::done, failFast ? engine::stop : () -> {}));
         }
-    }
-
-    private List<String> liveKeys(List<Cell> among) {
-        return among.stream()
-                .filter(cell -> LivePlan.isLive(grid, cell))
-                .map(keys::key)
-                .distinct()
-                .toList();
     }
 
     private void noteWide(SeedsUntil until) {

@@ -13,6 +13,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -117,22 +118,21 @@ public final class CellStore {
     }
 
     /**
-     * Forgets those of the finished live cells that ran on other code than the driver's, and returns their number. The
-     * driver is only requested if there is a cell to check.
+     * Returns those of the finished live cells that ran on other code than the driver's. The driver is only requested if
+     * there is a cell to check.
      */
-    public int forgetOtherNodes(Supplier<LiveDriver> driver, List<String> keys) throws IOException {
+    public List<String> ranOnOtherNodes(Supplier<LiveDriver> driver, List<String> keys) throws IOException {
         List<String> known = keys.stream()
                 .filter(key -> has(key) && Files.exists(nodeBuild(key)))
                 .toList();
         byte[] build = (known.isEmpty() ? "" : Build.ofNodes(driver.get())).getBytes(StandardCharsets.UTF_8);
-        int forgotten = 0;
+        List<String> outdated = new ArrayList<>();
         for (String key : known) {
             if (!Arrays.equals(Files.readAllBytes(nodeBuild(key)), build)) {
-                forget(key);
-                forgotten++;
+                outdated.add(key);
             }
         }
-        return forgotten;
+        return outdated;
     }
 
     private Path nodeBuild(String key) {

@@ -36,6 +36,20 @@ public record Distortion(double timerMillis, double worstTimerMillis, double del
                 value(measures, DELAYS, "share"));
     }
 
+    /**
+     * Returns a cell's measures with the worse distortion of its two runs, because its results also depend on the
+     * honest run with which they are compared.
+     */
+    public static List<Measured> raised(List<Measured> measures, List<Measured> honestRun) {
+        return measures.stream()
+                .map(own -> {
+                    boolean distortion = own.name().equals(TIMERS) || own.name().equals(DELAYS);
+                    double other = distortion ? value(honestRun, own.name(), own.at()) : Double.NaN;
+                    return other > own.value() ? new Measured(own.name(), own.at(), other) : own;
+                })
+                .toList();
+    }
+
     private static double value(List<Measured> measures, String name, String at) {
         return measures.stream()
                 .filter(each -> each.name().equals(name) && each.at().equals(at))

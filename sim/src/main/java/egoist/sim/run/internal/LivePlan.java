@@ -10,6 +10,7 @@ import egoist.sim.run.internal.LiveNeeds.Resource;
 import egoist.sim.scenario.Mode;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.ScenarioCodes;
+import egoist.sim.store.CellKeys;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collections;
@@ -63,6 +64,15 @@ public final class LivePlan {
 
     public static boolean isLive(Grid grid, Cell cell) {
         return grid.scenario(cell).mode() == Mode.LIVE;
+    }
+
+    /** Returns the distinct keys of the live cells among {@code cells}. */
+    public static List<String> keys(Grid grid, List<Cell> cells, CellKeys keys) {
+        return cells.stream()
+                .filter(cell -> isLive(grid, cell))
+                .map(keys::key)
+                .distinct()
+                .toList();
     }
 
     public List<Cell> cells() {

@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.sim.measure.Measured;
 import egoist.sim.realtime.internal.Distortion;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
@@ -47,5 +50,17 @@ class DistortionMeterTest {
         assertEquals(9000, distortion.worstTimerMillis(), 1e-9);
         assertTrue(distortion.exceedsBounds());
         assertEquals(distortion, Distortion.in(distortion.measures()));
+    }
+
+    @Test
+    void aDistortedHonestRunDistortsItsCell() {
+        Measured other = new Measured("node-rejections", "udp-rate", 1);
+        List<Measured> own = new ArrayList<>(new Distortion(2, 30, 0.5, 0.01).measures());
+        own.add(other);
+        List<Measured> honest = new ArrayList<>(new Distortion(80, 20, 0.4, 0.05).measures());
+        honest.add(new Measured(other.name(), other.at(), 9));
+        List<Measured> raised = Distortion.raised(own, honest);
+        assertEquals(new Distortion(80, 30, 0.5, 0.05), Distortion.in(raised));
+        assertTrue(raised.contains(other));
     }
 }

@@ -73,6 +73,7 @@ class LiveCellTest {
                 Files.newDirectoryStream(study.results().resolve("cells"), "*.nodes")) {
             Files.writeString(builds.iterator().next(), "another build");
         }
+        assertTrue(study.run(0, "--shard", "1/1", "--dry-run").contains("0 of them finished"));
         String output = study.run(0, "--shard", "1/1");
         assertTrue(output.contains("the node's code has changed, so 1 live cell runs again"), output);
 
