@@ -16,8 +16,9 @@ seeds: 5
 seed: 1
 speed-up: 10
 join-over: 30s
-warmup: 6m
-duration: 11m
+# Real nodes start slowly, because each link needs a TLS handshake. The last five minutes hold one refresh of every announcement.
+warmup: 10m
+duration: 15m
 sample: 15s
 network:
   latency: {model: matrix, data: planetlab}
