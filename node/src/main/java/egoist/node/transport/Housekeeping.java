@@ -3,6 +3,7 @@ package egoist.node.transport;
 import egoist.node.FileTrouble;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * The transport's periodic work, once a second: saves the known nodes, reloads secrets, checks the machine's addresses
@@ -26,7 +27,7 @@ final class Housekeeping {
     private final StoredReach storedReach;
     private int rounds;
 
-    private interface FileWork {
+    interface FileWork {
         void run() throws IOException;
     }
 
@@ -65,10 +66,16 @@ final class Housekeeping {
 
     /** Runs a file operation and reports its failure, so that one unusable file does not stop the remaining work. */
     private void attempt(FileWork work) {
+        failureOf(work).ifPresent(problem -> context.refuse("", LinkContext.FILE, problem));
+    }
+
+    /** Runs a file operation. A node that stops interrupts it, which says nothing about the file. */
+    static Optional<String> failureOf(FileWork work) {
         try {
             work.run();
+            return Optional.empty();
         } catch (IOException e) {
-            context.refuse("", LinkContext.FILE, FileTrouble.text(e));
+            return Thread.currentThread().isInterrupted() ? Optional.empty() : Optional.of(FileTrouble.text(e));
         }
     }
 }
