@@ -10,7 +10,7 @@ import java.util.Map;
 /**
  * Estimates what the nodes of a live cell need. The constants are rough figures for best response on Linux.
  *
- * @param links the number of directed links for each peer
+ * @param links the number of links that a peer opens
  */
 record LiveNeeds(Scenario scenario, int peers, int links) {
     /** The share of the processors that nodes may use on average. Beyond it, their bursts delay each other's pings. */
@@ -28,10 +28,12 @@ record LiveNeeds(Scenario scenario, int peers, int links) {
     private static final double THREAD_BYTES = 120e3;
 
     private static final double NODE_CPU = 1e-3;
-    private static final double MESSAGE_CPU_SECONDS = 150e-6;
+    private static final double MESSAGE_CPU_SECONDS = 250e-6;
     private static final double SIGNATURE_CPU_SECONDS = 200e-6;
     /** The announcements of a peer in an epoch while the overlay still changes. */
     private static final double ANNOUNCEMENTS = 0.5;
+    /** The same under churn, with an allowance for the handshakes of the new links. */
+    private static final double CHURN_ANNOUNCEMENTS = 1.5;
 
     /** Something that limits the number of nodes. */
     enum Resource {
@@ -76,7 +78,7 @@ record LiveNeeds(Scenario scenario, int peers, int links) {
         double announcements = peers
                 * (protocol.choice("announce").equals("periodic")
                         ? rate("announce-period")
-                        : ANNOUNCEMENTS * rate("epoch") + rate("refresh"));
+                        : (hasChurn() ? CHURN_ANNOUNCEMENTS : ANNOUNCEMENTS) * rate("epoch") + rate("refresh"));
         double messages = 2 * pings + partners * (rate("keep-alive") + announcements) + 4 * rate("path-probe");
         return peers
                 * (NODE_CPU
@@ -99,6 +101,11 @@ record LiveNeeds(Scenario scenario, int peers, int links) {
         double seconds =
                 Math.min(load.limits().retentionMicros(), scenario.timing().durationMicros()) / 1e6;
         return Math.min((double) load.limits().totalBytes(), load.rate() * seconds * (load.bytes() + BATCH_HEAP_BYTES));
+    }
+
+    private boolean hasChurn() {
+        return !scenario.setting("churn.model").equals("none")
+                || scenario.groups().all().stream().anyMatch(group -> group.churn() != null);
     }
 
     private double rate(String period) {

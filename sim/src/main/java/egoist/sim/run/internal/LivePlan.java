@@ -17,10 +17,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.PriorityQueue;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -30,15 +27,16 @@ public final class LivePlan {
     /** The parts into which the machine's room is divided. */
     private static final int PARTS = 1000;
 
-    /** The time that the keys, nodes and first handshakes of a cell take for each peer. Cells start this far apart. */
+    /** The time that creating the keys and nodes of a cell takes for each peer. */
     private static final double START_SECONDS = 0.1;
+
+    /** The CPU time of a peer's start and first handshakes. A cell starts when the previous one has had that time. */
+    private static final double JOIN_CPU_SECONDS = 0.25;
 
     private static final double REHEARSAL_SECONDS = 8;
 
     /** Up to this many nodes in all start with less work than a rehearsal would take. */
     private static final int FEW_NODES = 4;
-
-    private static final long POLL_MILLIS = 100;
 
     private final Grid grid;
     private final List<Cell> cells;
@@ -107,23 +105,31 @@ public final class LivePlan {
         return (twice ? 2 : 1) * (scenario.timing().durationMicros() / 1e6 + START_SECONDS * cell.peers());
     }
 
+    /** Handshakes leave one processor to the pings. */
+    private double joinSeconds(Cell cell) {
+        return JOIN_CPU_SECONDS * cell.peers() / Math.max(1, room.cores() - 1);
+    }
+
     /** Returns the real time from the start of the first cell to the end of the last. */
     public double seconds() {
-        record Running(double until, int parts) {}
-        PriorityQueue<Running> running = new PriorityQueue<>(Comparator.comparingDouble(Running::until));
+        int running = 0;
         int atOnce = atOnce();
         int free = PARTS;
         double now = rehearses() ? REHEARSAL_SECONDS : 0;
+        double firstEnd = Double.MAX_VALUE;
         double end = 0;
         for (Cell cell : cells) {
-            while (free < parts(cell) || running.size() == atOnce) {
-                now = Math.max(now, running.element().until);
-                free += running.remove().parts;
+            if (free < parts(cell) || running == atOnce || now >= firstEnd) {
+                now = end;
+                firstEnd = Double.MAX_VALUE;
+                free = PARTS;
+                running = 0;
             }
             free -= parts(cell);
-            running.add(new Running(now + seconds(cell), parts(cell)));
+            running++;
+            firstEnd = Math.min(firstEnd, now + seconds(cell));
             end = Math.max(end, now + seconds(cell));
-            now += START_SECONDS * cell.peers();
+            now += joinSeconds(cell);
         }
         return end;
     }
@@ -162,22 +168,22 @@ public final class LivePlan {
         }
     }
 
-    /** Returns a run in which each live cell first waits until its nodes fit and the previous cell's have started. */
+    /** Returns a run in which each live cell first waits for its turn; see {@link LiveWaves}. */
     public CellRun admitting(CellRun run) {
         Set<Cell> planned = new HashSet<>(cells);
-        Admission admission = new Admission();
+        LiveWaves waves = new LiveWaves(PARTS);
         return (cell, stopped) -> {
             if (!planned.contains(cell)) {
                 return run.run(cell, stopped);
             }
             rehearse(stopped);
-            if (!admission.enter(parts(cell), START_SECONDS * cell.peers(), stopped)) {
+            if (!waves.enter(parts(cell), joinSeconds(cell), stopped)) {
                 return null;
             }
             try {
                 return run.run(cell, stopped);
             } finally {
-                admission.free.release(parts(cell));
+                waves.leave(parts(cell));
             }
         };
     }
@@ -193,32 +199,6 @@ public final class LivePlan {
             }
         } catch (IOException e) {
             throw new IllegalArgumentException("a node cannot start: " + e.getMessage(), e);
-        }
-    }
-
-    /** Lets one cell at a time take its parts of the machine. */
-    private static final class Admission {
-        private final Semaphore free = new Semaphore(PARTS);
-        private double pauseSeconds;
-
-        /** Returns false if the run was stopped meanwhile. */
-        synchronized boolean enter(int parts, double startSeconds, BooleanSupplier stopped) {
-            try {
-                boolean taken = false;
-                while (!taken && !stopped.getAsBoolean()) {
-                    if (pauseSeconds > 0 && free.availablePermits() < PARTS) {
-                        Thread.sleep(POLL_MILLIS);
-                        pauseSeconds -= POLL_MILLIS / 1e3;
-                    } else {
-                        taken = free.tryAcquire(parts, POLL_MILLIS, TimeUnit.MILLISECONDS);
-                    }
-                }
-                pauseSeconds = startSeconds;
-                return taken;
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return false;
-            }
         }
     }
 }

@@ -73,13 +73,36 @@ class LivePlanTest {
     @Test
     void cellsRunAtOnceAsFarAsTheyFit() {
         assertEquals(3, plan(LAPTOP, 9).atOnce());
-        assertEquals(600, plan(LAPTOP, 9).seconds(), 10);
+        assertEquals(610.4, plan(LAPTOP, 9).seconds(), 0.1, "the rehearsal, two pauses and a cell");
         assertEquals(1800, plan(LAPTOP, 1).seconds(), 10);
         assertFalse(plan(LAPTOP, 9).overloads());
         LivePlan large = plan(LAPTOP, 9, "peers=200", "speed-up=10");
         assertEquals(1, large.atOnce());
         assertTrue(large.overloads() && large.fit().endsWith("200 do not fit"), large.fit());
         large.check();
+    }
+
+    @Test
+    void fewerCellsRunAtOnceUnderChurn() {
+        assertEquals(3, plan(LAPTOP, 9, "peers=20", "speed-up=10").atOnce());
+        assertEquals(
+                2,
+                plan(LAPTOP, 9, "peers=20", "speed-up=10", "churn=exponential").atOnce());
+    }
+
+    @Test
+    void noCellStartsWhileOthersJoinOrEnd() {
+        LiveWaves waves = new LiveWaves(2);
+        assertTrue(waves.tryEnter(1, false));
+        assertFalse(waves.tryEnter(1, true), "the first cell's nodes are joining");
+        assertTrue(waves.tryEnter(1, false));
+        assertFalse(waves.tryEnter(1, false), "no room");
+        waves.leave(1);
+        assertFalse(waves.tryEnter(1, false), "the second cell is being measured");
+        assertFalse(waves.enter(1, 0, () -> true));
+        waves.leave(1);
+        assertTrue(waves.enter(1, 0, () -> false));
+        assertTrue(waves.enter(1, 0, () -> false));
     }
 
     @Test
