@@ -10,6 +10,7 @@ import egoist.protocol.metric.SmoothedCosts;
 import egoist.protocol.metric.Smoothing;
 import egoist.protocol.overlay.IdSet;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Measures this peer's link to each member. It pings every member once per period, spread over the period, smooths the
@@ -50,6 +51,7 @@ final class LinkProber {
     private final LocalHealth health;
     private final LossMonitor losses;
     private final PingNoise noise;
+    private final @Nullable SteadyCosts steady;
 
     private int extraCursor;
     private long checkedTicks;
@@ -73,6 +75,7 @@ final class LinkProber {
         this.health = new LocalHealth(schedule.maxPatience(), config.timeoutMicros());
         this.losses = new LossMonitor(context, links, restarts, membership, health);
         this.noise = new PingNoise(context.config());
+        this.steady = context.config().ignoresNoise() && config.steadyCosts() ? new SteadyCosts(noise) : null;
         this.extraCursor = random.nextInt(1 << 16);
         this.foreseen = new ForeseenPings(Math.min(tickMicros, config.timeoutMicros()));
         this.predictsPings = ForeseenPings.possible(context.config());
@@ -106,7 +109,15 @@ final class LinkProber {
      */
     int cost(int to) {
         applyPrediction(to);
-        int state = costs.get(to);
+        return cost(to, costs.get(to));
+    }
+
+    /** Returns the {@link #cost} for decisions and announcements, which ignores changes within the noise. */
+    int steadyCost(int to) {
+        return steady == null || costs.get(to) == Smoothing.NONE ? cost(to) : cost(to, steady.state(to));
+    }
+
+    private int cost(int to, int state) {
         if (state == Smoothing.NONE) {
             return PathAlgebra.NO_LINK;
         }
@@ -440,6 +451,9 @@ final class LinkProber {
                 anew ? Smoothing.NONE : before,
                 Math.min(sample, metric.algebra().mostOfLink()));
         costs.set(id, state, membership.ids());
+        if (steady != null) {
+            steady.follow(id, state, before == Smoothing.NONE, membership.ids());
+        }
         return before == Smoothing.NONE;
     }
 }

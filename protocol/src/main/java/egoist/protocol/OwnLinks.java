@@ -169,7 +169,7 @@ final class OwnLinks {
         boolean[] donated = new boolean[wiring.size()];
         int count = 0;
         for (int i = 0; i < wiring.size(); i++) {
-            int cost = prober.cost(wiring.neighbour(i));
+            int cost = prober.steadyCost(wiring.neighbour(i));
             if (cost != PathAlgebra.NO_LINK) {
                 neighbours[count] = wiring.neighbour(i);
                 costs[count] = cost;

@@ -118,6 +118,8 @@ public record PeerConfig(
      *     it is suspected again every few seconds
      * @param smoothingReset whether, with {@code ignoreNoise}, a sample that is below the link's cost by more than the
      *     noise restarts the moving average
+     * @param steadyCosts whether, with {@code ignoreNoise}, decisions and announcements keep using a link's cost until
+     *     the moving average has moved by more than the noise
      */
     public record Probing(
             long periodMicros,
@@ -130,8 +132,9 @@ public record PeerConfig(
             int patience,
             boolean ignoreNoise,
             boolean distantMembers,
-            boolean smoothingReset) {
-        /** Creates ping settings with {@code smoothingReset} set to false. */
+            boolean smoothingReset,
+            boolean steadyCosts) {
+        /** Creates ping settings with {@code smoothingReset} and {@code steadyCosts} set to false. */
         public Probing(
                 long periodMicros,
                 long timeoutMicros,
@@ -154,6 +157,7 @@ public record PeerConfig(
                     patience,
                     ignoreNoise,
                     distantMembers,
+                    false,
                     false);
         }
 
@@ -473,7 +477,8 @@ public record PeerConfig(
                 protocol.integer("patience"),
                 protocol.flag("ignore-noise"),
                 protocol.flag("distant-members"),
-                protocol.flag("smoothing-reset"));
+                protocol.flag("smoothing-reset"),
+                protocol.flag("steady-costs"));
         if (probing.periodMicros > 0 && probing.timeoutMicros > probing.periodMicros) {
             throw new IllegalArgumentException("'ping-timeout' must not be longer than 'ping'");
         }

@@ -22,6 +22,8 @@ final class ProtocolKeys {
             "ignore-noise",
             "true",
             "smoothing-reset",
+            "true",
+            "steady-costs",
             "true");
 
     private ProtocolKeys() {}
@@ -83,6 +85,10 @@ final class ProtocolKeys {
                         "smoothing-reset",
                         false,
                         "with ignore-noise, a ping that is faster by more than the noise replaces the link's cost"),
+                Parameter.flag(
+                        "steady-costs",
+                        false,
+                        "with ignore-noise, policies see a link's cost change only by more than the noise and 1 %"),
                 Parameter.duration("keep-alive", "5s", "0s", "1d", "time between keep-alives on a link; 0s for none"),
                 Parameter.duration(
                         "keep-alive-donated", "1s", "0s", "1d", "time between keep-alives on a donated link"),

@@ -133,7 +133,7 @@ final class View {
      */
     private int linkCost(int member) {
         PeerConfig.Coordinates coordinates = config.coordinates();
-        int measured = prober.cost(member);
+        int measured = prober.steadyCost(member);
         boolean predicts = coordinates.decides() || coordinates.filter() > 0;
         if (!predicts || (measured != NO_LINK && !coordinates.decides())) {
             return measured;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.protocol.message.Message;
 import egoist.protocol.message.Pong;
+import egoist.protocol.policy.KClosest;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -94,6 +95,48 @@ class NoisyPingsTest {
                             ? new Pong(pong.sentMicros() - random.nextInt(mostMicros[0] + 1), pong.loadThousandths())
                             : message);
         }
+    }
+
+    /** Returns a settled overlay of peers that link to their nearest, with replies that are always up to 8 ms late. */
+    private static TinyWorld jittery(boolean steady) {
+        TinyWorld world = new TinyWorld(
+                PEERS, Configs.of(2 * DEGREE, new KClosest(), "ignore-noise", true, "steady-costs", steady), 5);
+        for (int id = 0; id < PEERS; id++) {
+            SplittableRandom random = new SplittableRandom(id);
+            world.lens(id, environment -> new Busy(random, new int[] {8_000}, environment));
+        }
+        world.joinAll();
+        world.run(600);
+        return world;
+    }
+
+    @Test
+    void aPolicyThatEvaluatesNoPathsComesToRestWithSteadyCosts() {
+        TinyWorld restless = jittery(false);
+        TinyWorld calm = jittery(true);
+        long changed = linksChanged(restless, 1800);
+        long changedLess = linksChanged(calm, 1800);
+        assertTrue(10 * changedLess < changed, changedLess + " links changed instead of " + changed);
+        assertEquals(1, calm.meanCostMicros() / restless.meanCostMicros(), 0.02, "paths are as good");
+    }
+
+    @Test
+    void aSteadyCostIgnoresASmallChangeAndFollowsALargeOne() {
+        TinyWorld world = new TinyWorld(PEERS, Configs.of(DEGREE, "ignore-noise", true, "steady-costs", true), 5);
+        int[] mostMicros = {0};
+        world.lens(0, environment -> new Busy(new SplittableRandom(0), mostMicros, environment));
+        world.joinAll();
+        world.run(120);
+        Peer peer = world.peer(1);
+        int before = peer.linkCost(0);
+        mostMicros[0] = before / 100;
+        world.run(300);
+        assertTrue(peer.linkCost(0) > before, "observers see the moving average");
+        assertEquals(before, peer.problem().linkCosts()[0]);
+        mostMicros[0] = before;
+        world.run(300);
+        assertTrue(peer.linkCost(0) > 1.1 * before);
+        assertEquals(peer.linkCost(0), peer.problem().linkCosts()[0], peer.linkCost(0) / 100.0);
     }
 
     private static int[] costsOfFirstPeer(TinyWorld world) {

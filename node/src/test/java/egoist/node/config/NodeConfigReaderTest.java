@@ -128,27 +128,18 @@ class NodeConfigReaderTest {
                 .orThrow();
         assertEquals(4, config.recipe().degree());
         assertEquals(
-                Map.of(
-                        "epoch",
-                        "9s",
-                        "path-probe",
-                        "10s",
-                        "drain",
-                        "2s",
-                        "ignore-noise",
-                        "true",
-                        "smoothing-reset",
-                        "true",
-                        "link-ping",
-                        "3s",
-                        "decision-pause",
-                        "200ms",
-                        "epoch-jitter",
-                        "0.1",
-                        "ping",
-                        "8s",
-                        "repair",
-                        "immediate"),
+                Map.ofEntries(
+                        Map.entry("epoch", "9s"),
+                        Map.entry("path-probe", "10s"),
+                        Map.entry("drain", "2s"),
+                        Map.entry("ignore-noise", "true"),
+                        Map.entry("smoothing-reset", "true"),
+                        Map.entry("steady-costs", "true"),
+                        Map.entry("link-ping", "3s"),
+                        Map.entry("decision-pause", "200ms"),
+                        Map.entry("epoch-jitter", "0.1"),
+                        Map.entry("ping", "8s"),
+                        Map.entry("repair", "immediate")),
                 config.recipe().protocol());
         assertEquals(1, config.listen().port());
         Map<String, String> origins = config.settings().stream()

@@ -202,9 +202,13 @@ final class UnusedRules {
         unless(
                 hasMetric("delay"),
                 "a run without the metric delay",
-                "protocol.(link-ping|ignore-noise|smoothing-reset|path-probe|path-memory)",
+                "protocol.(link-ping|ignore-noise|smoothing-reset|steady-costs|path-probe|path-memory)",
                 "");
-        unless(is("protocol.ignore-noise", "true"), "a run without 'ignore-noise'", "protocol.smoothing-reset", "");
+        unless(
+                is("protocol.ignore-noise", "true"),
+                "a run without 'ignore-noise'",
+                "protocol.(smoothing-reset|steady-costs)",
+                "");
         boolean probes = Durations.micros(values.getOrDefault("protocol.path-probe", "0s")) > 0;
         unless(probes, "a run without 'path-probe'", "protocol.path-memory", "");
     }
