@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.cli.UserError;
+import egoist.protocol.PeerConfig;
 import egoist.sim.cli.SimCli;
 import egoist.sim.report.Summary;
 import egoist.sim.report.results.ResultFolder;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
@@ -44,6 +46,7 @@ class RecorderTest {
         List<Integer> hidden = List.of();
         String policy = "best-response";
         String metric = "delay";
+        final Map<String, String> defaults = new TreeMap<>(PeerConfig.nodeDefaults());
         long lastCrashesAt = Long.MAX_VALUE;
         boolean lastIsLinked = true;
         int skew;
@@ -75,15 +78,7 @@ class RecorderTest {
                                     Map.of(
                                             "id", id(0), "name", "a", "overlay", "lab", "ready", true, "metric", metric,
                                             "k", 2, "policy", policy);
-                                case "/v1/config" ->
-                                    Map.of(
-                                            "settings",
-                                            List.of(
-                                                    setting("policy.policy", policy),
-                                                    setting("protocol.epoch", "2s"),
-                                                    setting("protocol.ping", "3s"),
-                                                    setting("protocol.repair", "immediate"),
-                                                    setting("protocol.of-a-later-version", "1")));
+                                case "/v1/config" -> Map.of("settings", settings());
                                 // Listed against the order of their ids, by which a recording must number them.
                                 case "/v1/members" -> Map.of("members", each(4, i -> member(3 - i)));
                                 case "/v1/lsdb" ->
@@ -95,6 +90,16 @@ class RecorderTest {
                                                     "members",
                                                     each(alive(), i -> Map.of("id", id(i), "costs", costs(i))));
                             });
+        }
+
+        private List<Object> settings() {
+            List<Object> settings = new ArrayList<>(List.of(
+                    setting("policy.policy", policy),
+                    setting("protocol.epoch", "2s"),
+                    setting("protocol.ping", "3s"),
+                    setting("protocol.of-a-later-version", "1")));
+            defaults.forEach((key, value) -> settings.add(setting("protocol." + key, value)));
+            return settings;
         }
 
         private int alive() {
@@ -179,6 +184,14 @@ class RecorderTest {
                         .filter(row -> row.policy().equals(policy))
                         .findFirst()
                         .orElseThrow();
+    }
+
+    @Test
+    void aMemberOfAnEarlierVersionIsSimulatedWithoutTheNewerSettings() throws IOException {
+        overlay.defaults.keySet().removeAll(List.of("smoothing-reset", "steady-costs"));
+        record(10, Recorder.End.COMPLETE);
+        String scenario = Files.readString(folder.resolve("real/scenario.yaml"));
+        assertTrue(scenario.contains("  smoothing-reset: false\n  steady-costs: false\n"), scenario);
     }
 
     @Test
