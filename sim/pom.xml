@@ -138,7 +138,7 @@
         <executions>
           <execution>
             <id>charts</id>
-            <phase>prepare-package</phase>
+            <phase>process-classes</phase><!-- before the tests, because those of the modules above write reports too -->
             <goals>
               <goal>unpack-dependencies</goal>
             </goals>
