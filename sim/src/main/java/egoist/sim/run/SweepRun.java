@@ -150,7 +150,7 @@ public final class SweepRun {
             // In a clone this may start a build, which should fail before any cell has run, and not disturb one.
             folder.store().runOn(LiveModule.driver(), LivePlan.keys(grid, toRun, keys));
         }
-        TimeLeft timeLeft = new TimeLeft(grid, toRun, live.cells().isEmpty() ? engine.atOnceInAll() : live.atOnce());
+        TimeLeft timeLeft = new TimeLeft(grid, toRun, engine.atOnceInAll(), live);
         try (Progress progress = new Progress(err, cells.size(), timeLeft, quiet, columns)) {
             CellWatch watch = new RunWatch(progress, speed, folder.store(), keys, err, checkpointSeconds);
             Engine.Work work = new Engine.Work(spec, grid, cells, twins, folder.store(), keys, watch);

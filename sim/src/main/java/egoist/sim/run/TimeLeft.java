@@ -4,6 +4,7 @@ import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.TimeEstimate;
+import egoist.sim.run.internal.LivePlan;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -13,7 +14,8 @@ import java.util.Set;
 
 /**
  * Estimates the remaining time of a run. Running cells are extrapolated from their progress, and waiting cells from
- * similar cells that are running or finished. Times are in seconds since the start of the run. Thread-safe.
+ * similar cells that are running or finished. Live cells take the real time that their plan gives. Times are in
+ * seconds since the start of the run. Thread-safe.
  *
  * @hidden
  */
@@ -30,6 +32,10 @@ public final class TimeLeft {
     private final Set<Cell> waiting;
     private final Map<Cell, CellProgress> underway = new LinkedHashMap<>();
     private final Map<Cell, Double> took = new LinkedHashMap<>();
+    private final Set<Cell> liveWaiting;
+    private final double[] liveSecondsLeft;
+    private int liveStarted;
+    private double lastLiveStart;
 
     /**
      * The progress of a running cell: its start time, the share of work done then (above 0 after a checkpoint), and
@@ -61,9 +67,17 @@ public final class TimeLeft {
      * @param atOnce how many cells run concurrently
      */
     public TimeLeft(Grid grid, Collection<Cell> toRun, int atOnce) {
+        this(grid, toRun, atOnce, new LivePlan(grid, List.of(), 1));
+    }
+
+    /** Creates an estimate for a run whose live cells follow the simulated ones. */
+    TimeLeft(Grid grid, Collection<Cell> toRun, int atOnce, LivePlan live) {
         this.grid = grid;
         this.atOnce = atOnce;
         this.waiting = new LinkedHashSet<>(toRun);
+        this.liveWaiting = new LinkedHashSet<>(live.cells());
+        this.liveSecondsLeft = live.secondsLeft();
+        waiting.removeAll(liveWaiting);
     }
 
     /** Records the run time of a finished cell whose start was not reported. */
@@ -75,6 +89,10 @@ public final class TimeLeft {
     public synchronized void began(Cell cell, double now) {
         waiting.remove(cell);
         underway.put(cell, new CellProgress(now));
+        if (liveWaiting.remove(cell)) {
+            liveStarted++;
+            lastLiveStart = now;
+        }
     }
 
     /** Records the share of its work, from 0 to 1, that a running cell has done. */
@@ -120,6 +138,14 @@ public final class TimeLeft {
 
     /** Returns the estimated remaining seconds, or NaN if there is no basis for an estimate yet. */
     public synchronized double seconds(double now) {
+        if (liveStarted > 0) {
+            return Math.max(0, liveSecondsLeft[liveStarted] - (now - lastLiveStart));
+        }
+        double simulated = simulatedSeconds(now);
+        return liveWaiting.isEmpty() ? simulated : (Double.isNaN(simulated) ? 0 : simulated) + liveSecondsLeft[0];
+    }
+
+    private double simulatedSeconds(double now) {
         Map<Cell, Double> known = new LinkedHashMap<>(took);
         double longest = 0;
         double work = 0;

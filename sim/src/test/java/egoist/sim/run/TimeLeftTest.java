@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
+import egoist.sim.run.internal.LivePlan;
 import egoist.sim.scenario.ScenarioReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,6 +54,30 @@ class TimeLeftTest {
         for (double share : shares) {
             left.at(cell, share);
         }
+    }
+
+    @Test
+    void liveCellsTakeTheirPlannedTimeAfterTheSimulatedOnes() {
+        List<String> settings =
+                List.of("mode=protocol,live", "peers=10", "policies=k-random", "seeds=2", "warmup=0s", "duration=99s");
+        Grid modes = Grid.of(new ScenarioReader()
+                .readSweep(folder.resolve("s.yaml"), settings)
+                .orThrow());
+        List<Cell> cells = modes.cells();
+        TimeLeft left = new TimeLeft(modes, cells, 1, new LivePlan(modes, cells, 1));
+        assertEquals(208, left.seconds(0), 1e-6, "the rehearsal, and two cells with a second to start each");
+        left.ran(cells.get(0), 5);
+        assertEquals(213, left.seconds(5), 1e-6);
+        left.ran(cells.get(1), 5);
+
+        left.began(cells.get(2), 20);
+        left.at(cells.get(2), 0);
+        left.at(cells.get(2), 0.003);
+        assertEquals(198, left.seconds(22), 1e-6, "a slow start is not extrapolated");
+        left.ended(cells.get(2), 130);
+        left.began(cells.get(3), 130);
+        assertEquals(90, left.seconds(140), 1e-6, "a late cell delays the next");
+        assertEquals(0, left.seconds(240));
     }
 
     @Test

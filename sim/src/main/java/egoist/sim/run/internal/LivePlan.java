@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 
 /** Decides how many of a sweep's live cells run at once, and how long they take. */
 public final class LivePlan {
@@ -112,6 +113,12 @@ public final class LivePlan {
 
     /** Returns the real time from the start of the first cell to the end of the last. */
     public double seconds() {
+        return secondsLeft()[0];
+    }
+
+    /** Returns, at index i, the real time that remains when i cells have started. */
+    public double[] secondsLeft() {
+        DoubleStream.Builder starts = DoubleStream.builder().add(0);
         int running = 0;
         int atOnce = atOnce();
         int free = PARTS;
@@ -125,13 +132,15 @@ public final class LivePlan {
                 free = PARTS;
                 running = 0;
             }
+            starts.add(now);
             free -= parts(cell);
             running++;
             firstEnd = Math.min(firstEnd, now + seconds(cell));
             end = Math.max(end, now + seconds(cell));
             now += joinSeconds(cell);
         }
-        return end;
+        double total = end;
+        return starts.build().map(start -> total - start).toArray();
     }
 
     /** Describes how many nodes fit with the settings of the most demanding cell. There must be a live cell. */
