@@ -56,7 +56,7 @@ final class RecordedScenario {
         lines.add("seeds: 5");
         lines.add("network:");
         lines.add("  latency: {model: matrix, file: " + delayFile
-                + ", kind: rtt, unit: ms, names: \"no\", missing: none, choose: first, coverage: 0}");
+                + ", kind: rtt, unit: ms, names: \"no\", missing: none, choose: first}");
         lines.add("protocol:");
         lines.add("  defaults: node");
         setup.protocol().forEach((key, value) -> lines.add("  " + key + ": " + scalar(value)));

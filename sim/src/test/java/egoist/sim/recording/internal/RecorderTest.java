@@ -204,7 +204,8 @@ class RecorderTest {
         assertTrue(Files.readString(folder.resolve("real/scenario.yaml"))
                 .contains("  defaults: node\n  ping: 3s\n  epoch: 2s\nwarmup: 20s\nduration: 30s\n"));
 
-        sim(0, "run", "DIR/real/scenario.yaml", "--set", "seeds=2", "--out", "DIR/simulated");
+        String output = sim(0, "run", "DIR/real/scenario.yaml", "--set", "seeds=2", "--out", "DIR/simulated");
+        assertFalse(output.contains("does not use"), output);
         assertTrue(sim(0, "compare", "DIR/real", "DIR/simulated").matches("(?s).*16.67 +\\| +16.67 .*no difference.*"));
         assertTrue(sim(2, "run", "DIR/real/scenario.yaml", "--out", "DIR/real").contains("would overwrite"));
         assertTrue(sim(2, "verify", "DIR/real").contains("cannot be repeated"));
