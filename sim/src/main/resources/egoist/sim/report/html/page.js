@@ -35,21 +35,23 @@ function isChosen(figure) {
 
 /** Whether a row has the best mean of its setting, and all other policies are significantly worse. */
 const isWinner = row => row.standing === 'best' && !rowsOf({ point: row.point, metric: row.metric, n: row.n, k: row.k, standing: 'close' }).length;
-const standingOf = row => row.standing === 'best' && !isWinner(row) ? 'leading' : row.standing;
+const hasRivals = row => rowsOf({ point: row.point, metric: row.metric, n: row.n, k: row.k }).some(other => other !== row && other.standing);
+const standingOf = row => !hasRivals(row) ? '' : row.standing === 'best' && !isWinner(row) ? 'leading' : row.standing;
 
 function sentence(setting) {
   const unit = unitOf(setting.metric), rows = ranked(setting), limited = rows.filter(row => row.standing);
   const where = 'With ' + setting.n + ' peers and ' + setting.k + (setting.k === 1 ? ' link' : ' links') + ' each, ';
-  if (!limited.length) return where + 'there are no results.';
-  const [best, second] = limited, cost = row => withHalf(row.cost, row.half) + (unit ? ' ' + unit : '');
-  let line = where + best.policy + (isWinner(best) ? ' is best at ' : ' has the best mean, ') + cost(best);
+  if (!rows.length) return where + 'there are no results.';
+  const best = rows[0], second = limited[1], cost = row => withHalf(row.cost, row.half) + (unit ? ' ' + unit : '');
+  let line = where + best.policy + (!second ? ' gives ' : isWinner(best) ? ' is best at ' : ' has the best mean, ') + cost(best);
   if (second) {
-    const factor = wider(setting.metric) ? best.cost / second.cost : second.cost / best.cost;
-    line += '; next is ' + second.policy + ' at ' + cost(second) + ', ' + text(factor, 3) + ' times ' + (wider(setting.metric) ? 'less' : 'as much')
+    const factor = text(wider(setting.metric) ? best.cost / second.cost : second.cost / best.cost, 3);
+    line += '; next is ' + second.policy + ' at ' + cost(second) + ', '
+      + (factor === '1' ? 'about the same' : factor + ' times ' + (wider(setting.metric) ? 'less' : 'as much'))
       + (second.standing === 'worse' ? '' : ' (not significant with these seeds)');
   }
   const mesh = rows.find(row => row.bound);
-  if (mesh) line += '. A full mesh would give ' + cost(mesh);
+  if (mesh && mesh !== best) line += '. A full mesh would give ' + cost(mesh);
   return line + '.' + penaltySentence(limited, unit);
 }
 
@@ -187,7 +189,7 @@ function showFrame() {
   byId('name').textContent = meta.name;
   byId('description').textContent = meta.description;
   byId('provenance').textContent = ['Egoist ' + meta.version, meta.commit && 'commit ' + meta.commit, meta.seed && 'seed ' + meta.seed,
-    data.runs + ' runs'].filter(Boolean).join(' · ');
+    data.runs + (data.runs === 1 ? ' run' : ' runs')].filter(Boolean).join(' · ');
   byId('command').textContent = meta.command;
   byId('command').parentElement.hidden = !meta.command;
   const entries = [['Scenario hash', meta.hash], ['Status', meta.status]];

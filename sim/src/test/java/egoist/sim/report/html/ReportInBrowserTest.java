@@ -272,7 +272,27 @@ class ReportInBrowserTest {
             theOverviewFollowsEachAxis();
             noAxisLabelLiesOutsideItsValues();
             everyAxisOfASweepHasItsChoiceAndEveryPointItsFigures();
+        } else {
+            onlyAPolicyWithRivalsIsCalledBest();
         }
+    }
+
+    /** A recording, for example, has only one policy. */
+    private static void onlyAPolicyWithRivalsIsCalledBest() {
+        run("data.summary.forEach(row => Object.assign(row, {cost: 50, half: null}))");
+        String tie = (String) run("return sentence(chosen)");
+        assertTrue(tie.contains("ms, about the same"), tie);
+        assertEquals("BR gives 50 ms. A full mesh would give 50 ms.", overviewWithout("k-random"));
+        assertEquals(0L, run("return document.querySelectorAll('#summary .best, #summary .leading').length"));
+        assertEquals("full-mesh gives 50 ms.", overviewWithout("BR"));
+    }
+
+    private static Object overviewWithout(String policy) {
+        return browser.executeScript("""
+                data.summary = data.summary.filter(row => row.policy !== arguments[0]);
+                showSummary();
+                return sentence(chosen).split('each, ')[1].replace(/\\s/g, ' ');
+                """, policy);
     }
 
     private static void theOverviewFollowsEachAxis() {
