@@ -52,7 +52,7 @@ function sentence(setting) {
   }
   const mesh = rows.find(row => row.bound);
   if (mesh && mesh !== best) line += '. A full mesh would give ' + cost(mesh);
-  return line + '.' + penaltySentence(limited, unit);
+  return line + '.' + penaltySentence(limited.length ? limited : rows, unit);
 }
 
 /** Splits costs that include a penalty into their two parts, for the first two policies. */

@@ -285,6 +285,8 @@ class ReportInBrowserTest {
         assertEquals("BR gives 50 ms. A full mesh would give 50 ms.", overviewWithout("k-random"));
         assertEquals(0L, run("return document.querySelectorAll('#summary .best, #summary .leading').length"));
         assertEquals("full-mesh gives 50 ms.", overviewWithout("BR"));
+        run("data.summary.forEach(row => row.penalized = true)");
+        assertTrue(((String) run("return sentence(chosen)")).contains("include a penalty"));
     }
 
     private static Object overviewWithout(String policy) {
