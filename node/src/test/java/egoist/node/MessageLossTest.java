@@ -32,7 +32,7 @@ class MessageLossTest {
 
             Node alone = overlay.start(overlay.settings(1).withBootstraps(List.of()));
             Inbox.publish(alone, "lost");
-            CompletableFuture<Boolean> lost = alone.topics().confirmation();
+            CompletableFuture<Boolean> lost = alone.topics().confirmation(0);
             assertFalse(alone.topics().flush(Duration.ZERO));
             alone.close();
             assertFalse(lost.get());
@@ -41,8 +41,9 @@ class MessageLossTest {
             Node again = overlay.openMember(1);
             TopicGap gap = assertInstanceOf(TopicGap.class, inbox.item());
             assertEquals(again.id() + " " + TopicGap.UNKNOWN, gap.source() + " " + gap.missed());
+            long position = again.topics().position();
             Inbox.publish(again, "confirmed");
-            assertTrue(again.topics().confirmation().get());
+            assertTrue(again.topics().confirmation(position).get());
             inbox.expect(again, "confirmed");
             Await.until("the connection", () -> states.size() > 1, () -> states);
             assertEquals(

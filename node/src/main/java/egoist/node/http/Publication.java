@@ -14,9 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class Publication {
     private final Topics topics;
     private final Publications.Request request;
-    /** The confirmation of the messages up to some line. It reveals a loss that happens while later lines are published. */
-    private CompletableFuture<Boolean> earlier = CompletableFuture.completedFuture(true);
-
+    private long position;
     private int published;
     private int status = 200;
     private String error = "";
@@ -29,6 +27,7 @@ final class Publication {
     /** Publishes the messages in a body, until one fails. */
     void publish(byte[] body, Duration timeout) throws InterruptedException {
         long deadline = System.nanoTime() + timeout.toNanos();
+        position = topics.position();
         Lines lines = new Lines(body);
         try {
             while (error.isEmpty() && (request.lines() ? lines.hasNext() : published == 0)) {
@@ -48,9 +47,6 @@ final class Publication {
             fail(429, "the node cannot publish this fast; send the remaining messages again");
         } else {
             published++;
-            if (request.confirmSeconds() > 0 && request.lines() && earlier.getNow(false)) {
-                earlier = topics.confirmation();
-            }
         }
     }
 
@@ -82,14 +78,13 @@ final class Publication {
     }
 
     private boolean awaitConfirmation() throws InterruptedException {
-        CompletableFuture<Boolean> last = topics.confirmation();
+        CompletableFuture<Boolean> confirmation = topics.confirmation(position);
         try {
-            return last.thenCombine(earlier, Boolean::logicalAnd).get(request.confirmSeconds(), TimeUnit.SECONDS);
+            return confirmation.get(request.confirmSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
             return false;
         } finally {
-            last.cancel(false);
-            earlier.cancel(false);
+            confirmation.cancel(false);
         }
     }
 }

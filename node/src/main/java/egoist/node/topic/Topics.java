@@ -62,13 +62,17 @@ public interface Topics {
      */
     boolean flush(Duration timeout) throws InterruptedException;
 
+    /** Returns the position of this node's next message. Read it before publishing, to pass it to {@link #confirmation}. */
+    default long position() {
+        return 0;
+    }
+
     /**
-     * Returns the confirmation of the messages that were just published, without blocking. It becomes true when another
-     * member has them and all earlier ones that still await confirmation. It becomes false if the node stops first, or
-     * discards one of them after {@link MessageSettings#retention}. Dependent actions run on the node's threads and must
-     * not block.
+     * Returns the confirmation of the messages that were published since a {@link #position}, without blocking. It
+     * becomes true when another member has them. It becomes false if the node stops first, or discards one of them after
+     * {@link MessageSettings#retention}. Dependent actions run on the node's threads and must not block.
      */
-    default CompletableFuture<Boolean> confirmation() {
+    default CompletableFuture<Boolean> confirmation(long since) {
         return CompletableFuture.completedFuture(false);
     }
 

@@ -92,8 +92,9 @@ final class PacketHandler {
         if (confirm) {
             sender.start(session, request.maxPacketBytes());
         }
+        long position = confirm ? context.topics.position() : 0;
         int code = publish(message, qos);
-        CompletableFuture<Boolean> confirmation = confirm && code == 0 ? context.topics.confirmation() : null;
+        CompletableFuture<Boolean> confirmation = confirm && code == 0 ? context.topics.confirmation(position) : null;
         if (qos == 2 && code == 0) {
             published.add(packetId, confirmation);
         }

@@ -137,9 +137,9 @@ final class Engine implements Lanes.Owner {
         return parts.receipts();
     }
 
-    /** Returns the confirmation of the first {@code count} messages, and asks the partners for it. */
-    CompletableFuture<Boolean> confirmation(long count) {
-        CompletableFuture<Boolean> confirmation = receipts().confirmation(count);
+    /** Returns the confirmation of a range of messages, and asks the partners for it. */
+    CompletableFuture<Boolean> confirmation(long since, long count) {
+        CompletableFuture<Boolean> confirmation = receipts().confirmation(since, count);
         call(Core::updateReceipts);
         return confirmation;
     }

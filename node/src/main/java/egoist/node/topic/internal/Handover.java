@@ -44,13 +44,15 @@ final class Handover {
         return engine.receipts().known() >= engine.queue().added();
     }
 
-    CompletableFuture<Boolean> confirmation() {
-        return engine.confirmation(engine.queue().added());
+    CompletableFuture<Boolean> confirmation(long since) {
+        return engine.confirmation(since, engine.queue().added());
     }
 
     boolean flush(Duration timeout) throws InterruptedException {
         long count = engine.queue().added();
-        return engine.receipts().flush(engine.confirmation(count), count, TimeUnit.NANOSECONDS.convert(timeout));
+        Receipts receipts = engine.receipts();
+        return receipts.flush(
+                engine.confirmation(receipts.settled(), count), count, TimeUnit.NANOSECONDS.convert(timeout));
     }
 
     /** Waits for the confirmation of the last messages, and warns if there is none. The queue must have been stopped. */

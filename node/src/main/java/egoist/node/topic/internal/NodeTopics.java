@@ -172,8 +172,13 @@ public final class NodeTopics implements Topics, AutoCloseable {
     }
 
     @Override
-    public CompletableFuture<Boolean> confirmation() {
-        return handover.confirmation();
+    public long position() {
+        return engine.queue().added();
+    }
+
+    @Override
+    public CompletableFuture<Boolean> confirmation(long since) {
+        return handover.confirmation(since);
     }
 
     @Override

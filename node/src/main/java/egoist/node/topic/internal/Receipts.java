@@ -20,7 +20,7 @@ final class Receipts {
 
     /** The pending confirmations by the number of messages that they cover. */
     @GuardedBy("this")
-    private final TreeMap<Long, List<CompletableFuture<Boolean>>> pending = new TreeMap<>();
+    private final TreeMap<Long, List<Waiter>> pending = new TreeMap<>();
 
     /** The number of further confirmations after which those that their callers have given up are removed. */
     @GuardedBy("this")
@@ -48,6 +48,9 @@ final class Receipts {
     @GuardedBy("this")
     private boolean stopped;
 
+    /** A pending confirmation of the messages from number {@code first} on. */
+    private record Waiter(long first, CompletableFuture<Boolean> future) {}
+
     /**
      * Reads a partner's notice about this run of this node. That a partner needs no more messages is not enough, because
      * it may have skipped them or given up on them.
@@ -69,32 +72,32 @@ final class Receipts {
 
     /** Settles the messages below a number, all of which partners have unless they were abandoned. */
     void confirm(long end) {
-        List<CompletableFuture<Boolean>> done;
+        List<Waiter> done;
+        long lost;
         synchronized (this) {
             settled = Math.max(settled, end);
+            lost = failed;
             done = remove(pending.headMap(settled, true));
         }
-        done.forEach(future -> future.complete(true));
+        done.forEach(waiter -> waiter.future.complete(lost <= waiter.first));
     }
 
-    /** Stops waiting for the messages below a number. All pending confirmations cover them, and so fail. */
+    /** Stops waiting for the messages below a number. */
     void abandon(long end) {
-        List<CompletableFuture<Boolean>> done;
         synchronized (this) {
             if (end <= settled) {
                 return;
             }
             settled = end;
             failed = end;
-            done = remove(pending);
         }
-        done.forEach(future -> future.complete(false));
+        confirm(end);
     }
 
-    private static List<CompletableFuture<Boolean>> remove(Map<Long, List<CompletableFuture<Boolean>>> futures) {
-        List<CompletableFuture<Boolean>> removed = new ArrayList<>();
-        futures.values().forEach(removed::addAll);
-        futures.clear();
+    private static List<Waiter> remove(Map<Long, List<Waiter>> waiters) {
+        List<Waiter> removed = new ArrayList<>();
+        waiters.values().forEach(removed::addAll);
+        waiters.clear();
         return removed;
     }
 
@@ -103,18 +106,23 @@ final class Receipts {
         settled = count;
     }
 
-    /** Returns whether a partner gets the last of the first {@code count} messages, and all that are not settled yet. */
-    synchronized CompletableFuture<Boolean> confirmation(long count) {
+    synchronized long settled() {
+        return settled;
+    }
+
+    /** Returns whether a partner gets the messages from number {@code since} on, and at least the last of {@code count}. */
+    synchronized CompletableFuture<Boolean> confirmation(long since, long count) {
+        long first = Math.min(since, count - 1);
         if (count <= settled || stopped) {
-            return CompletableFuture.completedFuture(count == 0 || (count > failed && count <= settled));
+            return CompletableFuture.completedFuture(count == 0 || (failed <= first && count <= settled));
         }
         if (--untilSweep == 0) {
-            pending.values().forEach(futures -> futures.removeIf(CompletableFuture::isDone));
+            pending.values().forEach(waiters -> waiters.removeIf(waiter -> waiter.future.isDone()));
             pending.values().removeIf(List::isEmpty);
             untilSweep = MIN_SWEEP_SIZE + pending.size();
         }
         CompletableFuture<Boolean> future = new CompletableFuture<>();
-        pending.computeIfAbsent(count, key -> new ArrayList<>(1)).add(future);
+        pending.computeIfAbsent(count, key -> new ArrayList<>(1)).add(new Waiter(first, future));
         return future;
     }
 
@@ -148,11 +156,11 @@ final class Receipts {
     }
 
     void stop() {
-        List<CompletableFuture<Boolean>> done;
+        List<Waiter> done;
         synchronized (this) {
             stopped = true;
             done = remove(pending);
         }
-        done.forEach(future -> future.complete(false));
+        done.forEach(waiter -> waiter.future.complete(false));
     }
 }

@@ -12,20 +12,31 @@ class ReceiptsTest {
 
     @Test
     void aPartnerThatStartedLaterConfirmsOnlyWhatItHas() throws InterruptedException {
-        CompletableFuture<Boolean> skipped = receipts.confirmation(2);
+        CompletableFuture<Boolean> skipped = receipts.confirmation(1, 2);
         receipts.noticed(new Notice(0, 1, 2, 2, new long[0]), 2);
         assertFalse(skipped.getNow(true));
 
-        CompletableFuture<Boolean> held = receipts.confirmation(3);
+        CompletableFuture<Boolean> held = receipts.confirmation(2, 3);
         receipts.noticed(new Notice(0, 1, 2, 3, new long[] {2, 3}), 3);
         assertTrue(held.getNow(false));
-        assertFalse(receipts.flush(receipts.confirmation(3), 3, 0), "the loss is reported once");
-        assertTrue(receipts.flush(receipts.confirmation(3), 3, 0));
+        assertFalse(receipts.flush(receipts.confirmation(2, 3), 3, 0), "the loss is reported once");
+        assertTrue(receipts.flush(receipts.confirmation(2, 3), 3, 0));
+    }
+
+    @Test
+    void aLostMessageFailsOnlyTheConfirmationsThatCoverIt() {
+        CompletableFuture<Boolean> both = receipts.confirmation(0, 2);
+        CompletableFuture<Boolean> second = receipts.confirmation(1, 2);
+        receipts.noticed(new Notice(0, 1, 1, 2, new long[] {1, 2}), 2);
+        assertFalse(both.getNow(true));
+        assertTrue(second.getNow(false));
+        assertFalse(receipts.confirmation(0, 2).getNow(true));
+        assertTrue(receipts.confirmation(1, 2).getNow(false));
     }
 
     @Test
     void aPartnerThatGaveUpConfirmsNothing() {
-        CompletableFuture<Boolean> lost = receipts.confirmation(1);
+        CompletableFuture<Boolean> lost = receipts.confirmation(0, 1);
         receipts.noticed(new Notice(0, 1, 0, 1, new long[0]), 1);
         assertFalse(lost.isDone());
         receipts.abandon(1);
@@ -35,8 +46,8 @@ class ReceiptsTest {
     @Test
     void oneReceiptIsRequestedAtATimeAndOnlyForAWaitingPublisher() {
         assertFalse(receipts.claimRequest(1));
-        CompletableFuture<Boolean> first = receipts.confirmation(1);
-        CompletableFuture<Boolean> second = receipts.confirmation(2);
+        CompletableFuture<Boolean> first = receipts.confirmation(0, 1);
+        CompletableFuture<Boolean> second = receipts.confirmation(1, 2);
         assertTrue(receipts.claimRequest(1));
         assertFalse(receipts.claimRequest(2));
         receipts.confirm(1);
