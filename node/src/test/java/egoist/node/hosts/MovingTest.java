@@ -128,8 +128,7 @@ class MovingTest {
 
     @Test
     void ipv6TakesOverWhenIpv4IsLost() throws Exception {
-        String both = hosts.host("b", "10.2.0.2/24", "fd00:2::2/64");
-        // A node advertises first the address at which others see it, so it must join by IPv4.
+        String both = hosts.host("b", "10.2.0.2/24");
         List<HostNode> nodes = prepareThree(both, "10.2.0.1:61223");
         // Without a route, n3 would not advertise its IPv6 address, and n2 could not dial it.
         hosts.defaultRoute(Hosts.namespace("c"), "fd00:2::1");
@@ -142,6 +141,8 @@ class MovingTest {
                 "links by IPv4",
                 90,
                 () -> nodes.get(1).linkedWith("n1") && nodes.get(1).linkedWith("n3"));
+        // A node dials the address that answered its pings, so with both families it might have linked by IPv6.
+        hosts.address(both, "fd00:2::2/64");
         hosts.noAddress(both, "10.2.0.2/24");
         hosts.await("IPv6 is announced", SOON, () -> nodes.get(1).address().equals("[fd00:2::2]:61223"));
         hosts.await(
