@@ -282,9 +282,22 @@ public record PeerConfig(
      *     function requires; otherwise one neighbour does
      * @param epochJitter maximum fraction by which an epoch is randomly lengthened or shortened
      * @param decisionPauseMicros initial pause after three decisions between epochs; 0 for none
+     * @param retriesLinks whether a peer without other candidates repeats failed link requests, with the pauses of
+     *     {@link Joining}
      */
     public record Rewiring(
-            long epochMicros, Repair repair, boolean orphansForAll, double epochJitter, long decisionPauseMicros) {}
+            long epochMicros,
+            Repair repair,
+            boolean orphansForAll,
+            double epochJitter,
+            long decisionPauseMicros,
+            boolean retriesLinks) {
+        /** Creates rewiring settings with {@code retriesLinks} set to false. */
+        public Rewiring(
+                long epochMicros, Repair repair, boolean orphansForAll, double epochJitter, long decisionPauseMicros) {
+            this(epochMicros, repair, orphansForAll, epochJitter, decisionPauseMicros, false);
+        }
+    }
 
     /** How announced link costs are checked (EGOIST, CoNEXT 2008, section 3.4). */
     public enum Audit {
@@ -492,7 +505,8 @@ public record PeerConfig(
                 protocol.choice("repair").equals("immediate") ? Repair.IMMEDIATE : Repair.DELAYED,
                 protocol.choice("orphans").equals("all"),
                 protocol.number("epoch-jitter"),
-                protocol.micros("decision-pause"));
+                protocol.micros("decision-pause"),
+                protocol.flag("retry-links"));
         return new PeerConfig(
                 degree,
                 policy,

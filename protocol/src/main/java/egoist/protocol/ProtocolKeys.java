@@ -9,6 +9,8 @@ final class ProtocolKeys {
     static final Map<String, String> NODE_DEFAULTS = Map.of(
             "repair",
             "immediate",
+            "retry-links",
+            "true",
             "path-probe",
             "10s",
             "drain",
@@ -161,6 +163,10 @@ final class ProtocolKeys {
                 Parameter.number(
                         "epoch-jitter", 0.0, 0, 0.5, "maximum random share by which an epoch is longer or shorter"),
                 Parameter.choice("repair", "delayed", List.of("delayed", "immediate"), "when a lost link is replaced"),
+                Parameter.flag(
+                        "retry-links",
+                        false,
+                        "a peer without other candidates repeats failed link requests, with the pauses of join-retry"),
                 Parameter.duration(
                         "decision-pause",
                         "0s",

@@ -69,6 +69,12 @@ final class Rewirer {
      */
     private int choice;
 
+    /** Whether this peer has lost all its links, and has found no member to link to since. */
+    private boolean stranded;
+
+    private long retryMicros;
+    private long retryPauseMicros;
+
     Rewirer(
             PeerContext context,
             LinkStateDatabase database,
@@ -129,10 +135,36 @@ final class Rewirer {
                 : config.rewiring().epochMicros() - most + random.nextLong(2 * most + 1);
     }
 
-    /** Makes a postponed decision if it is due. Called when the PROBE timer fires. */
+    /** Makes a postponed decision or retries failed links, if either is due. Called when the PROBE timer fires. */
     void decideIfDue() {
         if (pace.isDue(environment.nowMicros())) {
             decideSoon();
+        }
+        if (config.rewiring().retriesLinks() && chosen.size() < config.degree() && !unsettled && pending == null) {
+            retry();
+        }
+    }
+
+    /**
+     * Asks the members that refused a link or did not answer again, if there are no others. In a small overlay, a fault
+     * of seconds would otherwise cost a link for {@link #REFUSAL_EPOCHS} epochs.
+     */
+    private void retry() {
+        long now = environment.nowMicros();
+        if (!refused.isEmpty()
+                && now >= retryMicros
+                && Arrays.stream(view.linkable(refused, true)).allMatch(chosen::contains)) {
+            long longest = config.joining().retryMaxMicros();
+            boolean first = retryPauseMicros == 0 || now - retryMicros > longest;
+            retryPauseMicros = first ? config.joining().retryMicros() : Math.min(2 * retryPauseMicros, longest);
+            retryMicros = now + retryPauseMicros;
+            refused.clear();
+            if (!stranded) {
+                decideSoon();
+            }
+        }
+        if (stranded) {
+            formOverlay(); // the JOIN timer was set while this peer had links, and may be a minute away
         }
     }
 
@@ -307,6 +339,7 @@ final class Rewirer {
     private void moveTo(Wiring next) {
         chosen = next;
         unsettled = true;
+        stranded = false;
         failed = 0;
         for (Link link : links.copy()) {
             if (link.own == Own.OPENING && !next.contains(link.partner)) {
@@ -392,7 +425,7 @@ final class Rewirer {
             own.changed();
         }
         settle();
-        boolean stranded = links.own() == 0;
+        stranded = links.own() == 0;
         if (stranded) {
             formOverlay();
         } else if (urgent) {

@@ -146,6 +146,7 @@ class NodeConfigReaderTest {
                         Map.entry("smoothing-reset", "true"),
                         Map.entry("steady-costs", "true"),
                         Map.entry("link-ping", "3s"),
+                        Map.entry("retry-links", "true"),
                         Map.entry("decision-pause", "200ms"),
                         Map.entry("epoch-jitter", "0.1"),
                         Map.entry("ping", "8s"),

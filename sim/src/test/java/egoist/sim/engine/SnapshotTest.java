@@ -49,6 +49,8 @@ class SnapshotTest {
             "2s",
             "epoch-jitter",
             0.1,
+            "retry-links",
+            true,
             "decision-pause",
             "200ms");
 

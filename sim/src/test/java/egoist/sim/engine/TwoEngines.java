@@ -107,6 +107,7 @@ record TwoEngines(
             Map.entry("epoch", "25s"),
             Map.entry("epoch-jitter", 0.2),
             Map.entry("decision-pause", "200ms"),
+            Map.entry("retry-links", true),
             Map.entry("flood-pacing", "50ms"),
             Map.entry("sync", false),
             Map.entry("two-way", false),
