@@ -124,7 +124,9 @@ class LoneProcessTest {
         assertEquals(OTHERS + 2L, node.alive(), node::tail);
     }
 
-    private static double decisionSeconds(NodeProcess node) {
+    private static double decisionSeconds(NodeProcess node) throws Exception {
+        // The first epoch starts at a random time within a minute.
+        Await.until("a decision", () -> metric(node, "egoist_rewire_seconds_count") > 0, node::tail);
         return metric(node, "egoist_rewire_seconds_sum") / metric(node, "egoist_rewire_seconds_count");
     }
 
