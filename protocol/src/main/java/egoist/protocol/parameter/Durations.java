@@ -1,6 +1,5 @@
 package egoist.protocol.parameter;
 
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -45,7 +44,7 @@ public final class Durations {
         String[] units = {"d", "h", "m", "s", "ms", "us"};
         for (String unit : units) {
             if (micros != 0 && micros % unitMicros(unit) == 0) {
-                return String.format(Locale.ROOT, "%d%s", micros / unitMicros(unit), unit);
+                return (micros / unitMicros(unit)) + unit;
             }
         }
         return "0s";

@@ -68,7 +68,7 @@ public record ResultFolder(Path directory, List<ResultColumn> figures, String gr
             return JsonNodeFactory.instance.objectNode();
         }
         try {
-            return new JsonMapper().readTree(Files.readString(file));
+            return JsonMapper.shared().readTree(Files.readString(file));
         } catch (IOException e) {
             throw new InvalidResultsException("cannot read " + file + ": " + e.getMessage(), e);
         } catch (JacksonException e) {
