@@ -45,15 +45,17 @@
     <modes.phase>prepare-package</modes.phase>
     <spark.version>4.2.0</spark.version>
     <!-- The default tests are short: the optimizing JIT compiler costs them more CPU time than it saves. Heavy profiles use it. -->
-    <test.argLine>-Xmx2g -XX:MetaspaceSize=256m -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.argLine>
+    <test.argLine>-Xmx2g -XX:MetaspaceSize=256m -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC -XX:MaxTenuringThreshold=1 -Xms600m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.argLine>
     <test.agent/>
     <test.groups/>
     <!-- Tags that the default run excludes. The profile of a tag sets its property to "none", so that profiles can be combined. -->
     <test.exclude.experiment>experiment</test.exclude.experiment>
     <test.exclude.live>live</test.exclude.live>
     <test.exclude.public-data>public-data</test.exclude.public-data>
-    <test.forks>2</test.forks>
-    <test.node.forks>3</test.node.forks><!-- tests of real nodes mostly wait for timers -->
+    <!-- Test classes run on threads of one JVM, because each JVM has to load and compile the code again. -->
+    <test.forks>1</test.forks>
+    <test.parallel>true</test.parallel>
+    <test.node.forks>4</test.node.forks><!-- tests of real nodes count threads and read the log, and mostly wait for timers -->
   </properties>
 
   <dependencyManagement>
@@ -444,7 +446,7 @@
         <test.groups>experiment</test.groups>
         <test.exclude.experiment>none</test.exclude.experiment>
         <test.argLine>-Xmx2g</test.argLine>
-        <test.forks>1</test.forks>
+        <test.parallel>false</test.parallel>
       </properties>
     </profile>
     <profile><!-- ./mvnw verify -Pthorough: the default tests, with all seeds of the randomized ones -->
@@ -495,7 +497,7 @@
       <properties>
         <test.groups>results</test.groups>
         <test.argLine>-Xmx2g -Degoist.results=run</test.argLine>
-        <test.forks>1</test.forks>
+        <test.parallel>false</test.parallel>
       </properties>
     </profile>
     <profile><!-- ./mvnw verify -Plive: the tests tagged "live", which use real time and processes and need an idle machine -->
@@ -503,6 +505,8 @@
       <properties>
         <test.groups>live</test.groups>
         <test.exclude.live>none</test.exclude.live>
+        <test.parallel>false</test.parallel>
+        <test.forks>2</test.forks>
       </properties>
     </profile>
     <profile><!-- ./mvnw verify -Ppublic-data -Degoist.public-data=/absolute/folder: the tests that need third-party data -->
@@ -728,6 +732,16 @@
           <configuration>
             <argLine>@{test.agent} ${test.argLine}</argLine>
             <forkCount>${test.forks}</forkCount>
+            <runOrder>alphabetical</runOrder><!-- the same on every file system, and starts the node's longest tests early -->
+            <properties>
+              <configurationParameters>
+                junit.jupiter.execution.parallel.enabled=${test.parallel}
+                junit.jupiter.execution.parallel.mode.classes.default=concurrent
+                junit.jupiter.execution.parallel.config.executor-service=worker_thread_pool
+                junit.jupiter.execution.parallel.config.strategy=fixed
+                junit.jupiter.execution.parallel.config.fixed.parallelism=3
+              </configurationParameters>
+            </properties>
             <groups>${test.groups}</groups>
             <excludedGroups>${test.exclude.experiment},${test.exclude.live},${test.exclude.public-data}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>

@@ -14,6 +14,7 @@
   <properties>
     <module.name>egoist.node</module.name>
     <test.forks>${test.node.forks}</test.forks>
+    <test.parallel>false</test.parallel>
   </properties>
 
   <dependencies>

@@ -22,10 +22,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /** The rules that keep the node apart from the simulator, and its packages apart from each other. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS) // a static field would burden all later garbage collections
 class DependencyRulesTest {
-    private static final JavaClasses CLASSES = new ClassFileImporter()
+    private final JavaClasses imported = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages("egoist.node");
 
@@ -61,8 +63,8 @@ class DependencyRulesTest {
             "cli",
             "NodeCli");
 
-    private static void check(ArchRule rule) {
-        rule.check(CLASSES);
+    private void check(ArchRule rule) {
+        rule.check(imported);
     }
 
     @Test
@@ -179,7 +181,7 @@ class DependencyRulesTest {
     @Test
     void dependenciesPointDownwards() {
         Map<JavaClass, Integer> layers = new HashMap<>();
-        CLASSES.forEach(type -> layers.put(type, layer(type)));
+        imported.forEach(type -> layers.put(type, layer(type)));
         Set<String> upwards = new TreeSet<>();
         layers.forEach((type, layer) -> type.getDirectDependenciesFromSelf().stream()
                 .map(dependency -> dependency.getTargetClass().getBaseComponentType())

@@ -14,20 +14,22 @@ import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /**
  * Enforces the rules that keep the peer pure: no I/O, clock, threads or randomness of its own, and packages that
  * depend only on lower ones.
  */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS) // a static field would burden all later garbage collections
 class DependencyRulesTest {
     private static final String WIRE = "egoist.protocol.wire..";
     private static final String PARTIAL = "egoist.protocol.partial..";
-    private static final JavaClasses CLASSES = new ClassFileImporter()
+    private final JavaClasses imported = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages("egoist.protocol");
 
-    private static void check(ArchRule rule) {
-        rule.check(CLASSES);
+    private void check(ArchRule rule) {
+        rule.check(imported);
     }
 
     @Test
@@ -163,7 +165,7 @@ class DependencyRulesTest {
                 .resideInAPackage(PARTIAL));
     }
 
-    private static void mayNotSee(String lower, String... others) {
+    private void mayNotSee(String lower, String... others) {
         for (String upper : others) {
             check(noClasses()
                     .that()

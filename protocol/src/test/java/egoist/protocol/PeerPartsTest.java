@@ -12,8 +12,10 @@ import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /** The components of a peer are layered: each depends only on those below it, and none on {@link Peer}. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS) // a static field would burden all later garbage collections
 class PeerPartsTest {
     private static final String CORE = "egoist.protocol";
     /**
@@ -40,7 +42,7 @@ class PeerPartsTest {
             Inbox.class,
             Peer.class);
 
-    private static final JavaClasses CLASSES = new ClassFileImporter()
+    private final JavaClasses imported = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages(CORE);
 
@@ -54,14 +56,14 @@ class PeerPartsTest {
                         .should()
                         .dependOnClassesThat()
                         .belongToAnyOf(ORDER.get(upper))
-                        .check(CLASSES);
+                        .check(imported);
             }
         }
     }
 
     @Test
     void everyComponentIsListedInTheOrder() {
-        List<String> missing = CLASSES.stream()
+        List<String> missing = imported.stream()
                 .filter(type -> type.getDirectDependenciesFromSelf().stream()
                         .anyMatch(each -> each.getTargetClass().isEquivalentTo(PeerContext.class)))
                 .filter(type -> ORDER.stream().noneMatch(type::isEquivalentTo))
@@ -80,7 +82,7 @@ class PeerPartsTest {
                 .should()
                 .dependOnClassesThat()
                 .belongToAnyOf(Peer.class)
-                .check(CLASSES);
+                .check(imported);
     }
 
     @Test
@@ -89,7 +91,7 @@ class PeerPartsTest {
                 .assignedFrom(new TopLevelClass())
                 .should()
                 .beFreeOfCycles()
-                .check(CLASSES);
+                .check(imported);
     }
 
     /**

@@ -25,16 +25,18 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /** The rules that keep the simulator deterministic and its packages apart. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS) // a static field would burden all later garbage collections
 class DependencyRulesTest {
-    private static final JavaClasses ALL_MODULES = new ClassFileImporter()
+    private final JavaClasses allModules = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages("egoist");
-    private static final JavaClasses CLASSES = ALL_MODULES.that(JavaClass.Predicates.resideInAPackage("egoist.sim.."));
+    private final JavaClasses imported = allModules.that(JavaClass.Predicates.resideInAPackage("egoist.sim.."));
 
-    private static void check(ArchRule rule) {
-        rule.check(CLASSES);
+    private void check(ArchRule rule) {
+        rule.check(imported);
     }
 
     @Test
@@ -73,7 +75,7 @@ class DependencyRulesTest {
                 .dependOnClassesThat()
                 .areAssignableTo(SplittableRandom.class)
                 .because("only these two have released signatures with it")
-                .check(ALL_MODULES);
+                .check(allModules);
         noClasses()
                 .should()
                 .dependOnClassesThat()
@@ -81,7 +83,7 @@ class DependencyRulesTest {
                 .orShould()
                 .callMethodWhere(JavaCall.Predicates.target(
                         HasName.Predicates.nameMatching("next(Gaussian|Exponential|Float|Bytes)")))
-                .check(ALL_MODULES);
+                .check(allModules);
     }
 
     /** Code may ask for an ability, which is an interface, and may recognize the classes that contain other policies. */
@@ -89,7 +91,7 @@ class DependencyRulesTest {
     void noCodeTestsAPolicysClass() {
         Set<String> containers = Set.of("MixedPolicy", "CheckedPolicy");
         List<String> found = new ArrayList<>();
-        for (JavaClass type : ALL_MODULES) {
+        for (JavaClass type : allModules) {
             Stream.concat(
                             type.getInstanceofChecks().stream().map(InstanceofCheck::getRawType),
                             type.getReferencedClassObjects().stream().map(ReferencedClassObject::getRawType))

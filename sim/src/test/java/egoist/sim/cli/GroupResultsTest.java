@@ -22,10 +22,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The result files and commands of a run with groups. */
+@ResourceLock(Resources.SYSTEM_PROPERTIES)
 class GroupResultsTest {
     private static final String GAME =
             "peers: 16\nk: 4\nseeds: 2\npolicies: [k-random, gossipsub]\ngame: {epochs: 4}\n";

@@ -25,8 +25,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 
 /** Follows the guides in an empty folder, as their readers do. {@code scenarios/readme.sh} regenerates the output that they show. */
+@ResourceLock(Resources.SYSTEM_PROPERTIES)
 class GuidesTest {
     private static final String PIPE = " \\| (head|tail) -n ";
     private static final String PLANETLAB =
@@ -140,7 +143,7 @@ class GuidesTest {
                         "(?<=^|=)(?=\\.$|figures$|results/|\\w+\\.(yaml|csv|py)$)", Matcher.quoteReplacement(prefix)))
                 .toArray(String[]::new);
         StringWriter both = new StringWriter();
-        int actual = SimCli.commandLine()
+        int actual = Run.parserFor(arguments)
                 .setOut(new PrintWriter(both))
                 .setErr(new PrintWriter(both))
                 .execute(arguments);

@@ -36,7 +36,7 @@ class HabitsTest {
     }
 
     private static CommandLine command(List<String> path) {
-        CommandLine command = SimCli.commandLine();
+        CommandLine command = Run.parserFor(path.toArray(String[]::new));
         for (String name : path) {
             command = Objects.requireNonNull(command.getSubcommands().get(name));
         }
@@ -77,8 +77,8 @@ class HabitsTest {
             for (String each : line.split("&&")) {
                 String[] words = each.replaceAll(">.*", "").strip().split(" +");
                 if (words[1].equals("sim")) {
-                    SimCli.commandLine()
-                            .parseArgs(List.of(words).subList(2, words.length).toArray(String[]::new));
+                    String[] example = List.of(words).subList(2, words.length).toArray(String[]::new);
+                    Run.parserFor(example).parseArgs(example);
                 }
             }
         }

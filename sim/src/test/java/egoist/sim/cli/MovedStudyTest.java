@@ -18,6 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests the commands {@code verify} and {@code merge} on results folders that have been moved, whether written by this
  * version or by a released one.
  */
+@ResourceLock(Resources.SYSTEM_PROPERTIES)
 class MovedStudyTest {
     private static final Path RELEASED = Path.of("src/test/resources/released");
     private static final String DELAYS = "0,20,30,45\n20,0,35,40\n30,35,0,25\n45,40,25,0\n";

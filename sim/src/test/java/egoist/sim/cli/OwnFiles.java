@@ -11,7 +11,10 @@ import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
-/** A fixture: a folder for user programs, with a separate configuration of allowed folders. */
+/**
+ * A fixture: a folder for user programs, with a separate configuration of allowed folders. It sets a system property, so
+ * a test class that uses it needs a {@code ResourceLock} on those.
+ */
 final class OwnFiles implements AutoCloseable {
     /** The source of k-closest as a user's Java policy. */
     static final String CLOSEST = """

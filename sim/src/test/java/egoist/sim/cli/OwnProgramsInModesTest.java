@@ -13,8 +13,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 
 /** Tests users' programs with partial views and in mode live. */
+@ResourceLock(Resources.SYSTEM_PROPERTIES)
 class OwnProgramsInModesTest {
     private static final String PARTIAL = """
         mode: protocol

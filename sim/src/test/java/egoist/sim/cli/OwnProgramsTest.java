@@ -12,8 +12,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 
 /** Tests user policies and models in Java files and jars. */
+@ResourceLock(Resources.SYSTEM_PROPERTIES)
 class OwnProgramsTest {
     private static final String SMALL = """
         peers: 12

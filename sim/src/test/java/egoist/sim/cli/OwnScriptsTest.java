@@ -19,8 +19,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 
 /** Tests policies in Python, and programs that implement the program protocol directly. */
+@ResourceLock(Resources.SYSTEM_PROPERTIES)
 class OwnScriptsTest {
     private static final String CLOSEST = "def choose(problem):\n    return problem.nearest()[:problem.k]\n";
 

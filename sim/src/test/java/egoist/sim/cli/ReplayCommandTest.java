@@ -33,11 +33,14 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 
 /**
  * Tests the replay of a journal, which is the record of a peer's inputs and outputs. An intact journal replays
  * identically, an altered line is reported, and files that are not journals are rejected.
  */
+@ResourceLock(Resources.SYSTEM_PROPERTIES)
 class ReplayCommandTest {
     @TempDir
     private Path directory;
@@ -107,7 +110,7 @@ class ReplayCommandTest {
         arguments[0] = "replay";
         arguments[1] = file.toString();
         System.arraycopy(more, 0, arguments, 2, more.length);
-        return SimCli.commandLine().setOut(writer).setErr(writer).execute(arguments);
+        return Run.parserFor(arguments).setOut(writer).setErr(writer).execute(arguments);
     }
 
     @Test

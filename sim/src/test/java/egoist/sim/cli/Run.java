@@ -14,7 +14,12 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
 /** The exit code and output of a command. */
-record Run(int code, String out, String err) {
+public record Run(int code, String out, String err) {
+    /** Returns the parser that the program builds for these arguments, in a fraction of the time of the whole one. */
+    public static CommandLine parserFor(String... arguments) {
+        return SimCli.commandLineFor(null, arguments);
+    }
+
     static Run egoist(String... arguments) {
         return egoist(null, arguments);
     }

@@ -18,8 +18,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests {@code egoist sim run} and related commands end to end: output, files and exit codes. */
+@Isolated("sets the home folder, which all commands read")
 class RunCommandTest {
     private static final String SMALL = """
         name: small

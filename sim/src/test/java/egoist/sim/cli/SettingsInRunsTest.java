@@ -22,11 +22,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 
 /**
  * Checks in whole runs that a setting either takes effect or is reported as unused, that users' scripts compete with
  * built-in policies on equal terms, and that the charts show the settings that the run varied.
  */
+@ResourceLock(Resources.SYSTEM_PROPERTIES)
 class SettingsInRunsTest {
     @TempDir
     private Path temporary;

@@ -35,7 +35,7 @@ class SeveralNetworksTest {
                 """);
         Path results = folder.resolve("results");
         StringWriter told = new StringWriter();
-        int code = SimCli.commandLine()
+        int code = Run.parserFor("run")
                 .setOut(new PrintWriter(told))
                 .setErr(new PrintWriter(told))
                 .execute("run", scenario.toString(), "--out", results.toString());

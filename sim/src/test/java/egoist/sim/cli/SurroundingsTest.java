@@ -14,10 +14,12 @@ import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Results and pictures do not depend on the locale, the display or the fonts of the machine. */
+@Isolated("sets the locale")
 class SurroundingsTest {
     @TempDir
     private Path folder;

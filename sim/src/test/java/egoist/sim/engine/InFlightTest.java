@@ -152,9 +152,11 @@ class InFlightTest {
             most = Math.max(most, inFlight.bytes());
             if (step % 100 == 0) {
                 expected.forEach((slot, seen) -> {
+                    BitSet actual = new BitSet();
                     for (int peer = 0; peer < 200; peer++) {
-                        assertEquals(seen.get(peer), inFlight.seen(slot, peer), "seed " + seed + ", peer " + peer);
+                        actual.set(peer, inFlight.seen(slot, peer));
                     }
+                    assertEquals(seen, actual, "seed " + seed);
                 });
             }
         }

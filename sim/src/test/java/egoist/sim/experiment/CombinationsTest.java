@@ -12,7 +12,7 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.sim.Effort;
-import egoist.sim.cli.SimCli;
+import egoist.sim.cli.Run;
 import egoist.sim.group.internal.Attacker;
 import egoist.sim.group.internal.Group;
 import egoist.sim.group.internal.Membership;
@@ -127,7 +127,7 @@ class CombinationsTest {
     private String run(String name, String text) throws IOException {
         Path file = Files.writeString(folder.resolve(name + ".yaml"), text);
         StringWriter messages = new StringWriter();
-        int code = SimCli.commandLine()
+        int code = Run.parserFor("run")
                 .setOut(new PrintWriter(messages))
                 .setErr(new PrintWriter(messages))
                 .execute("run", file.toString(), "--out", folder.resolve(name).toString(), "-j", "1");

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.sim.Programs;
-import egoist.sim.cli.SimCli;
+import egoist.sim.cli.Run;
 import egoist.sim.report.results.ResultFolder;
 import java.io.File;
 import java.io.IOException;
@@ -21,10 +21,13 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Results and journals of every release can be read, and programs written for a release compile and run unchanged. */
+@ResourceLock(Resources.SYSTEM_PROPERTIES)
 class StoredFilesTest {
     private static final Path SAMPLES = Path.of("src/test/resources/released");
 
@@ -34,7 +37,7 @@ class StoredFilesTest {
     static String egoist(String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int code = SimCli.commandLine()
+        int code = Run.parserFor(arguments)
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err))
                 .execute(arguments);

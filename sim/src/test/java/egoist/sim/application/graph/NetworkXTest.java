@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.NamedCsvRecord;
-import egoist.sim.cli.SimCli;
+import egoist.sim.cli.Run;
 import egoist.sim.random.SeedStreams;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -194,6 +194,6 @@ class NetworkXTest {
     private static void egoist(String... arguments) {
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output);
-        assertEquals(0, SimCli.commandLine().setOut(writer).setErr(writer).execute(arguments), output::toString);
+        assertEquals(0, Run.parserFor(arguments).setOut(writer).setErr(writer).execute(arguments), output::toString);
     }
 }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import egoist.sim.cli.SimCli;
+import egoist.sim.cli.Run;
 import egoist.sim.report.SampleRun;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.results.ResultFolder;
@@ -70,7 +70,7 @@ class ReportInBrowserTest {
         Path results = folder.resolve(name);
         Path scenario = Files.writeString(folder.resolve(name + ".yaml"), text);
         StringWriter output = new StringWriter();
-        int code = SimCli.commandLine()
+        int code = Run.parserFor("run")
                 .setOut(new PrintWriter(output))
                 .setErr(new PrintWriter(output))
                 .execute("run", scenario.toString(), "--out", results.toString());

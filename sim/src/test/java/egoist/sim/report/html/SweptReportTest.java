@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import egoist.sim.cli.SimCli;
+import egoist.sim.cli.Run;
 import egoist.sim.report.results.ResultFolder;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -57,7 +57,7 @@ class SweptReportTest {
 
     private static void egoist(String... arguments) {
         StringWriter output = new StringWriter();
-        int code = SimCli.commandLine()
+        int code = Run.parserFor(arguments)
                 .setOut(new PrintWriter(output))
                 .setErr(new PrintWriter(output))
                 .execute(arguments);

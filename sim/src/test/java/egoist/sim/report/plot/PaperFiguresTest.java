@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.protocol.policy.BestResponse;
-import egoist.sim.cli.SimCli;
+import egoist.sim.cli.Run;
 import egoist.sim.report.SampleRun;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -51,7 +51,7 @@ class PaperFiguresTest {
         arguments[0] = "plot";
         arguments[1] = run;
         System.arraycopy(options, 0, arguments, 2, options.length);
-        int code = SimCli.commandLine()
+        int code = Run.parserFor(arguments)
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(out))
                 .execute(arguments);

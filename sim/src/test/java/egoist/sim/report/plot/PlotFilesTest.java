@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import egoist.sim.cli.SimCli;
+import egoist.sim.cli.Run;
 import egoist.sim.report.SampleRun;
 import egoist.sim.report.figure.Figure;
 import egoist.sim.report.figure.Figures;
@@ -223,7 +223,7 @@ class PlotFilesTest {
     }
 
     private static int egoist(String... arguments) {
-        return SimCli.commandLine()
+        return Run.parserFor(arguments)
                 .setOut(new PrintWriter(new StringWriter()))
                 .setErr(new PrintWriter(new StringWriter()))
                 .execute(arguments);
