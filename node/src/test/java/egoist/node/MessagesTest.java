@@ -181,12 +181,18 @@ class MessagesTest {
 
     @Test
     @Tag("live")
+    @Tag("alone") // a subscriber that lags by 3 s also asks members that decline to relay
     void aQuietTopicStaysApartFromAHundredThousandBusyOnesThatShareSignatures() throws Exception {
         Node source = overlay.start(settings(0));
         Inbox quiet = Inbox.of(overlay.start(settings(1).withMessages(MessageSettings.DEFAULT.withRelaying(false))));
         Node busy = overlay.start(settings(2));
         busy.follow(TopicRules.parse("sensors/# from all"));
         join();
+        // Without a direct link, the only path to the busy member leads through the quiet one.
+        overlay.await(
+                "both links",
+                Await.DEADLINE,
+                () -> source.status().peer().wiring().size() == 2);
         for (int i = 0; i < 200_000; i++) {
             source.publish("sensors/" + i % 100_000, new byte[50]);
             if (i % 10_000 == 5000) {
