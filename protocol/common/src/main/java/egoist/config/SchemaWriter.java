@@ -42,7 +42,7 @@ final class SchemaWriter {
         DefaultPrettyPrinter printer = new DefaultPrettyPrinter(
                         Separators.createDefaultInstance().withObjectNameValueSpacing(Separators.Spacing.AFTER))
                 .withObjectIndenter(indenter);
-        return new JsonMapper().writer().with(printer).writeValueAsString(schema) + "\n";
+        return JsonMapper.shared().writer().with(printer).writeValueAsString(schema) + "\n";
     }
 
     private ObjectNode shape(Shape shape) {

@@ -46,7 +46,8 @@ public final class Section {
     /** Whether the key has a value and no error concerns the key, an enclosing block or anything nested in it. */
     public boolean sound(String key) {
         KeyPath place = path.child(key);
-        return map.get(key) != null && bad.stream().noneMatch(b -> b.covers(place) || place.covers(b));
+        return map.get(key) != null
+                && (bad.isEmpty() || bad.stream().noneMatch(b -> b.covers(place) || place.covers(b)));
     }
 
     /** Whether the key has a value, valid or not. */

@@ -71,7 +71,7 @@ record Listing(String title, List<String> columns, List<List<String>> rows) {
         Map<String, Object> document = new LinkedHashMap<>();
         document.put("version", 1);
         document.put(title, list);
-        return new JsonMapper().writerWithDefaultPrettyPrinter().writeValueAsString(document) + "\n";
+        return JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(document) + "\n";
     }
 
     private String markdown() {

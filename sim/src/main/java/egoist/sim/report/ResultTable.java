@@ -167,7 +167,7 @@ public final class ResultTable {
         Map<String, Object> document = new LinkedHashMap<>();
         document.put("version", 1);
         document.put("summary", list);
-        return new JsonMapper().writerWithDefaultPrettyPrinter().writeValueAsString(document) + "\n";
+        return JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(document) + "\n";
     }
 
     private static void put(Map<String, Object> object, String key, double value) {

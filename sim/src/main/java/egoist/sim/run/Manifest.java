@@ -153,7 +153,7 @@ public final class Manifest {
         if (sweep.scenarios().values().stream().anyMatch(PolicyNotes::weighted)) {
             document.put("weighted_peers", true);
         }
-        String json = new JsonMapper().writerWithDefaultPrettyPrinter().writeValueAsString(document) + "\n";
+        String json = JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(document) + "\n";
         Path temporary = directory.resolve(FILE + ".tmp");
         Files.writeString(temporary, json, StandardCharsets.UTF_8);
         Files.move(

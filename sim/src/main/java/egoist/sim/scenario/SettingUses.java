@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -22,8 +23,9 @@ record SettingUses(Scenario scenario, Section section, SelectedCells cells) {
 
     /** Finds the keys that match a regular expression and whose value as written passes a test. */
     Stream<Use> values(String keys, Predicate<String> test) {
+        Predicate<String> matches = Pattern.compile(keys).asMatchPredicate();
         return scenario.settings().stream()
-                .filter(setting -> setting.path().matches(keys) && test.test(setting.value()))
+                .filter(setting -> matches.test(setting.path()) && test.test(setting.value()))
                 .map(setting -> new Use(
                         setting.origin(),
                         setting.path(),

@@ -30,7 +30,7 @@ final class EngineAnswers {
                             "the query must be best-response or distances, not '" + what + "'");
             }
         } catch (IllegalArgumentException e) {
-            line.clear().put("{\"error\":").put(new JsonMapper().writeValueAsString(e.getMessage()));
+            line.clear().put("{\"error\":").put(JsonMapper.shared().writeValueAsString(e.getMessage()));
         }
         return line.put("}\n").bytes();
     }

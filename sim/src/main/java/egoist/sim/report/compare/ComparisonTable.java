@@ -279,7 +279,7 @@ public final class ComparisonTable {
         document.put(
                 "only_b",
                 comparison.onlyB().stream().map(ComparisonTable::treatment).toList());
-        return new JsonMapper().writerWithDefaultPrettyPrinter().writeValueAsString(document) + "\n";
+        return JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(document) + "\n";
     }
 
     private static Map<String, Object> treatment(Treatment treatment) {

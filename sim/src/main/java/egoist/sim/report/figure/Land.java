@@ -28,7 +28,7 @@ public record Land(List<List<double[]>> rings) {
             if (in == null) {
                 throw new IllegalStateException("missing resource land.json");
             }
-            return new JsonMapper().readTree(in);
+            return JsonMapper.shared().readTree(in);
         } catch (IOException e) {
             throw new IllegalStateException("cannot read the resource land.json", e);
         }

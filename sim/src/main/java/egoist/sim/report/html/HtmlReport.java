@@ -89,7 +89,7 @@ public final class HtmlReport {
         Map<String, String> parts = new LinkedHashMap<>();
         parts.put("title", escapeHtml(folder.name()) + " – Egoist");
         parts.put("style", resource("report.css"));
-        parts.put("data", new JsonMapper().writeValueAsString(data).replace("<", "\\u003c"));
+        parts.put("data", JsonMapper.shared().writeValueAsString(data).replace("<", "\\u003c"));
         parts.put("library", Scripts.CHARTS);
         parts.put("script", Scripts.PAGE);
         parts.put(
