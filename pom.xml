@@ -857,6 +857,14 @@
             </path>
           </annotationProcessorPaths>
         </configuration>
+        <executions>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <proc>none</proc><!-- tests have no generated code, and each round of processing enters all sources again -->
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin><!-- writes the version into the poms that are installed, because Maven 3 does not resolve it for their users -->
         <groupId>org.codehaus.mojo</groupId>
