@@ -160,6 +160,36 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
+          <execution><!-- apart from the other libraries, because a relocation makes the plugin parse every class -->
+            <id>jackson</id>
+            <phase>package</phase>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <outputFile>${project.build.directory}/relocated/jackson.jar</outputFile>
+              <artifactSet>
+                <includes>
+                  <include>*:jackson-annotations</include>
+                  <include>*:jackson-databind</include>
+                </includes>
+                <excludes>
+                  <exclude>egoist:*</exclude>
+                </excludes>
+              </artifactSet>
+              <relocations>
+                <relocation><!-- Jackson 3 shares this package with Jackson 2, and fails if an older copy precedes it on a class path -->
+                  <pattern>com.fasterxml.jackson.annotation</pattern>
+                  <shadedPattern>egoist.shaded.jackson.annotation</shadedPattern>
+                </relocation>
+              </relocations>
+              <transformers combine.self="override">
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/NOTICE</resource>
+                </transformer>
+              </transformers>
+            </configuration>
+          </execution>
           <execution>
             <phase>package</phase>
             <goals>
@@ -167,15 +197,14 @@
             </goals>
             <configuration>
               <finalName>egoist-sim</finalName>
-              <relocations>
-                <relocation><!-- Jackson 3 shares this package with Jackson 2, and fails if an older copy precedes it on a class path -->
-                  <pattern>com.fasterxml.jackson.annotation</pattern>
-                  <shadedPattern>egoist.shaded.jackson.annotation</shadedPattern>
-                </relocation>
-              </relocations>
+              <extraJars>
+                <extraJar>${project.build.directory}/relocated/jackson.jar</extraJar>
+              </extraJars>
               <artifactSet>
                 <excludes>
                   <exclude>org.webjars:echarts</exclude>
+                  <exclude>*:jackson-annotations</exclude>
+                  <exclude>*:jackson-databind</exclude>
                 </excludes>
               </artifactSet>
               <transformers combine.children="append">
