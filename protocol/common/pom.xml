@@ -14,6 +14,7 @@
 
   <properties>
     <module.name>egoist.common</module.name>
+    <maven.compiler.proc>none</maven.compiler.proc><!-- this module has no generated builders -->
   </properties>
 
   <dependencies>
