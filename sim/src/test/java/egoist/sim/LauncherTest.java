@@ -121,6 +121,29 @@ class LauncherTest {
     }
 
     @Test
+    @Timeout(300)
+    void simultaneousCommandsBuildOnce() throws Exception {
+        // The build ends when the other command waits for it, or builds too.
+        script(project.resolve("mvnw"), """
+            echo one >>builds
+            until grep -q waiting ../errors || [ "$(wc -l <builds)" -gt 1 ]; do sleep 0.05; done
+            echo jar >sim/target/egoist-sim.jar
+            """);
+        Outcome both = shell("for i in 1 2; do project/egoist sim list 2>>errors & done; wait");
+        assertEquals("program\n".repeat(2), both.output);
+        assertEquals(List.of("one"), Files.readAllLines(project.resolve("builds")));
+    }
+
+    @Test
+    @Timeout(300)
+    void anInterruptedBuildDoesNotBlockTheNext() throws Exception {
+        Path lock = Files.createDirectory(project.resolve("target")).resolve("egoist-build.lock");
+        Files.writeString(lock, shell("echo $$").output);
+        assertTrue(egoist(project).output.endsWith("about a minute) ...\nprogram\n"));
+        assertFalse(Files.exists(lock));
+    }
+
+    @Test
     void aFailedBuildShowsTheCompilerOutput() throws Exception {
         Files.writeString(project.resolve("log"), """
             [INFO] Compiling 2 source files
