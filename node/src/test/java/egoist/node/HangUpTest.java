@@ -246,7 +246,7 @@ class HangUpTest {
             words.add("--set");
             words.add(setting);
         }
-        return new ProcessBuilder(words)
+        return new ProcessBuilder(HangUpSignal.receivedBy(words))
                 .redirectErrorStream(true)
                 .redirectOutput(log().toFile())
                 .start();

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Handles Ctrl-C, SIGHUP and SIGTERM without ending the process. The JDK offers this only in {@code sun.misc}, which
  * the compiler settings of this build reject, so it is called by reflection. On a Java runtime without that package,
- * and for a signal that was ignored when the virtual machine started, the signal ends the process as usual.
+ * the signal ends the process as usual. A signal that was ignored when the virtual machine started stays ignored.
  *
  * @hidden
  */
