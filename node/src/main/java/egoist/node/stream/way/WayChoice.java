@@ -110,7 +110,7 @@ public final class WayChoice {
     }
 
     private synchronized boolean isBetter(long promise, long before) {
-        return isWorthIt(promise, before) || (isPromising(promise) && !isPromising(before));
+        return isWorthIt(promise, before) || (beatsRecentPings(promise) && !beatsRecentPings(before));
     }
 
     private synchronized void tryOut(@Nullable GlobalId relay) {
@@ -127,6 +127,11 @@ public final class WayChoice {
     public synchronized boolean isProving() {
         Long promise = tried == null ? null : promised.get(tried);
         return promise != null && misses < PROOFS && isPromising(promise);
+    }
+
+    /** One late ping on the current route justifies further pings, but neither a new connection nor a penalty. */
+    private synchronized boolean beatsRecentPings(long promise) {
+        return inUse.isEmpty() || isWorthIt(promise + RELAY_NANOS, Collections.min(inUse));
     }
 
     private synchronized boolean isPromising(long promise) {
@@ -177,7 +182,8 @@ public final class WayChoice {
             proofs++;
             return proofs >= PROOFS && mayChange(nowNanos) ? change(way, nowNanos) : Outcome.NOTHING;
         }
-        boolean promisedMore = isProving();
+        Long promise = promised.get(way.relay());
+        boolean promisedMore = promise != null && beatsRecentPings(promise);
         proofs = 0;
         misses++;
         if (misses == PROOFS && isWorthIt(minOfTried, minInUse)) {

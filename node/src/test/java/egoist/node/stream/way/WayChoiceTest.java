@@ -136,6 +136,32 @@ class WayChoiceTest {
         assertEquals(FAR, choice.candidate(relay -> true), "it may be worth a change of way");
     }
 
+    /** Each new candidate costs a handshake, which takes as many bytes as 15 minutes of pings. */
+    @Test
+    void aLatePingOnTheRouteInUseKeepsTheCandidate() {
+        measured(Way.DIRECT, 100);
+        promise(99, 100);
+        assertEquals(NEAR, choice.candidate(relay -> true));
+        promise(101, 98);
+        measured(Way.DIRECT, 111);
+        assertEquals(NEAR, choice.candidate(relay -> true));
+        measured(Way.DIRECT, 111);
+        measured(Way.DIRECT, 111);
+        assertEquals(FAR, choice.candidate(relay -> true), "the route has really become longer");
+    }
+
+    @Test
+    void aLatePingOnTheRouteInUseBlamesNoRelay() {
+        measured(Way.DIRECT, 100);
+        promise(100, 120);
+        choice.candidate(relay -> true);
+        measured(BY_NEAR, 100);
+        measured(BY_NEAR, 100);
+        measured(Way.DIRECT, 130);
+        assertTrue(choice.isProving(), "further pings show at once whether the delay lasts");
+        assertEquals(WayChoice.Outcome.NOTHING, measured(BY_NEAR, 100));
+    }
+
     private void takeNear() {
         measured(Way.DIRECT, 100);
         promise(60, 50);
