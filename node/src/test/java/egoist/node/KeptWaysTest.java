@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * stream is open. An identical overlay without streams serves as the baseline.
  */
 @Tag("live")
+@Tag("alone") // under load the equal relays seem to differ, and each one that is tried costs a handshake
 @Timeout(600)
 class KeptWaysTest {
     private static final int SERVICE = 80;
