@@ -9,7 +9,7 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <egoist.version>0.5.0</egoist.version>
+    <egoist.version>0.6.0</egoist.version>
   </properties>
 
   <dependencies>
