@@ -198,6 +198,20 @@
                   </arguments>
                 </configuration>
               </execution>
+              <execution>
+                <id>build-1feff4f7</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${root}/.ci/build-release</executable>
+                  <arguments>
+                    <argument>1feff4f7</argument>
+                    <argument>${released}/1feff4f7</argument>
+                  </arguments>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
           <plugin>
@@ -331,6 +345,22 @@
                     <configurationFile><path>${released}/c128a94/sim/spark/target/egoist-spark-0.4.0.jar</path></configurationFile>
                     <configurationFile><path>${released}/c128a94/node/target/egoist-node-0.4.0.jar</path></configurationFile>
                     <configurationFile><path>${released}/c128a94/benchmarks/target/egoist-benchmarks-0.4.0.jar</path></configurationFile>
+                  </oldVersions>
+                </configuration>
+              </execution>
+              <execution>
+                <id>1feff4f7</id>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+                <configuration>
+                  <oldVersions>
+                    <configurationFile><path>${released}/1feff4f7/protocol/target/egoist-protocol-0.5.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/1feff4f7/protocol/common/target/egoist-common-0.5.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/1feff4f7/sim/target/egoist-sim-0.5.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/1feff4f7/sim/spark/target/egoist-spark-0.5.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/1feff4f7/node/target/egoist-node-0.5.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/1feff4f7/benchmarks/target/egoist-benchmarks-0.5.0.jar</path></configurationFile>
                   </oldVersions>
                 </configuration>
               </execution>

@@ -15,7 +15,7 @@ import java.nio.file.StandardOpenOption;
  */
 final class ReleasedJar {
     /** The release with which tests compare the speed of this version. */
-    static final String LATEST = "c128a94";
+    static final String LATEST = "1feff4f7";
 
     private ReleasedJar() {}
 

@@ -37,7 +37,7 @@ class ReleasedNodesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"915b121, true", "915b121, false", "c128a94, true", "c128a94, false"})
+    @CsvSource({"915b121, true", "915b121, false", "c128a94, true", "c128a94, false", "1feff4f7, true"})
     void bothVersionsAreOneOverlay(String commit, boolean releasedBootstrap) throws Exception {
         String released = ReleasedJar.of(commit);
         Times times = new Times("two versions", directory.resolve("times.csv"));

@@ -18,13 +18,19 @@ import egoist.node.identity.Credentials;
 import egoist.node.identity.Identity;
 import egoist.node.identity.internal.AuthorityFolder;
 import egoist.node.identity.internal.RenewalIssuer;
+import egoist.node.stream.rule.TopicRules;
+import egoist.node.topic.CatchUp;
+import egoist.node.topic.Subscription;
+import egoist.node.topic.TopicMessage;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -34,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The overlay that version 0.4 (c128a94) founded, and from which it removed a guest, keeps working. */
+/** The overlays that versions 0.4 (c128a94) and 0.5 (1feff4f7) founded keep working. */
 @Timeout(600)
 class StoredFleetTest {
     @TempDir
@@ -86,6 +92,30 @@ class StoredFleetTest {
                         (Invitation.Certified) Invitation.parse(Files.readString(folder.resolve("laptop.token")))
                                 .secret();
                 assertEquals(laptop.id(), token.issued().identity().id());
+            }
+        }
+    }
+
+    /** The sensor crashed with an unconfirmed message. */
+    @Test
+    void theSensorKeepsItsRenewedCertificateAndReachesTheServer() throws Exception {
+        StoredNode.copy("1feff4f7", folder);
+        X509Certificate renewed = CertificateAuthority.readCertificates(
+                        folder.resolve("sensor/egoist-data/renewed.crt"))
+                .get(0);
+        try (Node server = start("server", address);
+                Node sensor = start("sensor", Loopback.freeEndpoint())) {
+            assertEquals("03237ea8b30b368d55bed0a50884cf83", server.id().toString());
+            assertEquals(renewed, sensor.settings().credentials().identity().certificate());
+            server.follow(TopicRules.parse("sensors/# from sensor"));
+            sensor.topics().retain("sensors/door", "open".getBytes(StandardCharsets.UTF_8));
+            assertTrue(sensor.awaitReady(Await.DEADLINE));
+            try (Subscription doors = server.topics().subscribe(List.of("sensors/+"), CatchUp.RETAINED)) {
+                Await.until(
+                        "the retained message",
+                        () -> doors.poll(Duration.ofSeconds(1)) instanceof TopicMessage message
+                                && message.text().equals("open"),
+                        server::status);
             }
         }
     }

@@ -174,7 +174,11 @@ class StoredNodeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3876b80, Embed, linked to first", "c128a94, example.Publish, first says hello"})
+    @CsvSource({
+        "3876b80, Embed, linked to first",
+        "c128a94, example.Publish, first says hello",
+        "1feff4f7, example.Retain, home/door is open"
+    })
     void aProgramThatEmbedsNodesCompilesAndRunsUnchanged(String commit, String program, String expected)
             throws Exception {
         String sources = "../sim/src/test/resources/released/" + commit + "/programs/";

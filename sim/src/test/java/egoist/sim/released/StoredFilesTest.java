@@ -89,9 +89,10 @@ class StoredFilesTest {
         assertTrue(egoist("replay", journal.toString()).contains("identical"));
     }
 
-    @Test
-    void theJournalOfAFounderReplays() {
-        Path journal = Path.of("../node").resolve(SAMPLES).resolve("c128a94/node/server/egoist-data/journal");
+    @ParameterizedTest
+    @CsvSource({"c128a94", "1feff4f7"})
+    void theJournalOfAFounderReplays(String commit) {
+        Path journal = Path.of("../node").resolve(SAMPLES).resolve(commit + "/node/server/egoist-data/journal");
         assertTrue(egoist("replay", journal.toString()).contains("identical"));
     }
 
