@@ -11,7 +11,6 @@ import egoist.protocol.random.SplitMix64;
 import egoist.sim.messages.internal.DeliveryLog;
 import egoist.sim.messages.internal.MessagePlan;
 import egoist.sim.messages.internal.MessageSchedule;
-import egoist.sim.misbehaviour.Claims;
 import egoist.sim.network.internal.SendingModel;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -46,7 +45,9 @@ final class MessageSpreading {
     final ForwardingRule rule;
     final SpreadLimits limits;
     final long validationMicros;
-    final Claims claims;
+    /** The peers that forward no messages of others, not even on request. */
+    final BitSet silent;
+
     final Profiles profiles;
     final TopologyCache topologies = new TopologyCache();
 
@@ -78,7 +79,7 @@ final class MessageSpreading {
         this.queue = queue;
         this.population = population;
         this.network = network;
-        this.claims = setting.options().claims();
+        this.silent = plan.silent(setting.options().claims());
         this.fromMicros = plan.load().fromMicros();
         WiringPolicy policy = setting.config().policy();
         for (int id = 0; index == 0 && policy.observesDeliveries() && id < setting.peers(); id++) {

@@ -240,7 +240,7 @@ final class SpreadingPeer implements SpreadEnvironment {
     /** A peer that refuses to relay still sends notices, so its partners request messages from it in vain. */
     @Override
     public void send(int to, Packet packet) {
-        if (packet instanceof Packet.Piece piece && piece.batch().source() != id && !spreading.claims.relays(id)) {
+        if (packet instanceof Packet.Piece piece && piece.batch().source() != id && spreading.silent.get(id)) {
             return;
         }
         if (spreading.validationMicros == 0 || !awaitsValidation(packet)) {

@@ -9,6 +9,7 @@ import egoist.sim.random.SeedStreams;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.wiring.internal.Baselines;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -38,15 +39,19 @@ final class CellBaselines {
                 .toList());
     }
 
-    /** Returns an application's input with the outbursts of the cell's policy. */
-    static Surroundings withOutbursts(Surroundings surroundings, Scenario scenario, Cell cell) {
+    /** Returns an application's input with the outbursts of the cell's policy, and without relays if it allows none. */
+    static Surroundings forApplications(Surroundings surroundings, Scenario scenario, Cell cell) {
+        BitSet silent = (BitSet) surroundings.silent().clone();
+        silent.set(0, surroundings.routing().mostRelays() == 0 ? surroundings.peers() : 0);
         Overlay overlay = surroundings.overlay();
         IntFunction<int[]> neighbours = peer ->
                 Arrays.copyOfRange(overlay.targets(), overlay.first(peer), overlay.first(peer) + overlay.degree(peer));
-        return surroundings.withOutbursts(Baselines.outbursts(
-                scenario.policies().get(cell.policy()).made(),
-                neighbours,
-                surroundings.present(),
-                new SeedStreams(scenario.seed()).replication(cell.seed())));
+        return surroundings
+                .withSilent(silent)
+                .withOutbursts(Baselines.outbursts(
+                        scenario.policies().get(cell.policy()).made(),
+                        neighbours,
+                        surroundings.present(),
+                        new SeedStreams(scenario.seed()).replication(cell.seed())));
     }
 }

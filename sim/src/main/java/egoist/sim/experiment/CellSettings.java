@@ -50,6 +50,7 @@ record CellSettings(Setting actual, Setting honest) {
                         shared.world,
                         shared.groups,
                         PeerWeights.byPeer(scenario.preference()),
+                        policy.mostRelays() > 0,
                         shared.seeds,
                         timing.warmupMicros(),
                         timing.durationMicros())

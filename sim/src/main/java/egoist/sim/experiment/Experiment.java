@@ -247,7 +247,7 @@ public final class Experiment implements CellRun {
                 ? played
                 : played.withPathQuantiles(PathQuantiles.of(
                         played.overlay(), overlay.routing().algebra(), played.mostRelays(), overlay.silent()));
-        Surroundings end = CellBaselines.withOutbursts(overlay, scenario, run.cell());
+        Surroundings end = CellBaselines.forApplications(overlay, scenario, run.cell());
         if (end.groups().isEmpty()) {
             return run.with(tried(scenario, end));
         }

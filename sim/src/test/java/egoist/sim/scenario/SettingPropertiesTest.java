@@ -273,10 +273,10 @@ class SettingPropertiesTest {
     @MethodSource("workloadsOfMeshes")
     void aLimitOnRelaysChangesEachApplicationOrIsReported(Workload workload) {
         SmallRun any = workload.run("network.latency=geographic", "policies=full-mesh");
-        SmallRun none = workload.run("network.latency=geographic", "policies=direct");
+        SmallRun one = workload.run("network.latency=geographic", "policies=one-relay");
         workload.subjects.forEach((prefix, subject) -> assertEquals(
-                any.changedIn(none, prefix).isEmpty(),
-                none.said().stream().anyMatch(note -> note.contains("limit on relays") && note.contains(subject)),
+                any.changedIn(one, prefix).isEmpty(),
+                one.said().stream().anyMatch(note -> note.contains("limit on relays") && note.contains(subject)),
                 workload + " " + prefix));
     }
 }

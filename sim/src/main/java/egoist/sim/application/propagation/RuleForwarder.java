@@ -38,7 +38,9 @@ final class RuleForwarder implements Forwarder {
         this.members = Members.of(surroundings.present(), surroundings.stakes(), uplinkMbps);
         Overlay links = surroundings.inDelay();
         Arrays.setAll(links.costs(), link -> cost(links.costs()[link]));
-        Topology topology = Topology.of(links).withMembers(peer -> new Topology.Member(uplinkMbps[peer], true, false));
+        boolean relays = surroundings.routing().mostRelays() > 0;
+        Topology topology =
+                Topology.of(links).withMembers(peer -> new Topology.Member(uplinkMbps[peer], relays, false));
         this.overlay = new FixedOverlay(rule, topology, surroundings.seed());
     }
 

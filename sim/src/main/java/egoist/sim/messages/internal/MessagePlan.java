@@ -6,6 +6,7 @@ import egoist.protocol.forwarding.internal.Profiles;
 import egoist.protocol.overlay.RandomSample;
 import egoist.sim.group.internal.Group;
 import egoist.sim.group.internal.Membership;
+import egoist.sim.misbehaviour.Claims;
 import egoist.sim.network.World;
 import egoist.sim.network.internal.SendingSettings;
 import egoist.sim.random.SeedStreams;
@@ -21,6 +22,7 @@ import java.util.stream.IntStream;
  * The messages of one run: a scenario's load, applied to the peers of one network.
  *
  * @param weights the weight of each peer as a source and a receiver; all are 1 if the array is empty
+ * @param relays whether the policy lets peers forward the messages of others
  * @param seeds the streams of the run's replication
  */
 public record MessagePlan(
@@ -28,6 +30,7 @@ public record MessagePlan(
         World world,
         Membership groups,
         double[] weights,
+        boolean relays,
         SeedStreams seeds,
         long warmupMicros,
         long durationMicros) {
@@ -43,7 +46,8 @@ public record MessagePlan(
         Map<String, MessagePlan> plans = new LinkedHashMap<>();
         load.published().forEach((name, own) -> {
             SeedStreams streams = name.isEmpty() ? seeds : new SeedStreams(seeds.seed("message-class-" + name, 0));
-            plans.put(name, new MessagePlan(own, world, groups, weights, streams, warmupMicros, durationMicros));
+            plans.put(
+                    name, new MessagePlan(own, world, groups, weights, relays, streams, warmupMicros, durationMicros));
         });
         return plans;
     }
@@ -56,6 +60,13 @@ public record MessagePlan(
     /** Returns a new, empty log. */
     public DeliveryLog log() {
         return new DeliveryLog(load, weights, subscribers()::get, groups, warmupMicros, durationMicros);
+    }
+
+    /** Returns the peers that send only their own messages, because they misbehave or the policy has no relays. */
+    public BitSet silent(Claims claims) {
+        BitSet silent = claims.silent();
+        silent.set(0, relays ? 0 : world.peers());
+        return silent;
     }
 
     /** Returns the uplink and downlink of each peer. */
@@ -84,8 +95,8 @@ public record MessagePlan(
             Group group = groups.group(peer);
             double mbps = Double.isNaN(group.announcedUplinkMbps()) ? uplinks[peer] : group.announcedUplinkMbps();
             Interest interest = subscribers.get(peer) ? Interest.ALL : Interest.NONE;
-            profiles.add(MemberProfile.of(
-                    mbps, group.relaysMessages(), interest.under(load.rule(), group.relaysMessages())));
+            boolean willing = relays && group.relaysMessages();
+            profiles.add(MemberProfile.of(mbps, willing, interest.under(load.rule(), willing)));
         }
         return new Profiles(profiles);
     }

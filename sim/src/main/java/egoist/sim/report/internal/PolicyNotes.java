@@ -112,7 +112,7 @@ public final class PolicyNotes {
     }
 
     private static void addRelayLimits(Scenario scenario, List<String> notes) {
-        String limited = labels(scenario, policy -> policy.made().mostRelays() != WiringPolicy.ANY_RELAYS);
+        String limited = labels(scenario, policy -> policy.made().mostRelays() == 1);
         Stream<String> applications = IntStream.range(0, scenario.applications().size())
                 .mapToObj(index -> scenario.setting("applications[" + index + "].application"))
                 .filter(name -> !name.matches("none|eclipse|graph"))

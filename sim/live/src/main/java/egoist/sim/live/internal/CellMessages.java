@@ -15,10 +15,10 @@ import egoist.sim.messages.internal.DeliveryLog;
 import egoist.sim.messages.internal.MessageLoad;
 import egoist.sim.messages.internal.MessagePlan;
 import egoist.sim.messages.internal.MessageSchedule;
-import egoist.sim.misbehaviour.Claims;
 import egoist.sim.realtime.internal.LiveCell;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +43,7 @@ final class CellMessages {
     private final MessageSchedule schedule;
     private final double[] uplinkMbps;
     private final Profiles profiles;
-    private final Claims claims;
+    private final BitSet silent;
     private final RunConditions conditions;
     private final CellClock clock;
     private final long durationMicros;
@@ -66,7 +66,7 @@ final class CellMessages {
         this.schedule = plan.schedule();
         this.uplinkMbps = plan.sending().uplinkMbps();
         this.profiles = plan.profiles();
-        this.claims = cell.setting().options().claims();
+        this.silent = plan.silent(cell.setting().options().claims());
         this.conditions = cell.conditions();
         this.clock = clock;
         this.durationMicros = plan.durationMicros();
@@ -230,7 +230,7 @@ final class CellMessages {
         @Override
         public boolean sends(Packet packet, int bytes) {
             sitOutPause();
-            if (packet instanceof Packet.Piece piece && piece.batch().source() != 0 && !claims.relays(peer)) {
+            if (packet instanceof Packet.Piece piece && piece.batch().source() != 0 && silent.get(peer)) {
                 return false;
             }
             synchronized (CellMessages.this) {
