@@ -11,6 +11,7 @@ import egoist.node.fleet.internal.Invitation;
 import egoist.node.identity.CertificateAuthority;
 import egoist.node.identity.GlobalId;
 import egoist.node.identity.IssuedIdentity;
+import egoist.node.mqtt.internal.FuzzedMqtt;
 import egoist.node.stream.flow.internal.FuzzedFlows;
 import egoist.node.topic.internal.FuzzedMessages;
 import egoist.node.transport.FuzzedParsers.Parser;
@@ -114,6 +115,10 @@ class FuzzTest {
         }
         inputs.add(input(Parser.MESSAGE_FRAMES, FuzzedParsers.MESSAGES.goodFrames()));
         inputs.add(input(Parser.BATCH_BODY, FuzzedMessages.goodBody()));
+        for (byte[] conversation : FuzzedMqtt.good()) {
+            assertTrue(FuzzedMqtt.read(conversation) > 5);
+            inputs.add(input(Parser.MQTT, conversation));
+        }
         inputs.add(input(Parser.CONFIG, Files.readAllBytes(Path.of("packaging/node.yaml"))));
         for (Invitation.Secret secret : List.of(new Invitation.SharedKey("a key for a fuzzer"), certified())) {
             Invitation invitation = new Invitation("lab", List.of(Endpoint.parse("[::1]:7")), secret);
@@ -146,8 +151,9 @@ class FuzzTest {
             throw new AssertionError(which + ": " + e + " of " + Arrays.toString(input), e);
         }
         long taken = threads.getCurrentThreadAllocatedBytes() - before;
-        boolean text = input.length > 0 && (input[0] & 0xff) % Parser.values().length == Parser.CONFIG.ordinal();
-        assertTrue(text || taken <= MAX_BYTES + 64L * input.length, which + " took " + taken + " bytes");
+        Parser parser = Parser.values()[input.length == 0 ? 0 : (input[0] & 0xff) % Parser.values().length];
+        long allowed = MAX_BYTES + 64L * input.length + (parser == Parser.MQTT ? FuzzedMqtt.RESERVED_BYTES : 0);
+        assertTrue(parser == Parser.CONFIG || taken <= allowed, which + " took " + taken + " bytes");
     }
 
     /** Loads the classes in advance, so that their allocations are not attributed to an input. */
@@ -254,7 +260,7 @@ class FuzzTest {
                 ClassPath.text(),
                 "com.code_intelligence.jazzer.Jazzer",
                 "--target_class=" + FuzzedParsers.class.getName(),
-                "--instrumentation_includes=egoist.**",
+                "--instrumentation_includes=egoist.**:io.netty.handler.codec.mqtt.**",
                 "--custom_hook_includes=egoist.**",
                 "--reproducer_path=" + found,
                 "-artifact_prefix=" + found + "/",

@@ -8,6 +8,7 @@ import egoist.node.identity.DenyList;
 import egoist.node.identity.GlobalId;
 import egoist.node.identity.Identity;
 import egoist.node.identity.OverlayKeys;
+import egoist.node.mqtt.internal.FuzzedMqtt;
 import egoist.node.stream.flow.internal.FuzzedFlows;
 import egoist.node.topic.internal.FuzzedMessages;
 import egoist.node.transport.internal.frame.Frames;
@@ -58,7 +59,8 @@ public final class FuzzedParsers {
         INVITATION,
         MESSAGE_FRAMES,
         /** The messages in a batch, which a fuzzer would not get past the hash tree. */
-        BATCH_BODY
+        BATCH_BODY,
+        MQTT
     }
 
     private static final String ONLY = System.getProperty("egoist.fuzz.parser", "");
@@ -149,6 +151,7 @@ public final class FuzzedParsers {
                 case INVITATION -> invitation(() -> Invitation.decode(bytes));
                 case MESSAGE_FRAMES -> MESSAGES.frames(bytes);
                 case BATCH_BODY -> FuzzedMessages.body(bytes);
+                case MQTT -> FuzzedMqtt.read(bytes);
             }
         } catch (IOException e) {
             // Expected for an invalid frame; a node would close the connection.

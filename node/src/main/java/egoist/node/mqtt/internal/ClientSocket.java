@@ -29,12 +29,13 @@ final class ClientSocket {
 
     static final int MAX_PUBLISH_BYTES = Topics.MAX_MESSAGE_BYTES + SMALL_BYTES;
 
+    static final int MAX_LENGTH_BITS = 28;
+
     private static final int MAX_CONTROL_BYTES = 256 << 10;
 
     /** Limits one system call, because the JDK keeps a native buffer of that size for each thread. */
     private static final int READ_BYTES = 32 << 10;
 
-    private static final int MAX_LENGTH_BITS = 28;
     private static final long STALLED_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     final Direction input;
@@ -160,10 +161,6 @@ final class ClientSocket {
         this.in = new ReadAhead(timed, context.largeReadBuffers);
     }
 
-    static boolean isPublish(int firstByte) {
-        return firstByte >> 4 == MqttMessageType.PUBLISH.value();
-    }
-
     byte[] readConnect() throws IOException, InterruptedException {
         int type = readByte();
         Rejection.require(
@@ -177,23 +174,26 @@ final class ClientSocket {
     byte[] read() throws IOException, InterruptedException {
         int type = readByte();
         Rejection.require(type >> 4 != MqttMessageType.CONNECT.value(), Reason.PROTOCOL, "a second CONNECT");
-        return readRest(type, isPublish(type) ? MAX_PUBLISH_BYTES : MAX_CONTROL_BYTES);
+        return readRest(type, Packets.type(type) == MqttMessageType.PUBLISH ? MAX_PUBLISH_BYTES : MAX_CONTROL_BYTES);
     }
 
     private byte[] readRest(int type, int maxBytes) throws IOException, InterruptedException {
         insidePacket = true;
+        byte[] header = {(byte) type, 0, 0, 0, 0};
+        int headerBytes = 1;
         int length = 0;
         for (int shift = 0, digit = 0x80; digit >= 0x80; shift += 7) {
             Rejection.require(shift < MAX_LENGTH_BITS, Reason.MALFORMED, "a packet's length has more than four bytes");
             digit = readByte();
+            header[headerBytes++] = (byte) digit;
             length |= (digit & 0x7F) << shift;
         }
         if (length > maxBytes) {
             throw new Rejection(Reason.TOO_LARGE, "a packet has " + length + " bytes; its type allows " + maxBytes);
         }
         input.reserve(length);
-        byte[] packet = Codec.withFixedHeader(type, length, length);
-        if (in.readNBytes(packet, packet.length - length, length) < length) {
+        byte[] packet = Arrays.copyOf(header, headerBytes + length);
+        if (in.readNBytes(packet, headerBytes, length) < length) {
             throw new EOFException();
         }
         insidePacket = false;

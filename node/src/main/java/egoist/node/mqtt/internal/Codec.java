@@ -11,6 +11,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.mqtt.MqttConnectMessage;
 import io.netty.handler.codec.mqtt.MqttConnectVariableHeader;
 import io.netty.handler.codec.mqtt.MqttDecoder;
 import io.netty.handler.codec.mqtt.MqttEncoder;
@@ -35,11 +36,15 @@ import java.util.List;
 final class Codec {
     static final int MAX_CLIENT_ID = 256;
 
+    /** Mosquitto's bridges add this to the protocol's level 3 or 4. */
+    private static final int BRIDGE_BIT = 0x80;
+
     private static final UnpooledByteBufAllocator HEAP = new UnpooledByteBufAllocator(false, true);
 
     private final EmbeddedChannel channel;
     private byte[] encoded = {};
     private volatile boolean version5;
+    private volatile boolean bridge;
 
     Codec() {
         channel = new EmbeddedChannel(
@@ -62,11 +67,31 @@ final class Codec {
         return version5;
     }
 
-    /** Decodes one whole packet. The payload of a PUBLISH shares the array. */
-    synchronized MqttMessage decode(byte[] bytes) throws IOException {
-        if (version5 && bytes.length > ClientSocket.SMALL_BYTES && ClientSocket.isPublish(bytes[0])) {
-            checkPropertyLength(bytes);
+    /** Returns whether the client is another broker, which needs No Local and Retain As Published before MQTT 5. */
+    boolean isBridge() {
+        return bridge;
+    }
+
+    /** Decodes the first packet. Its syntax depends on the version, so the decoder comes first. */
+    synchronized MqttConnectMessage decodeConnect(byte[] bytes) throws Rejection {
+        int name = headerBytes(bytes) + Short.BYTES;
+        int level = name < bytes.length ? name + Byte.toUnsignedInt(bytes[name - 1]) : bytes.length;
+        bridge = level < bytes.length && (bytes[level] == (byte) (BRIDGE_BIT | 3) || bytes[level] == (byte) (BRIDGE_BIT | 4));
+        if (bridge) {
+            bytes[level] &= (byte) ~BRIDGE_BIT;
         }
+        MqttMessage packet = runDecoder(bytes);
+        PacketSyntax.check(bytes, version5);
+        return (MqttConnectMessage) packet;
+    }
+
+    /** Decodes one whole later packet. The payload of a PUBLISH shares the array. */
+    synchronized MqttMessage decode(byte[] bytes) throws Rejection {
+        PacketSyntax.check(bytes, version5);
+        return runDecoder(bytes);
+    }
+
+    private MqttMessage runDecoder(byte[] bytes) throws Rejection {
         channel.pipeline().fireChannelRead(Unpooled.wrappedBuffer(bytes));
         MqttMessage packet = channel.readInbound();
         if (packet == null) {
@@ -83,31 +108,7 @@ final class Codec {
                     error instanceof MqttIdentifierRejectedException ? Reason.CLIENT_ID : Reason.MALFORMED,
                     error.getMessage());
         }
-        Rejection.require(channel.readInbound() == null, Reason.MALFORMED, "a packet is longer than its fields");
-        if (packet instanceof MqttSubscribeMessage subscribe) {
-            checkReservedBits(bytes, subscribe.payload().topicSubscriptions());
-        }
         return packet;
-    }
-
-    /** The decoder ignores the reserved bits in the byte that follows each filter (MQTT-3.8.3-4). */
-    private void checkReservedBits(byte[] subscribe, List<MqttTopicSubscription> filters) throws Rejection {
-        int reserved = version5 ? 0b1100_0000 : 0b1111_1100;
-        for (int i = filters.size() - 1, at = subscribe.length - 1; i >= 0; i--) {
-            Rejection.require((subscribe[at] & reserved) == 0, Reason.MALFORMED, "SUBSCRIBE has reserved bits set");
-            at -= Short.BYTES + ByteBufUtil.utf8Bytes(filters.get(i).topicFilter()) + 1;
-        }
-    }
-
-    /** Decoded properties take many times their size, so megabytes of them must not reach the decoder. */
-    private static void checkPropertyLength(byte[] publish) throws IOException {
-        CodedInputStream in = CodedInputStream.newInstance(publish);
-        boolean hasPacketId = (in.readRawByte() & 0b110) != 0;
-        in.readRawVarint32();
-        int topicBytes = Byte.toUnsignedInt(in.readRawByte()) << Byte.SIZE | Byte.toUnsignedInt(in.readRawByte());
-        in.skipRawBytes(topicBytes + (hasPacketId ? Short.BYTES : 0));
-        Rejection.require(
-                in.readRawVarint32() <= ClientSocket.SMALL_BYTES, Reason.TOO_LARGE, Publication.PROPERTY_LIMIT);
     }
 
     synchronized byte[] encode(MqttMessage packet) {
@@ -127,18 +128,23 @@ final class Codec {
                         0),
                 new MqttPublishVariableHeader(message.topic(), message.packetId(), message.properties()),
                 Unpooled.EMPTY_BUFFER));
-        int start = 2;
-        while (empty[start - 1] < 0) {
-            start++;
-        }
+        int start = headerBytes(empty);
         int fields = empty.length - start;
         byte[] head = withFixedHeader(empty[0], fields + message.payload().size(), fields);
         System.arraycopy(empty, start, head, head.length - fields, fields);
         return head;
     }
 
+    private static int headerBytes(byte[] packet) {
+        int bytes = 2;
+        while (packet[bytes - 1] < 0) {
+            bytes++;
+        }
+        return bytes;
+    }
+
     /** Returns an array that starts with a packet's type and remaining length, followed by {@code room} zeros. */
-    static byte[] withFixedHeader(int type, int length, int room) {
+    private static byte[] withFixedHeader(int type, int length, int room) {
         int digits = CodedOutputStream.computeUInt32SizeNoTag(length); // MQTT and protobuf write integers alike
         byte[] bytes = new byte[1 + digits + room];
         bytes[0] = (byte) type;

@@ -12,6 +12,7 @@ import io.netty.handler.codec.mqtt.MqttProperties;
 import io.netty.handler.codec.mqtt.MqttProperties.IntegerProperty;
 import io.netty.handler.codec.mqtt.MqttProperties.StringProperty;
 import io.netty.handler.codec.mqtt.MqttVersion;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A valid CONNECT of a client that knows the password, in the terms of MQTT 5.
  *
+ * @param bridge whether the client has declared itself a bridge, as mosquitto does before MQTT 5
  * @param clientId empty if the server is to choose one
  * @param keepAliveSeconds 0 for none
  * @param expirySeconds how long the client wants its session to outlast the connection
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ConnectRequest(
         int version,
+        boolean bridge,
         String clientId,
         boolean cleanStart,
         int keepAliveSeconds,
@@ -38,7 +41,9 @@ record ConnectRequest(
     /** The maximum number of unacknowledged messages to one client. */
     static final int MAX_WINDOW = 128;
 
-    static ConnectRequest of(MqttConnectMessage packet, Predicate<byte[]> password) throws Rejection {
+    static ConnectRequest read(ClientSocket socket, Codec codec, Predicate<byte[]> password)
+            throws IOException, InterruptedException {
+        MqttConnectMessage packet = codec.decodeConnect(socket.readConnect());
         MqttConnectVariableHeader header = packet.variableHeader();
         MqttConnectPayload payload = packet.payload();
         MqttProperties properties = header.properties();
@@ -58,6 +63,10 @@ record ConnectRequest(
                 Reason.AUTHENTICATION_METHOD,
                 "only passwords are supported");
         require(
+                properties.getProperty(MqttProperties.AUTHENTICATION_DATA) == null,
+                Reason.PROTOCOL,
+                "authentication data need a method");
+        require(
                 header.hasPassword() && password.test(payload.passwordInBytes()),
                 Reason.PASSWORD,
                 "the password must be the node's MQTT token; 'egoist node status' names its file");
@@ -75,6 +84,7 @@ record ConnectRequest(
         require(window > 0 && maxPacket > 0, Reason.PROTOCOL, "Receive Maximum and Maximum Packet Size must not be 0");
         return new ConnectRequest(
                 header.version(),
+                codec.isBridge(),
                 id,
                 header.isCleanSession(),
                 header.keepAliveTimeSeconds(),
@@ -84,7 +94,7 @@ record ConnectRequest(
                         version5 || header.isCleanSession() ? 0 : Long.MAX_VALUE),
                 (int) Math.min(MAX_WINDOW, window),
                 maxPacket,
-                header.isWillFlag() ? will(header, payload) : null,
+                header.isWillFlag() && !SystemTopics.isBridgeState(payload.willTopic()) ? will(header, payload) : null,
                 Packets.unsigned(payload.willProperties(), MqttProperties.WILL_DELAY_INTERVAL, 0));
     }
 

@@ -59,8 +59,7 @@ final class Connection implements Sessions.Owner {
     /** Serves the client until the connection has ended; {@code onAccepted} runs when the client has its session. */
     void run(Predicate<byte[]> password, Runnable onAccepted) {
         try {
-            ConnectRequest request =
-                    ConnectRequest.of((MqttConnectMessage) codec.decode(socket.readConnect()), password);
+            ConnectRequest request = ConnectRequest.read(socket, codec, password);
             Session claimed = accept(request);
             onAccepted.run();
             PacketHandler handler = new PacketHandler(context, request, claimed, socket, sender);

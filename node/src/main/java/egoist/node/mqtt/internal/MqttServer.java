@@ -61,6 +61,7 @@ public final class MqttServer implements AutoCloseable {
      * @throws IOException if the port cannot be opened
      */
     public static MqttServer start(
+            String nodeId,
             InetSocketAddress address,
             MqttSettings settings,
             Predicate<byte[]> password,
@@ -71,7 +72,7 @@ public final class MqttServer implements AutoCloseable {
                 address,
                 password,
                 new ServerContext(
-                        settings,
+nodeId,                        settings,
                         topics,
                         reporter,
                         System::nanoTime,

@@ -55,24 +55,14 @@ final class PacketHandler {
             case SUBSCRIBE -> subscribe((MqttSubscribeMessage) packet);
             case UNSUBSCRIBE -> unsubscribe((MqttUnsubscribeMessage) packet);
             case PINGREQ -> sender.reply(MqttMessage.PINGRESP);
-            default ->
-                throw new Rejection(
-                        Reason.PROTOCOL, "unexpected " + packet.fixedHeader().messageType());
+            default -> throw new IllegalArgumentException("PacketSyntax has let pass " + packet.fixedHeader());
         }
     }
 
     private void publish(MqttPublishMessage packet) throws Rejection, InterruptedException {
         int qos = packet.fixedHeader().qosLevel().value();
         int packetId = packet.variableHeader().packetId();
-        require(
-                qos > 0 || !packet.fixedHeader().isDup(),
-                Reason.MALFORMED,
-                "a message with QoS 0 cannot be a duplicate");
-        Publication message = new Publication(
-                packet.variableHeader().topicName(),
-                UnsafeByteOperations.unsafeWrap(packet.payload().nioBuffer()),
-                packet.fixedHeader().isRetain(),
-                Publication.encode(qos, session.tag(), packet.variableHeader().properties()));
+        Publication message = Publication.of(packet, session.tag());
         if (qos == 0) {
             publish(message, qos);
         } else {
@@ -104,7 +94,9 @@ final class PacketHandler {
     /** Returns the reason code. A refusal that no acknowledgement can express ends the connection (MQTT-3.3.5-2). */
     private int publish(Publication message, int qos) throws Rejection, InterruptedException {
         try {
-            socket.input.awaitNode(() -> context.publish(message));
+            if (!SystemTopics.isBridgeState(message.topic())) {
+                socket.input.awaitNode(() -> context.publish(message));
+            }
             return 0;
         } catch (Rejection e) {
             if (!version5 || qos == 0 || e.reason() == Reason.STOPPING) {
@@ -126,18 +118,13 @@ final class PacketHandler {
 
     private void subscribe(MqttSubscribeMessage packet) throws Rejection {
         List<MqttTopicSubscription> wanted = packet.payload().topicSubscriptions();
-        long id = Packets.unsigned(
-                packet.idAndPropertiesVariableHeader().properties(), MqttProperties.SUBSCRIPTION_IDENTIFIER, -1);
-        require(
-                !wanted.isEmpty() && id != 0,
-                Reason.PROTOCOL,
-                "SUBSCRIBE needs a filter, and an identifier other than 0");
-        List<Integer> ids = id < 0 ? List.of() : List.of((int) id);
+        int id = (int) Packets.unsigned(
+                packet.idAndPropertiesVariableHeader().properties(), MqttProperties.SUBSCRIPTION_IDENTIFIER, 0);
         List<Integer> codes = new ArrayList<>();
         sender.start(session, request.maxPacketBytes());
         synchronized (session) { // holds back retained messages until the SUBACK is queued
             for (MqttTopicSubscription one : wanted) {
-                codes.add(subscribe(one.topicFilter(), one.option(), ids));
+                codes.add(subscribe(one.topicFilter(), one.option(), id));
             }
             sender.reply(new MqttSubAckMessage(
                     Packets.header(MqttMessageType.SUBACK),
@@ -146,12 +133,12 @@ final class PacketHandler {
         }
     }
 
-    private int subscribe(String filter, MqttSubscriptionOption option, List<Integer> ids) {
+    private int subscribe(String filter, MqttSubscriptionOption option, int id) {
         int qos = option.qos().value();
         try {
             session.subscribe(
                     filter,
-                    new Options(qos, option.isNoLocal(), option.isRetainAsPublished(), ids),
+                    new Options(qos, option.isNoLocal() || request.bridge(), option.isRetainAsPublished() || request.bridge(), id),
                     option.retainHandling());
             return qos;
         } catch (Rejection e) {
@@ -160,8 +147,7 @@ final class PacketHandler {
         }
     }
 
-    private void unsubscribe(MqttUnsubscribeMessage packet) throws Rejection {
-        require(!packet.payload().topics().isEmpty(), Reason.PROTOCOL, "UNSUBSCRIBE needs a filter");
+    private void unsubscribe(MqttUnsubscribeMessage packet) {
         List<Short> codes = new ArrayList<>();
         for (String filter : packet.payload().topics()) {
             codes.add((short)

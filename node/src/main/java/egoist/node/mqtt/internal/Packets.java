@@ -20,6 +20,11 @@ final class Packets {
 
     private Packets() {}
 
+    static MqttMessageType type(int firstByte) throws Rejection {
+        Rejection.require(firstByte >> 4 != 0, Rejection.Reason.MALFORMED, "a packet has the type 0");
+        return MqttMessageType.valueOf(firstByte >> 4);
+    }
+
     static MqttFixedHeader header(MqttMessageType type) {
         MqttQoS flags = type == MqttMessageType.PUBREL ? MqttQoS.AT_LEAST_ONCE : MqttQoS.AT_MOST_ONCE; // MQTT-3.6.1-1
         return new MqttFixedHeader(type, false, flags, false, 0);

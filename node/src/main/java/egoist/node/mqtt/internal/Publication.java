@@ -12,6 +12,8 @@ import io.netty.handler.codec.mqtt.MqttProperties.IntegerProperty;
 import io.netty.handler.codec.mqtt.MqttProperties.StringProperty;
 import io.netty.handler.codec.mqtt.MqttProperties.UserProperties;
 import io.netty.handler.codec.mqtt.MqttProperties.UserProperty;
+import com.google.protobuf.UnsafeByteOperations;
+import io.netty.handler.codec.mqtt.MqttPublishMessage;
 import java.time.Duration;
 import java.util.List;
 
@@ -20,6 +22,22 @@ record Publication(String topic, ByteString payload, boolean retain, Attributes 
     static final String PROPERTY_LIMIT = "the properties of a message may have at most 8 KiB";
 
     private static final int MAX_ATTRIBUTE_BYTES = 8 << 10;
+
+    static Publication of(MqttPublishMessage packet, long tag) throws Rejection {
+        int qos = packet.fixedHeader().qosLevel().value();
+        Rejection.require(
+                qos > 0 || !packet.fixedHeader().isDup(), Reason.MALFORMED, "a message with QoS 0 cannot be a duplicate");
+        return new Publication(
+                packet.variableHeader().topicName(),
+                UnsafeByteOperations.unsafeWrap(packet.payload().nioBuffer()),
+                packet.fixedHeader().isRetain(),
+                encode(qos, tag, packet.variableHeader().properties()));
+    }
+
+    /** Returns this message as one of a session, which No Local keeps from it. */
+    Publication from(long tag) {
+        return new Publication(topic, payload, retain, attributes.toBuilder().setSession(tag).build());
+    }
 
     /** Returns false on a timeout. */
     boolean publish(NodeTopics topics, Duration timeout) throws InterruptedException, Rejection {
@@ -59,11 +77,9 @@ record Publication(String topic, ByteString payload, boolean retain, Attributes 
                             .value()
                             .forEach(pair ->
                                     attributes.addUserProperties(pair.key).addUserProperties(pair.value));
-                case MqttProperties.WILL_DELAY_INTERVAL -> {}
                 case MqttProperties.TOPIC_ALIAS ->
                     throw new Rejection(Reason.TOPIC_ALIAS, "topic aliases are not supported");
-                default ->
-                    throw new Rejection(Reason.PROTOCOL, "a message cannot have the property " + property.propertyId());
+                default -> {} // a will's delay
             }
         }
         Attributes built = attributes.build();
@@ -109,9 +125,11 @@ record Publication(String topic, ByteString payload, boolean retain, Attributes 
     }
 
     /** Returns the properties for a subscriber, apart from the expiry, which depends on the time. */
-    static MqttProperties properties(Attributes attributes, List<Integer> subscriptionIds) {
+    static MqttProperties properties(Attributes attributes, int subscriptionId) {
         MqttProperties properties = new MqttProperties();
-        subscriptionIds.forEach(id -> properties.add(new IntegerProperty(MqttProperties.SUBSCRIPTION_IDENTIFIER, id)));
+        if (subscriptionId != 0) {
+            properties.add(new IntegerProperty(MqttProperties.SUBSCRIPTION_IDENTIFIER, subscriptionId));
+        }
         if (attributes.getUtf8()) {
             properties.add(new IntegerProperty(MqttProperties.PAYLOAD_FORMAT_INDICATOR, 1));
         }

@@ -24,7 +24,7 @@ final class Rejection extends IOException {
         SILENT(0x8D, NO_CONNACK),
         TAKEN_OVER(0x8E, NO_CONNACK),
         FILTER(0x8F, NO_CONNACK),
-        TOPIC(0x90, 5),
+        TOPIC(0x90, NO_CONNACK),
         TOPIC_ALIAS(0x94, NO_CONNACK),
         TOO_LARGE(0x95, NO_CONNACK),
         LIMIT(0x97, 3),

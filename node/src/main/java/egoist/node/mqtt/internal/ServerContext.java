@@ -4,7 +4,9 @@ import egoist.node.NodeCounters;
 import egoist.node.NodeThreads;
 import egoist.node.topic.internal.NodeTopics;
 import egoist.node.transport.Reporter;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
@@ -32,10 +34,12 @@ final class ServerContext {
 
     volatile MqttSettings settings;
     volatile boolean leaving;
+    private final String nodeId;
     private final Reporter reporter;
     private final Semaphore turn = new Semaphore(1, true);
 
-    ServerContext(MqttSettings settings, NodeTopics topics, Reporter reporter, LongSupplier nanoClock, long heapBytes) {
+    ServerContext(String nodeId, MqttSettings settings, NodeTopics topics, Reporter reporter, LongSupplier nanoClock, long heapBytes) {
+        this.nodeId = nodeId;
         this.settings = settings;
         this.topics = topics;
         this.reporter = reporter;
@@ -63,6 +67,11 @@ final class ServerContext {
             }
         }
         received.increment();
+    }
+
+    /** Returns the number by which a client's sessions on this node recognize its messages, also after a restart. */
+    long tag(String clientId) {
+        return UUID.nameUUIDFromBytes((nodeId + clientId).getBytes(StandardCharsets.UTF_8)).getMostSignificantBits();
     }
 
     void requireOpen() throws Rejection {

@@ -49,10 +49,13 @@ final class Session {
     /** Reports on the reserved topics that are not items of the subscription. */
     private final ArrayDeque<Outgoing> reports = new ArrayDeque<>();
 
+    /** The copies of the last item read that have yet to be sent. */
+    private final ArrayDeque<Options> copies = new ArrayDeque<>();
+
+    private @Nullable Delivery copied;
     private int lastPacketId;
     private int window;
     private boolean keepsRead;
-    private volatile boolean usesNoLocal;
     private volatile Runnable wakeSender = () -> {};
 
     private record InFlight(int packetId, long position, String topic, Options options) {}
@@ -60,12 +63,11 @@ final class Session {
     /**
      * Opens a session without filters.
      *
-     * @param tag a random number by which the session recognizes its own messages
      * @throws IllegalStateException if the node accepts no further subscription
      */
-    Session(String clientId, long tag, ServerContext context) {
+    Session(String clientId, ServerContext context) {
         this.clientId = clientId;
-        this.tag = tag;
+        this.tag = context.tag(clientId);
         this.context = context;
         this.feed = context.topics.open();
         feed.onReady(() -> wakeSender.run());
@@ -75,9 +77,9 @@ final class Session {
         return clientId;
     }
 
-    /** Returns the tag for this session's messages, or 0 if they need none. */
+    /** Returns the tag for this session's messages. */
     long tag() {
-        return usesNoLocal ? tag : 0;
+        return tag;
     }
 
     /** Prepares to repeat what is unacknowledged (MQTT-4.4.0-1), and returns the ids that need their PUBREL again. */
@@ -102,7 +104,7 @@ final class Session {
                 !filter.startsWith("$share/"), Reason.SHARED_SUBSCRIPTION, "shared subscriptions are not supported");
         boolean catchUp = retained == RetainedHandlingPolicy.SEND_AT_SUBSCRIBE
                 || (retained == RetainedHandlingPolicy.SEND_AT_SUBSCRIBE_IF_NOT_YET_EXISTS
-                        && filters.get(filter) == null);
+                        && !filters.contains(filter));
         Reason failure = Reason.FILTER;
         try {
             TopicRules.checkFilter(filter);
@@ -120,9 +122,6 @@ final class Session {
             throw new Rejection(Reason.LIMIT, e.getMessage());
         }
         filters.put(filter, options);
-        if (options.noLocal()) {
-            usesNoLocal = true;
-        }
         if (catchUp && Filters.matches(filter, SystemTopics.CONNECTIVITY)) {
             reportConnectivity(true);
         }
@@ -139,9 +138,8 @@ final class Session {
     }
 
     private void report(String topic, String text, boolean retained) {
-        Options options = filters.match(topic, false);
-        if (options != null) {
-            MqttProperties properties = Publication.properties(Attributes.getDefaultInstance(), options.ids());
+        for (Options options : filters.match(topic, "", false)) {
+            MqttProperties properties = Publication.properties(Attributes.getDefaultInstance(), options.id());
             reports.add(new Outgoing(topic, ByteString.copyFromUtf8(text), 0, retained, 0, false, properties));
             wakeSender.run();
         }
@@ -157,7 +155,7 @@ final class Session {
             Delivery kept = feed.kept(toRepeat.element().position);
             return kept == null ? 0 : kept.payload().size();
         }
-        Delivery next = feed.peek();
+        Delivery next = copied != null ? copied : feed.peek();
         return next == null ? -1 : next.payload().size();
     }
 
@@ -172,8 +170,9 @@ final class Session {
         } else if (!toRepeat.isEmpty()) {
             return repeat(toRepeat.remove());
         }
-        Delivery item = feed.next();
+        Delivery item = copied != null ? copied : feed.next();
         Outgoing message = item == null ? null : firstAttempt(item);
+        copied = copies.isEmpty() ? null : item;
         releaseAcknowledged();
         return message;
     }
@@ -190,15 +189,13 @@ final class Session {
     private @Nullable Outgoing firstAttempt(Delivery item) {
         Attributes attributes = Publication.decode(item.attributes());
         TopicGap gap = item.gap();
-        Options options;
-        if (gap != null) {
+        if (copied == null && gap != null) {
             countGap(SystemTopics.gap(gap));
-            options = filters.match(SystemTopics.GAP, false);
-        } else if (item.storedFor().isEmpty()) {
-            options = filters.match(item.topic(), attributes.getSession() == tag);
-        } else {
-            options = filters.get(item.storedFor());
+            copies.addAll(filters.match(SystemTopics.GAP, "", false));
+        } else if (copied == null) {
+            copies.addAll(filters.match(item.topic(), item.storedFor(), attributes.getSession() == tag));
         }
+        Options options = copies.poll();
         if (options == null || (attributes.getExpirySeconds() != 0 && secondsLeft(item, attributes) == 0)) {
             return null;
         }
@@ -228,7 +225,7 @@ final class Session {
     }
 
     private Outgoing outgoing(Delivery item, Attributes attributes, Options options, int packetId, boolean repeated) {
-        MqttProperties properties = Publication.properties(attributes, options.ids());
+        MqttProperties properties = Publication.properties(attributes, options.id());
         if (attributes.hasExpirySeconds()) {
             properties.add(new IntegerProperty(
                     MqttProperties.PUBLICATION_EXPIRY_INTERVAL, (int) secondsLeft(item, attributes)));
@@ -281,7 +278,7 @@ final class Session {
         if (keepsRead) {
             feed.acknowledge(
                     inFlight.isEmpty()
-                            ? feed.position()
+                            ? feed.position() - (copied == null ? 0 : 1)
                             : inFlight.values().iterator().next().position - 1);
         }
     }

@@ -18,17 +18,15 @@ final class SessionFilters {
     /**
      * The options of one filter, or the combined options of several.
      *
-     * @param ids the subscription identifiers of MQTT 5
+     * @param id the subscription identifier of MQTT 5, or 0
      */
-    record Options(int qos, boolean noLocal, boolean retainAsPublished, List<Integer> ids) {
+    record Options(int qos, boolean noLocal, boolean retainAsPublished, int id) {
         private Options with(Options other) {
             return new Options(
                     Math.max(qos, other.qos), // MQTT-3.3.5-1
                     noLocal && other.noLocal,
                     retainAsPublished || other.retainAsPublished,
-                    other.ids.isEmpty()
-                            ? ids
-                            : Stream.concat(ids.stream(), other.ids.stream()).toList());
+                    0);
         }
     }
 
@@ -50,28 +48,38 @@ final class SessionFilters {
         return filter.contains("+") || filter.contains("#");
     }
 
-    @Nullable
-    Options get(String filter) {
-        return byFilter.get(filter);
+    boolean contains(String filter) {
+        return byFilter.containsKey(filter);
     }
 
     /**
-     * Combines the options of all filters that want a message, or returns null if none does.
+     * Returns the options for each copy of a message. Each filter with an identifier gets its own, because Node-RED ignores
+     * a packet with several. All other filters share one.
      *
+     * @param storedFor the filter that has asked for this retained message, or else an empty string
      * @param own whether this session has published the message
      */
-    @Nullable
-    Options match(String topic, boolean own) {
+    List<Options> match(String topic, String storedFor, boolean own) {
         List<String> matching = new ArrayList<>();
-        matching.add(topic);
-        wildcards.match(topic, matching::add);
-        Options all = null;
+        matching.add(storedFor.isEmpty() ? topic : storedFor);
+        if (storedFor.isEmpty()) {
+            wildcards.match(topic, matching::add);
+        }
+        List<Options> copies = new ArrayList<>(1);
+        Options shared = null;
         for (String filter : matching) {
             Options one = byFilter.get(filter);
-            if (one != null && !(own && one.noLocal)) {
-                all = all == null ? one : all.with(one);
+            if (one == null || (own && one.noLocal)) {
+                continue;
+            } else if (one.id != 0) {
+                copies.add(one);
+            } else {
+                shared = shared == null ? one : shared.with(one);
             }
         }
-        return all;
+        if (shared != null) {
+            copies.add(shared);
+        }
+        return copies;
     }
 }

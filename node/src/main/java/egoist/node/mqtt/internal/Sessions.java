@@ -53,8 +53,7 @@ final class Sessions {
 
     /** Gives a session to a connection, after an earlier connection with the same client id has ended (MQTT-3.1.4-2). */
     Claim claim(ConnectRequest request, Owner owner) throws Rejection, InterruptedException {
-        long tag = random.nextLong() | 1;
-        String id = request.clientId().isEmpty() ? "egoist" + Long.toHexString(tag) : request.clientId();
+        String id = request.clientId().isEmpty() ? "egoist" + Long.toHexString(random.nextLong()) : request.clientId();
         List<Will> due = new ArrayList<>();
         try {
             while (true) {
@@ -63,9 +62,9 @@ final class Sessions {
                     Entry entry = entries.get(id);
                     earlier = entry == null ? null : entry.owner;
                     if (earlier == null) {
-                        Entry taken = entry == null || request.cleanStart() ? create(id, tag, due) : entry;
+                        Entry taken = entry == null || request.cleanStart() ? create(id, due) : entry;
                         taken.owner = owner;
-                        taken.will = request.will();
+                        taken.will = request.will() == null ? null : request.will().from(taken.session.tag());
                         taken.willDelaySeconds = request.willDelaySeconds();
                         taken.expirySeconds = request.expirySeconds();
                         return new Claim(taken.session, taken.equals(entry));
@@ -79,7 +78,7 @@ final class Sessions {
     }
 
     @GuardedBy("this")
-    private Entry create(String id, long tag, List<Will> due) throws Rejection {
+    private Entry create(String id, List<Will> due) throws Rejection {
         context.requireOpen();
         int limit = context.settings.clients();
         Entry replaced = entries.get(id);
@@ -98,7 +97,7 @@ final class Sessions {
             remove(replaced, due);
         }
         try {
-            Entry entry = new Entry(new Session(id, tag, context));
+            Entry entry = new Entry(new Session(id, context));
             entries.put(id, entry);
             return entry;
         } catch (IllegalStateException e) {

@@ -13,6 +13,11 @@ final class SystemTopics {
 
     private SystemTopics() {}
 
+    /** Returns whether a bridge reports its state there. Nodes carry no such topic, but a refusal would end the bridge. */
+    static boolean isBridgeState(String topic) {
+        return topic.startsWith("$SYS/broker/connection/") && topic.endsWith("/state");
+    }
+
     static boolean matchesAny(String filter) {
         return Filters.matches(filter, GAP) || Filters.matches(filter, CONNECTIVITY);
     }

@@ -29,7 +29,10 @@ class MqttLimitsTest extends OneServer {
                 "10 'MQTT' 04 c0 0000 '' 'u' 'secret'", "20 00 02",
                 "10 'MQTT' 04 c2 0000 'a' 'u' 'wrong'", "20 00 04",
                 "10 'MQTT' 04 02 0000 'a'", "20 00 04",
-                "10 'MQTT' 04 c6 0000 'a' '$SYS/x' 'will' 'u' 'secret'", "20 00 05",
+                "10 'MQTT' 05 46 0000 00 'a' 00 '$SYS/x' 'will' 'secret'", "20 00 90",
+                "10 'MQTT' 05 42 0000 0a 1100000001 1100000002 'a' 'secret'", "20 00 82",
+                "10 'MQTT' 05 42 0000 02 1702 'a' 'secret'", "20 00 82",
+                "10 'MQTT' 05 42 0000 04 16 'x' 'a' 'secret'", "20 00 82",
                 "10 'MQTT' 05 42 0000 00 'a' 'wrong'", "20 00 86",
                 "10 'MQTT' 05 42 0000 04 15 'x' 'a' 'secret'", "20 00 8c");
         RawClient bystander = rig.connect("a");
@@ -51,6 +54,7 @@ class MqttLimitsTest extends OneServer {
                 "11 'MQTT' 04 02 0000 'a'",
                 "10 'MQTT' 04 03 0000 'a'",
                 "10 'MQTT' 04 22 0000 'a'",
+                "10 'MQTT' 04 c6 0000 'a' '$SYS/x' 'will' 'u' 'secret'",
                 "10 'MQTT' 04 42 0000 'a' 'secret'")) {
             rig.open().send(first).expectClosed();
         }
@@ -82,6 +86,12 @@ class MqttLimitsTest extends OneServer {
                 "82 0001 't' 03",
                 "82 0001 't' 04",
                 "82 0001 't' 40",
+                "82 0001 '' 00",
+                "82 0001 't/#/x' 00",
+                "82 0001 't+' 00",
+                "40 0001 00",
+                "e0 00 00",
+                "a2 0001 't/#/x'",
                 "a2 0001")) {
             assertDoesNotThrow(rig.connect("").send(packet, "c0")::expectClosed, packet);
         }
@@ -92,6 +102,27 @@ class MqttLimitsTest extends OneServer {
                 .write(RawClient.frame(RawClient.parse("30 't' 818001"), 16_385))
                 .expectStart("e0 95");
         bystander.send("30 't' <a>").expect("30 't' <a>");
+    }
+
+    @Test
+    void explainsWhatMqtt5Forbids() throws Exception {
+        Map<String, String> codes = Map.of(
+                "30 't' 08 03 'a' 03 'b'", "82",
+                "30 't' 02 0102", "82",
+                "30 't' 05 1800000001", "81",
+                "30 't' 02 0b01", "81",
+                "30 't' 03 03 'a'", "81",
+                "30 't' 8000", "81",
+                "82 0001 04 0b01 0b02 't' 00", "82",
+                "82 0001 02 0b00 't' 00", "82",
+                "40 0001 00 05 1100000001", "81",
+                "f0", "82");
+        for (var code : codes.entrySet()) {
+            rig.connect5("", "00").send(code.getKey()).expectStart("e0" + code.getValue());
+        }
+        rig.connect5("", "00").write(RawClient.parse("c0 8000")).expectStart("e0 81");
+        rig.connect("").write(RawClient.parse("c0 8000")).expect("d0");
+        rig.open().send("10 'MQTT' 05 42 0000 04 03 'x' 'a' 'secret'").expectStart("20 00 81");
     }
 
     /** The rig fails the test if any thread has ended with an exception. */

@@ -126,13 +126,13 @@ class MqttSessionTest extends OneServer {
     @Test
     void appliesTheRulesForTopics() throws Exception {
         rig.connect("a")
-                .send("82 0001 'other' 00 'a/#/b' 00 '$share/g/t' 00 '$SYS/broker/#' 00 '+' 00")
+                .send("82 0001 'other' 00 'a\tb' 00 '$share/g/t' 00 '$SYS/broker/#' 00 '+' 00")
                 .expect("90 0001 80 80 80 80 00")
                 .send("30 'orders' <not from boss>", "30 'other' <unlisted>", "30 't' <a>")
                 .expect("30 't' <a>");
         assertTrue(rig.log.get(0).contains("other from all"), rig.log::toString);
         rig.connect5("b", "00")
-                .send("82 0001 00 'other' 00 'a/#/b' 00 '$share/g/t' 00", "32 '$SYS/egoist/gap' 0002 00 <false>")
+                .send("82 0001 00 'other' 00 'a\tb' 00 '$share/g/t' 00", "32 '$SYS/egoist/gap' 0002 00 <false>")
                 .expect("90 0001 00 87 8f 9e")
                 .expectStart("40 0002 90");
     }
@@ -155,7 +155,7 @@ class MqttSessionTest extends OneServer {
         assertEquals(3 << 20, again.expectStart("32 't' 0002").length());
     }
 
-    /** Home Assistant assigns messages to its overlapping subscriptions by their identifiers. */
+    /** Home Assistant and Node-RED assign messages to overlapping subscriptions by one identifier in each packet. */
     @Test
     void sendsSubscriptionIdentifiersAndHonoursOptions() throws Exception {
         RawClient writer =
@@ -166,8 +166,37 @@ class MqttSessionTest extends OneServer {
                 .expect("90 0001 00 00", "31 'home/lamp 💡/state' 020b01 <on>");
         reader.send("82 0002 020b02 'home/+/state' 2c").expect("90 0002 00 00"); // no retained, as published, no local
         writer.send("31 'home/lamp 💡/state' <off>");
-        reader.expect("31 'home/lamp 💡/state' 04 0b01 0b02 <off>");
+        reader.expect("30 'home/lamp 💡/state' 020b01 <off>", "31 'home/lamp 💡/state' 020b02 <off>");
         reader.send("31 'home/lamp 💡/state' 00").expect("30 'home/lamp 💡/state' 020b01");
+    }
+
+    @Test
+    void sendsTheCopiesOfAMessageWithinTheWindowAndAcrossConnections() throws Exception {
+        String windowOfOne = "08 210001 1100015180";
+        RawClient reader = rig.connect5("reader", windowOfOne)
+                .send("82 0001 020b01 't' 01", "82 0002 020b02 '+' 01")
+                .expect("90 0001 00 01", "90 0002 00 01");
+        node.publish("t", new byte[] {'a'});
+        reader.expect("32 't' 0001 020b01 <a>").ping().close();
+        rig.connect5("reader", windowOfOne)
+                .expect("3a 't' 0001 020b01 <a>")
+                .send("40 0001")
+                .expect("32 't' 0002 020b02 <a>");
+    }
+
+    /** These are the packets of mosquitto 2.0 with a default bridge. */
+    @Test
+    void returnsToABridgeNoneOfItsMessagesButTheRetainFlagsOfOthers() throws Exception {
+        String state = "'$SYS/broker/connection/pi.home/state'";
+        String connect = "10 'MQTT' 84 ec 003c 'pi.home' " + state + " '0' 'u' 'secret'";
+        rig.open()
+                .send(connect, "33 " + state + " 0001 <1>", "33 'home/bridged/own' 0002 <a>")
+                .expect("20 00 00", "40 0001", "40 0002");
+        awaitDelivery();
+        RawClient bridge = rig.open().send(connect).expect("20 01 00").subscribe("home/bridged/#", 0);
+        bridge.send("31 'home/bridged/own'").ping();
+        rig.connect("").send("31 'home/bridged/other'");
+        bridge.expect("31 'home/bridged/other'");
     }
 
     @Test
