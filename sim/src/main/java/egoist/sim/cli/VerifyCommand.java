@@ -175,7 +175,8 @@ final class VerifyCommand implements Callable<Integer> {
             out.println("same: " + cells + " cells, every fingerprint and every "
                     + (extended.isEmpty() ? "CSV file" : "stored field") + " of " + directory);
             if (!extended.isEmpty()) {
-                out.println(recorded.otherBuild() + "; this one writes more columns in " + String.join(", ", extended));
+                out.println(recorded.otherBuild() + "; this one writes more columns or measures in "
+                        + String.join(", ", extended));
             }
         } else {
             differences.stream().limit(MAX_LISTED).forEach(out::println);

@@ -50,6 +50,7 @@ final class GroupMeasures {
         long unreachablePairs;
         double pathsTo;
         double reachedTo;
+        double missedTo;
         int linksOut;
         int linksIn;
         int linksDonated;
@@ -118,6 +119,7 @@ final class GroupMeasures {
         int[] weights = rows == null ? null : rows[source];
         double[] paths = new double[sums.length];
         double[] reached = new double[sums.length];
+        double[] missedTo = new double[sums.length];
         double missed = 0;
         double total = 0;
         Sums from = sums[groups.of(source)];
@@ -129,6 +131,7 @@ final class GroupMeasures {
             total += weight;
             if (costs[target] == algebra.unreachable()) {
                 from.unreachablePairs++;
+                missedTo[groups.of(target)] += weight;
                 missed += weight;
             } else {
                 paths[groups.of(target)] += weight * costs[target];
@@ -146,6 +149,7 @@ final class GroupMeasures {
             from.reachedFrom += reached[group] / total;
             sums[group].pathsTo += represented * paths[group] / total;
             sums[group].reachedTo += represented * reached[group] / total;
+            sums[group].missedTo += represented * missedTo[group] / total;
         }
     }
 
@@ -160,10 +164,24 @@ final class GroupMeasures {
             if (scenario.applications().get(index) instanceof Propagation propagation) {
                 GroupTimes times = new GroupTimes(propagation, end);
                 measured.addAll(Experiment.labelled(scenario.applicationLabel(index), times.measures(first != null)));
+                measured.addAll(Experiment.labelled(scenario.applicationLabel(index), times.missed()));
                 first = first == null ? times : first;
             }
         }
-        return run.with(measured).withGroups(results(first == null ? new GroupTimes(byDefault(), end) : first));
+        if (first == null) {
+            first = new GroupTimes(byDefault(), end);
+            measured.addAll(first.missed());
+        }
+        for (int group = 0; group < sums.length; group++) {
+            Sums own = sums[group];
+            if (own.missedTo > 0) {
+                measured.add(new Measured(
+                        "unreachable-to-share",
+                        "group-" + groups.names().get(group),
+                        own.missedTo / (own.missedTo + own.reachedTo)));
+            }
+        }
+        return run.with(measured).withGroups(results(first));
     }
 
     /** Returns the result of each group, except {@code others} if it has no peers at all. */

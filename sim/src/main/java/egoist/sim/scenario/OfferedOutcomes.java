@@ -44,6 +44,7 @@ final class OfferedOutcomes {
             case "figure", "overlay" -> true;
             case "protocol", "protocol figure" -> scenario.simulated();
             case "game figure" -> !scenario.simulated();
+            case "groups" -> !scenario.groups().isEmpty();
             case "flood" -> scenario.floods();
             case "live" -> scenario.mode() == Mode.LIVE;
             case "newcomers" -> !scenario.simulated() && scenario.game().newcomers() > 0;
@@ -71,6 +72,7 @@ final class OfferedOutcomes {
         if (scenario.applications().get(index) instanceof Propagation) {
             // The usual times of the first entry are columns of groups.csv instead.
             boolean first = scenario.applications().subList(0, index).stream().noneMatch(Propagation.class::isInstance);
+            add("groups"::equals, label, "");
             add("propagation groups"::equals, label, (first ? "" : "50, 90,") + scenario.setting(prefix + "quantiles"));
         }
         if (scenario.applications().get(index) instanceof GraphMeasures graph) {

@@ -155,7 +155,7 @@ class MovedStudyTest {
         edit(results.resolve("peers.csv"), text -> text.replaceAll("(?m),[^,\n]*$", ""));
         verify(results).expect(SimExitCodes.FAILED);
         ofAnotherBuild(results);
-        assertTrue(verify(results).expect(ExitCodes.OK).out().contains("more columns in peers.csv"));
+        assertTrue(verify(results).expect(ExitCodes.OK).out().contains("more columns or measures in peers.csv"));
         edit(results.resolve("peers.csv"), text -> text.replaceFirst("\n0,0,", "\n0,9,"));
         String out = verify(results).expect(SimExitCodes.FAILED).out();
         assertTrue(out.contains("line 2 on: peer '9' then, '0' now") && out.contains(", commit abc1234)"), out);

@@ -36,12 +36,14 @@ public final class GroupTimes {
     private final class Mean {
         private final double[] sums = new double[shares.length];
         private double messages;
+        private double missed;
 
         void add(WeightedTimes arrivals, double weight) {
             for (int i = 0; i < shares.length; i++) {
                 sums[i] += weight * Propagation.millis(arrivals.of(shares[i]));
             }
             messages += weight;
+            missed += weight * (1 - arrivals.share());
         }
 
         double millis(double share) {
@@ -123,6 +125,17 @@ public final class GroupTimes {
             }
         }
         return measured;
+    }
+
+    /** Returns the shares that the times of each group leave out, as measures. Those of 0 are omitted. */
+    public List<Measured> missed() {
+        List<Measured> measured = new ArrayList<>();
+        for (int group = 0; group < sent.length; group++) {
+            String at = "group-" + groups.names().get(group);
+            measured.add(new Measured("propagation-missed-share", at, sent[group].missed / sent[group].messages));
+            measured.add(new Measured("reception-missed-share", at, received[group].missed / received[group].messages));
+        }
+        return measured.stream().filter(share -> share.value() > 0).toList();
     }
 
     /** Returns how fast the messages of a group's peers reach all peers. */

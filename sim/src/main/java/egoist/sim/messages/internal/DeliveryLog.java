@@ -30,6 +30,12 @@ public final class DeliveryLog {
     /** The name of the measure that holds the share of the receivers to which messages were delivered. */
     public static final String DELIVERED = "messages-delivered-share";
 
+    /**
+     * The name of the measure that marks a time as a lower bound. It holds the share of the messages that count with
+     * their deadline in that time, and its {@code at} is the time's name and {@code at}, as in {@code messages-p90-ms:p99}.
+     */
+    public static final String CUT_OFF = "messages-cut-off-share";
+
     private static final double[] CURVE_PERCENTS = {5, 10, 20, 30, 40, 50, 60, 70, 80, 90, 95, 99, 100};
     private static final double[] PERCENTS = {50, 90, 99};
     private static final long OFFLINE = Long.MAX_VALUE;
@@ -294,9 +300,9 @@ public final class DeliveryLog {
         measures.add(new Measured("messages-gap-share", "all", reported / expected));
         for (double percent : percents) {
             Histogram times = reach[Arrays.binarySearch(curvePercents, percent)];
-            measures.add(new Measured(name("", percent), times.meanMillis()));
-            measures.add(new Measured(name("", percent), "median", times.millis(50)));
-            measures.add(new Measured(name("", percent), "p99", times.millis(99)));
+            addTime(measures, new Measured(name("", percent), times.meanMillis()), times, 0);
+            addTime(measures, new Measured(name("", percent), "median", times.millis(50)), times, 0.5);
+            addTime(measures, new Measured(name("", percent), "p99", times.millis(99)), times, 0.01);
         }
         measures.add(new Measured("messages-copies", all.copies()));
         measures.add(new Measured("messages-fetched-share", (double) fetchedBytes / all.freshBytes));
@@ -305,7 +311,11 @@ public final class DeliveryLog {
         }
         addDelays(measures, "all", all);
         for (int i = 0; i < reach.length; i++) {
-            measures.add(new Measured(CURVE, Quantiles.text(curvePercents[i]), reach[i].meanMillis()));
+            addTime(
+                    measures,
+                    new Measured(CURVE, Quantiles.text(curvePercents[i]), reach[i].meanMillis()),
+                    reach[i],
+                    0);
         }
         for (Sent kind : Sent.values()) {
             double bitsPerSecond = (double) sentBytes[kind.ordinal()] * Byte.SIZE / (peerMicros / 1e6);
@@ -320,14 +330,26 @@ public final class DeliveryLog {
                 addDelays(measures, at, sums);
             }
             for (int i = 0; i < percents.length; i++) {
-                Stream.of(
-                                new Measured(name("", percents[i]), at, sums.sent[i].meanMillis()),
-                                new Measured(name("reception-", percents[i]), at, sums.received[i].meanMillis()))
-                        .filter(time -> !Double.isNaN(time.value()))
-                        .forEach(measures::add);
+                addGroupTime(measures, name("", percents[i]), at, sums.sent[i]);
+                addGroupTime(measures, name("reception-", percents[i]), at, sums.received[i]);
             }
         }
         return measures;
+    }
+
+    private void addGroupTime(List<Measured> measures, String name, String at, Histogram times) {
+        if (!Double.isNaN(times.meanMillis())) {
+            addTime(measures, new Measured(name, at, times.meanMillis()), times, 0);
+        }
+    }
+
+    /** @param harmless the share of the messages that can be cut off without affecting the time */
+    private void addTime(List<Measured> measures, Measured time, Histogram times, double harmless) {
+        measures.add(time);
+        double share = times.shareAt(deadlineMicros);
+        if (share > harmless) {
+            measures.add(new Measured(CUT_OFF, time.name() + (time.at().isEmpty() ? "" : ":" + time.at()), share));
+        }
     }
 
     private void addDelays(List<Measured> measures, String at, Sums sums) {

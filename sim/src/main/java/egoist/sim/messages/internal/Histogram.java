@@ -10,6 +10,8 @@ final class Histogram {
     private long[] counts = new long[0];
     private long total;
     private double sum;
+    private int longest;
+    private long longestCount;
 
     void add(int micros) {
         int shift = Math.max(0, Integer.SIZE - Integer.numberOfLeadingZeros(micros) - MANTISSA_BITS - 1);
@@ -20,6 +22,15 @@ final class Histogram {
         counts[bucket]++;
         total++;
         sum += micros;
+        if (micros >= longest) {
+            longestCount = micros == longest ? longestCount + 1 : 1;
+            longest = micros;
+        }
+    }
+
+    /** Returns the share of the times that equal a limit which no time exceeds. */
+    double shareAt(long limitMicros) {
+        return longest == limitMicros ? (double) longestCount / total : 0;
     }
 
     /** Returns the mean in ms, or NaN if there are no times. */

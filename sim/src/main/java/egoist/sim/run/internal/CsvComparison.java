@@ -10,14 +10,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
+import java.util.Spliterators;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * Compares the CSV files of a stored run with those of a repetition of that run. The same build of Egoist must write
- * the same bytes. A later build may add columns, but must reproduce the text of every stored field.
+ * the same bytes. A later build may add columns and measures, but must reproduce the text of every stored field.
  *
  * @param differences a line for each file that is not reproduced
- * @param extended the names of the files that have new columns
+ * @param extended the names of the files that have new columns or measures
  */
 public record CsvComparison(List<String> differences, List<String> extended) {
     /** Compares two results folders. */
@@ -63,16 +67,17 @@ public record CsvComparison(List<String> differences, List<String> extended) {
         try (CsvReader<CsvRecord> first = CsvReader.builder().ofCsvRecord(stored);
                 CsvReader<CsvRecord> second = CsvReader.builder().ofCsvRecord(repeated)) {
             Iterator<CsvRecord> then = first.iterator();
-            Iterator<CsvRecord> now = second.iterator();
+            Iterator<CsvRecord> all = second.iterator();
             if (!then.hasNext()) {
                 return "is empty";
             }
             List<String> header = then.next().getFields();
             List<Integer> columns =
-                    header.stream().map(now.next().getFields()::indexOf).toList();
+                    header.stream().map(all.next().getFields()::indexOf).toList();
             if (columns.contains(-1)) {
                 return "has a column that is not written now: " + header.get(columns.indexOf(-1));
             }
+            Iterator<CsvRecord> now = withoutNewMeasures(stored, header, columns, all);
             while (then.hasNext() && now.hasNext()) {
                 CsvRecord before = then.next();
                 CsvRecord after = now.next();
@@ -87,6 +92,24 @@ public record CsvComparison(List<String> differences, List<String> extended) {
             return then.hasNext() ? "has fewer rows now" : now.hasNext() ? "has more rows now" : "";
         } catch (CsvParseException e) {
             return "is not a valid CSV file: " + e.getMessage();
+        }
+    }
+
+    /** Skips the rows of measures that the stored file does not have at all, because a later version added them. */
+    private static Iterator<CsvRecord> withoutNewMeasures(
+            Path stored, List<String> header, List<Integer> columns, Iterator<CsvRecord> rows) throws IOException {
+        int name = header.indexOf(stored.endsWith(ModeTables.FILE) ? "figure" : "measure");
+        if (name < 0) {
+            return rows;
+        }
+        try (CsvReader<CsvRecord> reader = CsvReader.builder().ofCsvRecord(stored)) {
+            Set<String> known = reader.stream()
+                    .map(row -> row.getField(name).split(":", 2)[0])
+                    .collect(Collectors.toSet());
+            return StreamSupport.stream(Spliterators.spliteratorUnknownSize(rows, 0), false)
+                    .filter(row ->
+                            known.contains(row.getField(columns.get(name)).split(":", 2)[0]))
+                    .iterator();
         }
     }
 }
