@@ -42,7 +42,7 @@ class Servers(ExitStack):
             holder.bind(("127.0.0.1", 0))
         return [holder.getsockname()[1] for holder in holders]
 
-    def start(self, command: list[str], file: str, lines: list[str], port: int) -> None:
+    def start(self, command: list[str], file: str, lines: list[str], port: int) -> "subprocess.Popen[bytes]":
         Path(file).write_text("\n".join(lines) + "\n")
         log = Path(file + ".log")
         process = subprocess.Popen([*command, "-c", file], stdout=self.enter_context(log.open("w")), stderr=subprocess.STDOUT)
@@ -52,7 +52,7 @@ class Servers(ExitStack):
         while process.poll() is None and time.monotonic() < deadline:
             try:
                 clients.connect(port).close()
-                return
+                return process
             except ConnectionError:
                 time.sleep(0.1)
         sys.exit(f"{command[0]} did not start:\n{log.read_text()}")
@@ -83,19 +83,25 @@ def nats(servers: Servers) -> dict[str, Callable[[], Pair]]:
     return {"nats-server": lambda: clients.nats(ports)}
 
 
+def node_settings(i: int, overlay: list[int], api: list[int]) -> list[str]:
+    return [
+        f"name: n{i}",
+        f"listen: 127.0.0.1:{overlay[i]}",
+        f"data-dir: n{i}",
+        f"overlay: {{bootstrap: '127.0.0.1:{overlay[1 - i]}'}}",
+        "security: {overlay-key-file: overlay.key}",
+        f"api: {{listen: '127.0.0.1:{api[i]}'}}",
+        "messages: {source-rate: 100000000, rate: 100000000}",
+    ]
+
+
 def egoist(servers: Servers) -> dict[str, Callable[[], Pair]]:
     overlay, api, mqtt = servers.ports(), servers.ports(), servers.ports()
     Path("overlay.key").write_text(secrets.token_hex(32))
     for i in 0, 1:
         lines = [
-            f"name: n{i}",
-            f"listen: 127.0.0.1:{overlay[i]}",
-            f"data-dir: n{i}",
-            f"overlay: {{bootstrap: '127.0.0.1:{overlay[1 - i]}'}}",
-            "security: {overlay-key-file: overlay.key}",
-            f"api: {{listen: '127.0.0.1:{api[i]}'}}",
+            *node_settings(i, overlay, api),
             f"mqtt: {{listen: '127.0.0.1:{mqtt[i]}'}}",
-            "messages: {source-rate: 100000000, rate: 100000000}",
             "topics: bench from n0" if i else "",
         ]
         servers.start([LAUNCHER, "node", "start"], f"n{i}.yaml", lines, api[i])
@@ -107,6 +113,11 @@ def egoist(servers: Servers) -> dict[str, Callable[[], Pair]]:
         "Egoist, MQTT": lambda: clients.mqtt(mqtt, tokens("mqtt.token")),
         "Egoist, HTTP": lambda: clients.http(api, tokens("api.token")),
     }
+
+
+def certify() -> None:
+    request = "openssl req -x509 -newkey rsa:2048 -nodes -keyout tls.key -out tls.crt -subj /CN=bench -addext subjectAltName=IP:127.0.0.1"
+    subprocess.run(request.split(), check=True, capture_output=True)
 
 
 def measure(connect: Callable[[], Pair]) -> list[float]:
@@ -132,8 +143,7 @@ def main() -> None:
     os.umask(0o077)
     with tempfile.TemporaryDirectory() as folder, Servers() as servers:
         os.chdir(folder)
-        request = "openssl req -x509 -newkey rsa:2048 -nodes -keyout tls.key -out tls.crt -subj /CN=bench -addext subjectAltName=IP:127.0.0.1"
-        subprocess.run(request.split(), check=True, capture_output=True)
+        certify()
         systems = mosquitto(servers) | nats(servers) | egoist(servers)
         rounds: dict[str, list[list[float]]] = {name: [] for name in systems}
         for number in range(options.warm_up + options.rounds):
