@@ -230,7 +230,7 @@ final class MergeCommand implements Callable<Integer> {
                 CellRecord found = record.orElseThrow(() -> new UserError(part + " lacks " + cell
                         + ": it was run with other data, or is damaged; run the part again" + otherBuild));
                 folder.store().write(key, CellCodec.encode(found));
-                CellStore.existing(part).journals(key).copyTo(folder.store().journals(key));
+                CellStore.existing(part).copyFiles(key, folder.store());
                 listener.result(found.figures());
             }
             String reference = grid.scenarios().values().iterator().next().reference();

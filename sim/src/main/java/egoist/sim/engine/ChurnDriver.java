@@ -1,6 +1,7 @@
 package egoist.sim.engine;
 
 import egoist.protocol.OverlayPeer;
+import egoist.protocol.overlay.Wiring;
 import egoist.sim.churn.ChurnEvent;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,10 @@ final class ChurnDriver {
      * shortcuts for predictable messages); null if the fast path is off.
      */
     private final @Nullable ChurnSchedule schedule;
+
+    /** Null unless messages run beside the simulation. */
+    @Nullable
+    SimulatedLinks links;
 
     ChurnDriver(
             List<ChurnEvent> churn,
@@ -72,6 +77,9 @@ final class ChurnDriver {
             if (spreading != null) {
                 spreading.joined(id);
             }
+            if (links != null) {
+                links.joined(id);
+            }
             peer.start();
         }
         settled(id);
@@ -82,7 +90,11 @@ final class ChurnDriver {
      * otherwise it stops at once.
      */
     void depart(int id, boolean gracefully) {
+        Wiring last = links != null && population.present(id) ? population.carrying(id) : null;
         if (population.depart(id, gracefully)) {
+            if (links != null && last != null) {
+                links.left(id, last);
+            }
             delivery.forget(id);
             if (spreading != null) {
                 spreading.left(id);

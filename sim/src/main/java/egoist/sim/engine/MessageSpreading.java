@@ -31,10 +31,6 @@ final class MessageSpreading {
     static final int RESUME = 38;
 
     private static final long OFFLINE = -1;
-    /** The number of times that TCP sends a packet before the connection counts as broken. */
-    private static final int ATTEMPTS = 6;
-
-    private static final long MIN_RETRANSMIT_MICROS = 1_000;
 
     /** The index of the class among those that are published. */
     final int index;
@@ -202,30 +198,24 @@ final class MessageSpreading {
         }
     }
 
-    /**
-     * Sends a packet, and returns whether it will arrive. Messages travel over TCP, so a lost packet is sent again after
-     * a round trip and delays those behind it. It is dropped only if all attempts fail, as in a partition.
-     */
+    /** Sends a packet over TCP, and returns whether it will arrive. One that is sent again delays those behind it. */
     boolean send(Envelope envelope) {
         long now = queue.nowMicros();
         int from = envelope.from();
         int to = envelope.to();
         Packet packet = envelope.packet();
         log.sent(
+                from,
                 packet instanceof Packet.Piece ? DeliveryLog.Sent.PAYLOAD : DeliveryLog.Sent.NOTICES,
                 packet.wireBytes(),
                 now);
         // Loss depends on the time, so the chunks of one message must not all use the same.
         long first = now + (packet instanceof Packet.Piece piece ? piece.index() : 0);
-        long back = Math.max(0, network.faultFreeDelayMicros(to, from));
-        long roundTrip = Math.max(MIN_RETRANSMIT_MICROS, 2 * back);
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            long delay = network.delayMicros(from, to, first + attempt * roundTrip);
-            if (delay != Network.LOST) {
-                model.send(now, from, to, packet.wireBytes(), attempt * roundTrip + delay, back, envelope);
-                return true;
-            }
+        long delay = network.resentDelayMicros(from, to, first);
+        if (delay != Network.LOST) {
+            long back = Math.max(0, network.faultFreeDelayMicros(to, from));
+            model.send(now, from, to, packet.wireBytes(), delay, back, envelope);
         }
-        return false;
+        return delay != Network.LOST;
     }
 }

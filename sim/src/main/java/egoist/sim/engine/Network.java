@@ -23,6 +23,11 @@ final class Network {
     /** Exclusive limit on how much all faults together may slow a clock, in parts per million. */
     private static final int MAX_DRIFT_PPM = 900_000;
 
+    /** The number of times that TCP sends a packet before the connection counts as broken. */
+    private static final int ATTEMPTS = 6;
+
+    private static final long MIN_RETRANSMIT_MICROS = 1_000;
+
     private final Underlay underlay;
     private final long bootstrapMicros;
     private final List<Fault> faults;
@@ -66,6 +71,22 @@ final class Network {
             return LOST;
         }
         return faultActive(atMicros) ? applyFaults(from, to, atMicros, delay) : delay;
+    }
+
+    /**
+     * Returns the delay of a packet on a TCP connection, which sends it again after a round trip if it is lost. The result
+     * is {@link #LOST} only if all attempts fail, as in a partition.
+     */
+    long resentDelayMicros(int from, int to, long atMicros) {
+        long roundTrip = 0;
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            long delay = delayMicros(from, to, atMicros + attempt * roundTrip);
+            if (delay != LOST) {
+                return attempt * roundTrip + delay;
+            }
+            roundTrip = Math.max(MIN_RETRANSMIT_MICROS, 2L * faultFreeDelayMicros(to, from));
+        }
+        return LOST;
     }
 
     /** Returns whether {@link #delayMicros} depends only on the two ids while no fault is active. */

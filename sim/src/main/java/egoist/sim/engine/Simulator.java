@@ -14,8 +14,10 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.sim.engine.internal.ObservedPeers;
 import egoist.sim.engine.internal.PeerView;
+import egoist.sim.engine.internal.RunningLinks;
 import egoist.sim.measure.Measured;
 import egoist.sim.measure.internal.DeliveryCosts;
+import egoist.sim.messages.internal.UnrepairedMessages;
 import egoist.sim.network.LinkCosts;
 import egoist.sim.network.World;
 import egoist.sim.random.SeedStreams;
@@ -415,6 +417,17 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
     @Override
     public Carriage carriage() {
         return new LiveOverlay(this);
+    }
+
+    /**
+     * Creates messages that run beside this simulation, which must not have started, and reports to them who joins and
+     * leaves. A checkpoint does not include them.
+     */
+    public UnrepairedMessages carry(Function<RunningLinks, UnrepairedMessages> create) {
+        SimulatedLinks links = new SimulatedLinks(queue, population, network);
+        churnDriver.links = links;
+        links.messages = create.apply(links);
+        return links.messages;
     }
 
     /** Returns the measures of the published messages. It must be called once, at the end of the run. */

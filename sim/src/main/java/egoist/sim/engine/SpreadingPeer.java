@@ -15,6 +15,7 @@ import egoist.protocol.partial.internal.PartialPeer;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.ArrivalLog;
 import egoist.sim.engine.MessageSpreading.Envelope;
+import egoist.sim.messages.internal.DeliveryLog;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -288,6 +289,10 @@ final class SpreadingPeer implements SpreadEnvironment {
     @Override
     public void arrived(int from, Packet.Piece piece, boolean fresh) {
         spreading.log.received(id, piece.batch().chunkBytes(piece.index()), fresh, piece.requested(), nowMicros());
+        if (fresh) {
+            Batch batch = piece.batch();
+            spreading.log.relayed(id, batch.source(), batch.incarnation(), batch.first(), from, DeliveryLog.NEXT_HOP);
+        }
     }
 
     @Override

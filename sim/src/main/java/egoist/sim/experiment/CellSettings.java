@@ -11,7 +11,6 @@ import egoist.sim.measure.CostTable;
 import egoist.sim.messages.internal.MessagePlan;
 import egoist.sim.misbehaviour.Claims;
 import egoist.sim.network.internal.PeerResolver;
-import egoist.sim.network.internal.PeerWeights;
 import egoist.sim.scenario.Scenario;
 import java.util.List;
 import java.util.Map;
@@ -44,16 +43,8 @@ record CellSettings(Setting actual, Setting honest) {
                 .withQuick(scenario.quick());
         Claims claims = shared.groups.claims(scenario.misbehaviour(), cell.peers(), shared.seeds);
         PeerConfig audited = scenario.misbehaviour().audited(config);
-        MessagePlan messages = scenario.publishes()
-                ? new MessagePlan(
-                        scenario.messages(),
-                        shared.world,
-                        shared.groups,
-                        PeerWeights.byPeer(scenario.preference()),
-                        policy.mostRelays() > 0,
-                        shared.seeds,
-                        timing.warmupMicros(),
-                        timing.durationMicros())
+        MessagePlan messages = scenario.publishes() && scenario.messages().repair()
+                ? CellMessages.plan(scenario, cell, shared, null)
                 : null;
         return new CellSettings(
                 Setting.of(audited, shared.world, shared.seeds, options.withClaims(claims))

@@ -50,6 +50,11 @@ public interface CellWatch {
         return null;
     }
 
+    /** Returns the folder for the raw data of a cell's messages, or null to keep none. */
+    default @Nullable Path deliveries(Cell cell) {
+        return null;
+    }
+
     /** Returns the checkpoint file of a cell, or null to keep no checkpoints. */
     default @Nullable CheckpointFile checkpoint(Cell cell) {
         return null;

@@ -149,8 +149,12 @@ public final class Experiment implements CellRun {
                 Replication run = floods.run(watch, stopped);
                 return run == null ? null : new Outcome(run.with(overhead(run)), floods.world());
             }
-            Replication run = scenario.simulated() ? simulate(scenario, cell, stopped) : play(scenario, cell, stopped);
-            return run == null ? null : new Outcome(run, worlds.of(cell).world);
+            try (CellMessages messages = new CellMessages(scenario, cell, worlds.of(cell), watch)) {
+                Replication run = scenario.simulated()
+                        ? simulate(scenario, cell, messages, stopped)
+                        : play(scenario, cell, messages, stopped);
+                return run == null ? null : new Outcome(run, worlds.of(cell).world);
+            }
         }
     }
 
@@ -214,7 +218,7 @@ public final class Experiment implements CellRun {
         return ExceededLimits.notes(grid.scenario(run.cell()), groups(run.cell()), run);
     }
 
-    private @Nullable Replication play(Scenario scenario, Cell cell, BooleanSupplier stopped) {
+    private @Nullable Replication play(Scenario scenario, Cell cell, CellMessages messages, BooleanSupplier stopped) {
         GameRun game = new GameRun(scenario, cell, worlds.of(cell), keepsRewirings(cell), this::threadsEach);
         GameWatch listener = watch.game(cell);
         Replication run = game.play(
@@ -228,12 +232,14 @@ public final class Experiment implements CellRun {
             return null;
         }
         long endMicros = run.samples().size() * scenario.game().epochMicros();
-        return finished(
-                scenario,
-                run.with(
-                        RingLinks.measured(scenario, cell, RingLinks.count(cell.peers(), peer -> run.wirings()[peer]))),
-                surroundings(scenario, cell, run, endMicros, game.views()),
-                game::finalPaths);
+        Surroundings end = surroundings(scenario, cell, run, endMicros, game.views());
+        List<Measured> published = messages.onFinalLinks(end, stopped);
+        if (published == null) {
+            return null;
+        }
+        List<Measured> ring =
+                RingLinks.measured(scenario, cell, RingLinks.count(cell.peers(), peer -> run.wirings()[peer]));
+        return finished(scenario, run.with(ring).with(published), end, game::finalPaths);
     }
 
     /**
@@ -257,21 +263,28 @@ public final class Experiment implements CellRun {
 
     private Surroundings surroundings(
             Scenario scenario, Cell cell, Replication run, long atMicros, @Nullable IntFunction<Overlay> views) {
-        Worlds.Shared shared = worlds.of(cell);
+        int[] all = IntStream.range(0, cell.peers()).toArray();
+        return surroundings(
+                        scenario, worlds.of(cell), run.overlay(), Worlds.weights(scenario, cell.peers()), atMicros, all)
+                .routedBy(new Routing(
+                        scenario.metric(cell.metric()).made().algebra(), run.mostRelays(), run.wirings(), views));
+    }
+
+    static Surroundings surroundings(
+            Scenario scenario,
+            Worlds.Shared shared,
+            Overlay links,
+            int @Nullable [] @Nullable [] weights,
+            long atMicros,
+            int[] members) {
+        World world = shared.world;
+        long seed = shared.seeds.seed("applications", 0);
         return new Surroundings(
-                        run.overlay(),
-                        shared.world.delays(),
-                        shared.world.bandwidths(),
-                        Worlds.weights(scenario, cell.peers()),
-                        atMicros)
-                .drawing(shared.seeds.seed("applications", 0))
-                .sitting(shared.world::place)
+                        links, world.delays(), world.bandwidths(), weights, atMicros, members, seed, world::place, null)
                 .withStakes(PeerWeights.byPeer(scenario.preference()))
                 .grouped(shared.groups)
-                .routedBy(new Routing(
-                        scenario.metric(cell.metric()).made().algebra(), run.mostRelays(), run.wirings(), views))
                 .withSilent(shared.groups
-                        .claims(scenario.misbehaviour(), cell.peers(), shared.seeds)
+                        .claims(scenario.misbehaviour(), links.peers(), shared.seeds)
                         .silent());
     }
 
@@ -310,7 +323,8 @@ public final class Experiment implements CellRun {
                 new Measured("stretch", "p95", shape.stretch95()));
     }
 
-    private @Nullable Replication simulate(Scenario scenario, Cell cell, BooleanSupplier stopped) {
+    private @Nullable Replication simulate(
+            Scenario scenario, Cell cell, CellMessages messages, BooleanSupplier stopped) {
         Worlds.Shared shared = worlds.of(cell);
         Metric metric = scenario.metric(cell.metric()).made();
         Scenario.Chosen<WiringPolicy> choice = scenario.policies().get(cell.policy());
@@ -329,7 +343,8 @@ public final class Experiment implements CellRun {
         if (!claims.honest()) {
             observations.among(claims, true);
             honest.among(claims, false);
-            try (ObservedPeers twin = drive(scenario, cell, settings.honest(), honest, Stage.BASELINE, stopped)) {
+            try (ObservedPeers twin =
+                    drive(scenario, cell, settings.honest(), honest, Stage.BASELINE, messages, stopped)) {
                 if (twin == null) {
                     return null;
                 }
@@ -337,7 +352,8 @@ public final class Experiment implements CellRun {
             }
         }
         Stage stage = claims.honest() ? Stage.ONLY : Stage.AFTER_BASELINE;
-        try (ObservedPeers simulator = drive(scenario, cell, settings.actual(), observations, stage, stopped)) {
+        Setting actual = settings.actual().withMessages(messages.repaired());
+        try (ObservedPeers simulator = drive(scenario, cell, actual, observations, stage, messages, stopped)) {
             if (simulator == null) {
                 return null;
             }
@@ -364,6 +380,7 @@ public final class Experiment implements CellRun {
                             (double) observations.seen().donatedLinks
                                     / observations.afterWarmup().size()))
                     .with(Distortion.raised(simulator.measures(), baseline))
+                    .with(messages.unrepairedMeasures())
                     .routed(relays);
             observed = observed.with(RouteCosts.of(scenario, observed, present, shared.seeds, 1, () -> false));
             IntFunction<Overlay> views = claims.honest() ? null : simulator::view;
@@ -379,7 +396,13 @@ public final class Experiment implements CellRun {
 
     /** Runs the peers to the end, simulated or on real nodes. Returns null if the run was stopped. */
     private @Nullable ObservedPeers drive(
-            Scenario scenario, Cell cell, Setting setting, Observations seen, Stage stage, BooleanSupplier stopped) {
+            Scenario scenario,
+            Cell cell,
+            Setting setting,
+            Observations seen,
+            Stage stage,
+            CellMessages messages,
+            BooleanSupplier stopped) {
         return scenario.mode() == Mode.LIVE
                 ? new LiveRun(
                                 cell,
@@ -389,7 +412,9 @@ public final class Experiment implements CellRun {
                                 stopped,
                                 scenario.timing().durationMicros())
                         .run(scenario, setting)
-                : new SimulationRun(cell, setting, seen, stage == Stage.BASELINE ? CellWatch.NONE : watch)
+                : (stage == Stage.BASELINE
+                                ? new SimulationRun(cell, setting, seen, CellWatch.NONE)
+                                : new SimulationRun(cell, setting, seen, watch).with(messages))
                         .run(scenario.timing(), stopped);
     }
 

@@ -162,12 +162,13 @@ public record MemoryEstimate(long bytes, String biggest) {
             tables.computeIfAbsent(size, s -> new HashSet<>());
             largest.merge(
                     size,
-                    scenario.largeGame(cell.peers())
-                            ? new LargeGameModel(grid, cell).bytes()
-                            : gameBytes(
-                                    cell.peers(),
-                                    grid.links(cell),
-                                    scenario.game().epochs()),
+                    MessageModel.bytes(grid, cell)
+                            + (scenario.largeGame(cell.peers())
+                                    ? new LargeGameModel(grid, cell).bytes()
+                                    : gameBytes(
+                                            cell.peers(),
+                                            grid.links(cell),
+                                            scenario.game().epochs())),
                     Math::max);
             games++;
             boolean remembered = cell.peers() <= CostTable.REMEMBERED_PEERS;

@@ -1,18 +1,25 @@
 package egoist.sim.experiment;
 
 import egoist.protocol.forwarding.ForwardingRule;
+import egoist.protocol.forwarding.Pieces;
 import egoist.protocol.forwarding.internal.SpreadLimits;
 import egoist.sim.messages.internal.MessageLoad;
 import egoist.sim.scenario.Scenario;
 import java.util.stream.Stream;
 
-/** Estimates roughly what published messages add to the time and memory of a simulation; 0 if there are none. */
+/** Estimates roughly what published messages add to the time and memory of a cell; 0 if there are none. */
 final class MessageModel {
     /** The CPU time for one packet, from its sending to its effect. */
     private static final double PACKET_SECONDS = 4e-6;
 
     /** Notices are batched, so there are at most this many on a link in a second. */
     private static final double NOTICES_PER_SECOND = 10;
+
+    /** Without repair, the CPU time for one copy of a piece or a chunk, and the copies that a direct rule sends. */
+    private static final double COPY_SECONDS = 7e-7;
+
+    private static final double DIRECT_COPIES = 1.5;
+    private static final double BYTES_PER_PIECE = 60;
 
     private static final double BYTES_PER_PEER = 2_000;
     private static final double BYTES_PER_LINK = 300;
@@ -21,6 +28,7 @@ final class MessageModel {
     private static final double BYTES_PER_STORED_MESSAGE = 200;
 
     private final MessageLoad load;
+    private final boolean simulated;
     private final double peers;
     private final double links;
     private final double seconds;
@@ -30,6 +38,7 @@ final class MessageModel {
         Scenario scenario = grid.scenario(cell);
         this.load = load;
         this.peers = scenario.publishes() ? cell.peers() : 0;
+        this.simulated = scenario.simulated();
         this.links = grid.links(cell);
         this.seconds =
                 Math.max(0, scenario.timing().durationMicros() - load.deadlineMicros() - load.fromMicros()) / 1e6;
@@ -54,16 +63,33 @@ final class MessageModel {
     /** A rule that knows the overlay is assumed to send one copy, and any other to flood. */
     private double classSeconds() {
         double chunks = Math.ceil((double) load.bytes() / ForwardingRule.CHUNK_BYTES);
+        if (!load.repair()) {
+            Pieces cut = load.rule().pieces();
+            double copies = load.rule().needsOverlay() ? 1 : cut != null && cut.direct() ? DIRECT_COPIES : links;
+            double parts = load.rule().forwardsChunks() ? Math.max(chunks, pieces()) : pieces();
+            return messages * peers * (parts * copies + links) * COPY_SECONDS;
+        }
         double pieces = messages * chunks * (load.rule().needsOverlay() ? 1 : links);
         double notices = links * Math.min(2 * messages, NOTICES_PER_SECOND * seconds);
         return peers * (pieces + notices) * PACKET_SECONDS;
     }
 
+    private int pieces() {
+        Pieces cut = load.rule().pieces();
+        return cut == null ? 1 : cut.total(load.bytes());
+    }
+
     private long classBytes() {
+        double measured = Math.min(messages, load.rate() * load.deadlineMicros() / 1e6);
+        if (!load.repair()) {
+            // Messages are assumed to spread within a second. A game need not keep them until their deadline.
+            double inFlight = Math.min(messages, 1 + load.rate());
+            return (long)
+                    (peers * (inFlight * pieces() * BYTES_PER_PIECE + (simulated ? measured : 0) * Integer.BYTES));
+        }
         double sources = Math.min(Math.min(load.sources(), peers), messages);
         double retained = Math.min(messages, load.rate() * load.limits().retentionMicros() / 1e6);
         double stored = Math.min(retained, (double) load.limits().totalBytes() / SpreadLimits.charge(load.bytes()));
-        double measured = Math.min(messages, load.rate() * load.deadlineMicros() / 1e6);
         return (long) (peers
                 * (BYTES_PER_PEER
                         + BYTES_PER_LINK * links

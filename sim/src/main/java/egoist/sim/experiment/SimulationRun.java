@@ -1,12 +1,15 @@
 package egoist.sim.experiment;
 
 import egoist.sim.checkpoint.CheckpointFile;
+import egoist.sim.engine.Observer;
 import egoist.sim.engine.Setting;
 import egoist.sim.engine.Simulator;
 import egoist.sim.engine.Snapshot;
+import egoist.sim.messages.internal.UnrepairedMessages;
 import egoist.sim.scenario.Scenario;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +21,8 @@ final class SimulationRun {
     private final Cell cell;
     private final Observations observations;
     private final CellWatch watch;
-    private final @Nullable CheckpointFile file;
+    private @Nullable CheckpointFile file;
+    private @Nullable CellMessages messages;
     private final Snapshot<ObservationState> snapshot;
     private final Supplier<Simulator> newSimulator;
 
@@ -42,6 +46,13 @@ final class SimulationRun {
         if (setting.options().threads() > 1) {
             observations.computeInBackground();
         }
+    }
+
+    /** Makes the run carry a cell's messages. */
+    SimulationRun with(CellMessages own) {
+        messages = own;
+        file = own.allowsCheckpoints() ? file : null;
+        return this;
     }
 
     /** Returns the simulator at its end, which the caller must close, or null if the run was stopped. */
@@ -85,6 +96,13 @@ final class SimulationRun {
 
     /** Runs the simulation to its end. If it is stopped first, writes a checkpoint (if enabled) and returns false. */
     boolean runToEnd(Simulator simulator, Scenario.Timing timing, BooleanSupplier stopped) {
+        UnrepairedMessages beside = messages == null ? null : messages.beside(simulator);
+        Observer observer = (atMicros, seen) -> {
+            watch.advanced(cell, seen, timing.durationMicros());
+            observations.sample(atMicros, seen);
+            watch.observed(cell);
+        };
+        LongConsumer advance = untilMicros -> simulator.run(untilMicros, timing.sampleMicros(), observer);
         for (long now = simulator.nowMicros(); now < timing.durationMicros(); ) {
             if (stopped.getAsBoolean()) {
                 if (file != null && save(simulator)) {
@@ -95,11 +113,10 @@ final class SimulationRun {
             long sampleAt = (now / timing.sampleMicros() + 1) * timing.sampleMicros();
             simulator.countAheadUntil(Math.min(sampleAt, timing.durationMicros()));
             now = Math.min(now + STEP_MICROS, timing.durationMicros());
-            simulator.run(now, timing.sampleMicros(), (atMicros, seen) -> {
-                watch.advanced(cell, seen, timing.durationMicros());
-                observations.sample(atMicros, seen);
-                watch.observed(cell);
-            });
+            if (beside != null && !beside.runUntil(now, advance, stopped)) {
+                return false;
+            }
+            advance.accept(now);
             watch.advanced(cell, simulator, timing.durationMicros());
             if (watch.due(cell)) {
                 save(simulator);

@@ -120,12 +120,14 @@ public record TimeEstimate(double seconds, int known, long cores) {
                     + MessageModel.seconds(grid, cell);
         }
         if (scenario.largeGame(cell.peers())) {
-            return new LargeGameModel(grid, cell).seconds();
+            return new LargeGameModel(grid, cell).seconds() + MessageModel.seconds(grid, cell);
         }
         boolean explores = scenario.policies().get(cell.policy()).made().explores();
         int epochs = Math.min(
                 explores ? Integer.MAX_VALUE : GameProgress.EPOCHS_TO_REST,
                 scenario.game().epochs());
-        return MIN_SECONDS + epochs * peers * TURN_SECONDS * StrictMath.pow(peers / TURN_PEERS, TURN_POWER);
+        return MIN_SECONDS
+                + epochs * peers * TURN_SECONDS * StrictMath.pow(peers / TURN_PEERS, TURN_POWER)
+                + MessageModel.seconds(grid, cell);
     }
 }

@@ -58,6 +58,8 @@ public final class RunFolder implements AutoCloseable {
     private final Path directory;
     private final List<String> axes;
     private final boolean grouped;
+    private final Sweep sweep;
+    private final DeliveryFiles deliveries;
     private final CellKeys keys;
     private final CellStore store;
     private final Manifest manifest;
@@ -79,6 +81,8 @@ public final class RunFolder implements AutoCloseable {
         this.directory = directory;
         this.axes = sweep.axes();
         this.grouped = sweep.hasGroups();
+        this.sweep = sweep;
+        this.deliveries = new DeliveryFiles(directory, axes);
         this.keys = keys;
         this.manifest = manifest;
         this.store = CellStore.in(directory);
@@ -258,6 +262,7 @@ public final class RunFolder implements AutoCloseable {
     public ExperimentRunner.Listener begin(IntConsumer done, Runnable onFailure) throws IOException {
         files.close();
         files = new ResultFiles(directory, axes, ResultColumn.ALL, grouped);
+        deliveries.delete();
         finished.clear();
         failures.clear();
         Set<World> placed = new HashSet<>();
@@ -297,6 +302,9 @@ public final class RunFolder implements AutoCloseable {
             manifest.note(record.notes());
         }
         files.write(cell, record.rows());
+        if (DeliveryFiles.wantedBy(sweep.scenarios().get(point))) {
+            deliveries.append(cell, store.deliveries(keys.key(cell)));
+        }
     }
 
     /** Summarizes the finished cells. */

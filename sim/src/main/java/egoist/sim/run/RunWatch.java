@@ -103,6 +103,11 @@ public final class RunWatch implements CellWatch {
     }
 
     @Override
+    public Path deliveries(Cell cell) {
+        return store.deliveries(keys.key(cell));
+    }
+
+    @Override
     public void observed(Cell cell) {
         speed.paused(cell.index());
     }

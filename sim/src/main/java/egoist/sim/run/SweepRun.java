@@ -1,5 +1,6 @@
 package egoist.sim.run;
 
+import egoist.cli.UserError;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.CellWatch;
@@ -145,6 +146,10 @@ public final class SweepRun {
                 .filter(cell ->
                         twins[cell.index()] == cell.index() && !folder.store().has(keys.key(cell)))
                 .toList();
+        if (!engine.isLocal() && toRun.stream().map(grid::scenario).anyMatch(DeliveryFiles::wantedBy)) {
+            throw new UserError("'messages.deliveries' writes to the disk of the machine that runs a cell, so it cannot"
+                    + " run on Spark; use --shard and 'egoist sim merge', or turn it off");
+        }
         LivePlan live = new LivePlan(grid, toRun, engine.liveAtOnce());
         if (!live.cells().isEmpty()) {
             // In a clone this may start a build, which should fail before any cell has run, and not disturb one.

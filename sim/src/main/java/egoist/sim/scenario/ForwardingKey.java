@@ -10,6 +10,7 @@ import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.forwarding.ForwardingRules;
 import egoist.protocol.parameter.Registry;
 import egoist.sim.application.propagation.Propagation;
+import egoist.sim.messages.internal.MessageLoad;
 import egoist.sim.program.OwnPrograms;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -62,7 +63,7 @@ final class ForwardingKey {
         return entry.create(values);
     }
 
-    /** Reports the applications whose messages have too many pieces for the largest selected cell. */
+    /** Reports the applications and classes whose messages have too many pieces for the largest selected cell. */
     static List<Problem> sizeProblems(Scenario scenario, SelectedCells cells) {
         int peers = cells.stream().mapToInt(SelectedCells.Cell::peers).max().orElse(0);
         List<Problem> problems = new ArrayList<>();
@@ -71,6 +72,13 @@ final class ForwardingKey {
             if (!reason.isEmpty()) {
                 problems.add(
                         cells.scenario().item("applications", i).problem(ScenarioCodes.TOO_MANY_PEERS, NAME, reason));
+            }
+        }
+        for (MessageLoad load : scenario.messages().published().values()) {
+            String reason = load.repair() ? "" : Propagation.whyTooLarge(load, peers);
+            if (!reason.isEmpty()) {
+                problems.add(
+                        cells.scenario().section(MessageLoad.KEY).blockProblem(ScenarioCodes.TOO_MANY_PEERS, reason));
             }
         }
         return problems;

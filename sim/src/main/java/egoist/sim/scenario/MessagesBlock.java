@@ -13,7 +13,6 @@ import egoist.protocol.forwarding.ForwardingRules;
 import egoist.protocol.parameter.Durations;
 import egoist.protocol.parameter.Parameters;
 import egoist.sim.messages.internal.MessageLoad;
-import egoist.sim.network.internal.SendingKeys;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.result.internal.Question;
 import java.nio.file.Path;
@@ -33,13 +32,16 @@ final class MessagesBlock {
     /** The start of the paths of a class's keys, before its name. */
     static final String CLASS_PREFIX = KEY + "." + CLASSES + ".";
 
+    /** The advice for what only the engine of {@code repair: false} can do. */
+    static final String RUN_ALONE = "set 'messages.repair: false' to run the rule alone";
+
     private MessagesBlock() {}
 
     static Key key(OwnPrograms programs) {
         List<Key> keys = new ArrayList<>(Shape.Block.of(MessageLoad.PARAMETERS).keys());
         keys.add(2, ForwardingKey.key(ForwardingRules.DEFAULT, "the rule by which peers forward messages", programs));
         List<Key> own = keys.stream()
-                .filter(key -> SendingKeys.PARAMETERS.stream()
+                .filter(key -> MessageLoad.COMMON.stream()
                         .noneMatch(shared -> shared.name().equals(key.name())))
                 .map(key -> new Key(
                         key.name(), key.shape(), null, false, "replaces messages." + key.name() + " for this class"))
@@ -52,9 +54,7 @@ final class MessagesBlock {
                         false,
                         "classes of messages that share the uplinks, such as blocks and votes; the other keys become their defaults"));
         return Key.block(
-                KEY,
-                new Shape.Block(keys),
-                "messages that peers publish while they join and leave, in modes protocol and live");
+                KEY, new Shape.Block(keys), "messages that peers publish, and that spread by a forwarding rule");
     }
 
     static MessageLoad read(Section scenario) {
@@ -178,6 +178,15 @@ final class MessagesBlock {
                             + " fills the " + Durations.text(Math.max(0, measuredMicros))
                             + " that remain after the warm-up and 'messages.from'",
                     "lengthen 'duration', or shorten 'messages.deadline'"));
+        }
+        if (load.repair() && load.bytes() > MessageLoad.MAX_REPAIRED_KBYTES * 1_000) {
+            problems.add((own.has("kbytes") ? own : block)
+                    .problem(
+                            ConfigCodes.NOT_TOGETHER,
+                            "kbytes",
+                            "the code of real nodes spreads messages of at most " + MessageLoad.MAX_REPAIRED_KBYTES
+                                    + " kB",
+                            RUN_ALONE));
         }
         List<String> names = scenario.groups().names();
         for (String key : List.of("source-group", "subscriber-group")) {

@@ -26,6 +26,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +59,9 @@ final class ModeSupport {
 
         final Map<RunKind, UnusedRules.Rule> notes = new EnumMap<>(RunKind.class);
         private final Function<SettingUses, Stream<Use>> uses;
+        /** The scenarios to which its notes apply. */
+        Predicate<Scenario> noted = scenario -> true;
+
         private @Nullable Row general;
         private @Nullable Code code;
         private @Nullable String advice;
@@ -76,6 +80,11 @@ final class ModeSupport {
             Stream.of(kinds)
                     .forEach(kind ->
                             notes.put(kind, new UnusedRules.Rule(UnusedRules.below(keys), kind.text, advice, true)));
+            return this;
+        }
+
+        private Row onlyIf(Predicate<Scenario> condition) {
+            noted = condition;
             return this;
         }
 
@@ -193,12 +202,14 @@ final class ModeSupport {
                 .within(informed)
                 .refused("a node knows only its own delays, not those of all pairs", LIVE);
         row(
-                        "a policy that scores deliveries, without `messages`",
+                        "a policy that scores deliveries, without `messages` or with `repair: false`",
                         uses -> uses.policies(
-                                (policy, cell) -> !uses.scenario().publishes() && scores(policy.made(), cell.degree())))
+                                (policy, cell) -> !(uses.scenario().publishes()
+                                                && uses.scenario().messages().repair())
+                                        && scores(policy.made(), cell.degree())))
                 .within(any)
                 .refused(
-                        "it scores messages, and none are published; add 'messages: {rate: 1, sources: 10, forwarding: flood}'",
+                        "it scores the messages of nodes, and none are published; set 'messages: {rate: 1, sources: 10, forwarding: flood, repair: true}'",
                         PARTIAL);
     }
 
@@ -241,8 +252,17 @@ final class ModeSupport {
         Row messages = row(
                         "`messages`",
                         uses -> uses.key("messages", uses.scenario().publishes(), "messages"))
-                .ignored("messages", "the application propagation spreads messages on its final links", GAME)
                 .refused(FIXED, FLOOD);
+        row("`messages.repair: true`, the default", uses -> Stream.empty())
+                .within(messages)
+                .ignored("messages(?!\\.repair)\\..*", MessagesBlock.RUN_ALONE + " on the final links", GAME)
+                .onlyIf(scenario -> scenario.messages().repair());
+        row("`messages.repair: false`", uses -> uses.withMessages("messages.repair", not(Boolean::parseBoolean)))
+                .within(messages)
+                .refused("real nodes always repair", LIVE);
+        row("`messages.deliveries`", uses -> uses.withMessages("messages.deliveries", Boolean::parseBoolean))
+                .within(messages)
+                .refused("nodes do not report the path of a message", LIVE);
         row(
                         "`messages.classes`",
                         uses -> uses.key(
@@ -256,15 +276,17 @@ final class ModeSupport {
                 .within(messages)
                 .refused("the rule needs the links of all peers, unlike 'forwarding: gossip'", PARTIAL);
         row(
-                        "`messages.forwarding` with [pieces, coding or cancellation](pieces.md)",
-                        uses -> uses.messageRules(rule -> rule.pieces() != null))
+                        "`messages.forwarding` with [pieces, coding or cancellation](pieces.md), with `repair: true`",
+                        uses -> uses.messageRules(rule -> rule.pieces() != null
+                                && uses.scenario().messages().repair()))
                 .within(messages)
                 .refused(
-                        "nodes have no pieces, coding or cancellation; only the application propagation runs this rule",
+                        "the code of real nodes, which repairs messages, has no pieces, coding or cancellation",
+                        GAME,
                         PROTOCOL,
                         PARTIAL,
                         LIVE)
-                .advice("move the rule to 'applications: {application: propagation, forwarding: ...}'")
+                .advice(MessagesBlock.RUN_ALONE + ", in mode game or protocol")
                 .code(ConfigCodes.NOT_TOGETHER);
         row(
                         "`messages` with downlinks",
@@ -317,7 +339,9 @@ final class ModeSupport {
                         "protocol.(?!(" + PARTIAL_KEYS + ")$).*",
                         PARTIAL)
                 .within(protocol);
-        Row times = ignored("`duration`, `warmup`, `sample`", "duration|warmup|sample", GAME);
+        Row times = ignored("`duration` and `warmup`, without `messages`", "duration|warmup", GAME)
+                .onlyIf(scenario -> !scenario.publishes());
+        ignored("`sample`", "sample", GAME);
         row(
                         "a `warmup` below 1s or between two samples",
                         uses -> uses.values(

@@ -300,9 +300,9 @@ public record Scenario(
                 .orElse("");
     }
 
-    /** Returns whether peers publish messages. They never do in a game. */
+    /** Returns whether peers publish messages. A game cannot run the code that repairs them. */
     public boolean publishes() {
-        return simulated && messages.publishes();
+        return (simulated || !messages.repair()) && messages.publishes();
     }
 
     /** Returns the policies to compare, followed by those that groups name. */

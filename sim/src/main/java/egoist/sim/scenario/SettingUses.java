@@ -43,7 +43,7 @@ record SettingUses(Scenario scenario, Section section, SelectedCells cells) {
                 .filter(each -> test.test(each.getValue().rule()))
                 .map(each -> MessagesBlock.path(scenario, each.getKey(), "forwarding.rule"))
                 .distinct()
-                .flatMap(path -> withMessages(path, rule -> true));
+                .flatMap(path -> values(path, rule -> true));
     }
 
     /** Returns a top-level key if it is used. */

@@ -76,6 +76,7 @@ final class UnusedRules {
     private void mode() {
         RunKind kind = RunKind.of(scenario);
         ModeSupport.rows().stream()
+                .filter(row -> row.noted.test(scenario))
                 .map(row -> row.notes.get(kind))
                 .filter(Objects::nonNull)
                 .forEach(rules::add);
@@ -95,6 +96,7 @@ final class UnusedRules {
                         + (hasApplication("propagation") ? ", and propagation sends at its own 'uplink-mbps'" : ""));
         unless(hasMetric("load"), "this run", "network.load", "only the metric load does");
         boolean delays = scenario.simulated()
+                || scenario.publishes()
                 || hasMetric("delay")
                 || profiles().anyMatch(PolicyProfile::readsDelays)
                 || hasApplication("updates")
@@ -119,7 +121,7 @@ final class UnusedRules {
 
     private void messages() {
         unless(
-                scenario.publishes(),
+                scenario.messages().publishes(),
                 "a run without messages",
                 "messages\\.(?!(classes\\.[^.]+\\.)?rate).*",
                 "set 'messages.rate'");
@@ -143,6 +145,16 @@ final class UnusedRules {
                 "only the trees of the block messages read it");
         if (scenario.publishes()) {
             controlFaults("the block messages");
+        }
+        if (scenario.publishes()
+                && scenario.simulated()
+                && !scenario.messages().repair()
+                && scenario.everyPolicy().stream()
+                        .anyMatch(policy -> policy.made().observesDeliveries())) {
+            partly(
+                    "a policy that scores deliveries",
+                    "messages\\.(classes\\.[^.]+\\.)?rate",
+                    "with 'repair: false' it scores imaginary blocks, as in a game");
         }
         if (scenario.publishes() && !is("preferences.model", "stake")) {
             partly("the block messages", "preferences", "it weights peers only by 'preferences.model: stake'");
@@ -254,10 +266,11 @@ final class UnusedRules {
     private void policies() {
         unless(
                 hasApplication("propagation")
+                        || (scenario.publishes() && !scenario.messages().repair())
                         || scenario.everyPolicy().stream()
                                 .noneMatch(policy -> Baselines.includes(policy.made())
                                         && policy.selection().values().containsKey("outburst")),
-                "a run without the application propagation",
+                "a run without 'messages.repair: false' or the application propagation",
                 "(policies\\[\\d+]|groups\\.[^.]+\\.policy)\\.outburst",
                 "");
         String withRing = scenario.policies().stream()
@@ -293,7 +306,7 @@ final class UnusedRules {
                 sized || scenario.publishes(),
                 "a run without the size of a message",
                 "groups\\.[^.]+\\.(up|down)link-mbps",
-                "set 'applications: {application: propagation, message-kbytes: ...}'");
+                "set 'messages.rate'");
         List<Group> all = scenario.groups().all();
         unless(
                 all.isEmpty() || all.stream().anyMatch(group -> group.policy() == null),

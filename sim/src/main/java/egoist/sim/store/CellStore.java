@@ -2,6 +2,7 @@ package egoist.sim.store;
 
 import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
+import egoist.sim.messages.internal.DeliveryRows;
 import egoist.sim.realtime.internal.Journals;
 import egoist.sim.realtime.internal.LiveDriver;
 import java.io.IOException;
@@ -32,6 +33,7 @@ public final class CellStore {
     public static final String FOLDER = "cells";
 
     private static final String JOURNALS = ".journals";
+    private static final String DELIVERIES = ".deliveries";
 
     private final Path directory;
     private final CellTimes times;
@@ -106,6 +108,20 @@ public final class CellStore {
         return new Journals(directory.resolve(key + JOURNALS));
     }
 
+    /** Returns the folder for the raw data of a cell's messages. */
+    public Path deliveries(String key) {
+        return directory.resolve(key + DELIVERIES);
+    }
+
+    /** Copies the journals and the raw data of a cell to another store. */
+    public void copyFiles(String key, CellStore other) throws IOException {
+        journals(key).copyTo(other.journals(key));
+        for (String name : Files.isDirectory(deliveries(key)) ? DeliveryRows.FILES : List.<String>of()) {
+            Path target = Files.createDirectories(other.deliveries(key)).resolve(name);
+            Files.copy(deliveries(key).resolve(name), target, StandardCopyOption.REPLACE_EXISTING);
+        }
+    }
+
     /**
      * Notes the code with which live cells are about to run. A key cannot include it, because a clone builds the node only
      * when it is needed.
@@ -139,24 +155,25 @@ public final class CellStore {
         return directory.resolve(key + ".nodes");
     }
 
-    /** Deletes a cell's record, checkpoint and journals. */
+    /** Deletes a cell's record, checkpoint, journals and raw data. */
     public void forget(String key) throws IOException {
         Files.deleteIfExists(file(key));
         Files.deleteIfExists(nodeBuild(key));
         journals(key).delete();
+        Journals.delete(deliveries(key));
         Files.deleteIfExists(checkpoint(key));
     }
 
-    /** Deletes the temporary files and unfinished journals that a killed process left behind. */
+    /** Deletes the temporary files and unfinished journals and raw data that a killed process left behind. */
     public void sweepUp() throws IOException {
         try (var files = Files.newDirectoryStream(directory, "*.tmp")) {
             for (Path temporary : files) {
                 Files.deleteIfExists(temporary);
             }
         }
-        try (var folders = Files.newDirectoryStream(directory, "*" + JOURNALS)) {
+        try (var folders = Files.newDirectoryStream(directory, "*{" + JOURNALS + "," + DELIVERIES + "}")) {
             for (Path folder : folders) {
-                if (!has(String.valueOf(folder.getFileName()).replace(JOURNALS, ""))) {
+                if (!has(String.valueOf(folder.getFileName()).replaceFirst("\\..*", ""))) {
                     Journals.delete(folder);
                 }
             }

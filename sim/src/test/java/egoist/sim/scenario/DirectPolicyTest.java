@@ -48,8 +48,8 @@ class DirectPolicyTest {
     }
 
     @Test
-    void noNodeRelaysUnderDirect() throws IOException {
-        for (String rule : List.of("flood", "tree")) {
+    void noPublishedMessageIsRelayedUnderDirect() throws IOException {
+        for (String rule : List.of("flood", "tree", "flood, repair: false", "tree, repair: false")) {
             Map<String, Double> numbers = onTriangle(
                     SmallRun.Kind.PROTOCOL, "messages={rate: 2, from: 30s, deadline: 10s, forwarding: " + rule + "}");
             assertEquals(1, numbers.get("messages-delivered-share:"), rule);

@@ -51,6 +51,8 @@ class EverySettingTest {
     enum Mode {
         GAME("peers: 8\nk: 2\npolicies: [best-response]\ngame: {epochs: 4}"),
         PROTOCOL("peers: 5\nk: 2\npolicies: [best-response]\nmode: protocol\nduration: 80s\nwarmup: 20s\nsample: 20s"),
+        UNREPAIRED(
+                "peers: 12\nk: 4\npolicies: [best-response]\ngame: {epochs: 1}\nmessages: {repair: false}\nduration: 80s\nwarmup: 20s"),
         PARTIAL(
                 "peers: 12\nk: 4\npolicies: [close-random]\nmode: protocol\nprotocol: {view: partial}\nmessages: {forwarding: flood}\n"
                         + "duration: 80s\nwarmup: 20s\nsample: 20s"),
@@ -305,6 +307,9 @@ class EverySettingTest {
         List<Leaf> leaves = leaves();
         for (Leaf leaf : mode == Mode.PARTIAL ? SmallRun.sample(leaves, 10) : leaves) {
             if (values(leaf).equals(List.of("exempt")) || (mode != Mode.GAME && isSameInEveryMode(leaf))) {
+                continue;
+            }
+            if (mode == Mode.UNREPAIRED && !leaf.id.matches("messages.*|duration|warmup|groups.g.*(mbps|messages)")) {
                 continue;
             }
             List<String> context = with(

@@ -60,6 +60,8 @@ class ModeSupportTest {
         `faults`           | faults=loss
         `drift`            | faults=drift
         `applications`     | applications=graph
+        the default        | messages={rate: 1, forwarding: flood}
+        `messages.repair: false` | messages={rate: 1, forwarding: turbine, repair: false}
         tree               | messages={rate: 1, forwarding: tree}
         pieces             | messages={rate: 1, forwarding: gossipsub}
         pieces             | messages={rate: 1, forwarding: turbine}
@@ -88,7 +90,10 @@ class ModeSupportTest {
                         case LIVE -> "mode: live";
                         case FLOOD -> "mode: protocol\nworkload: flood";
                     };
-            Checked<Sweep> read = READER.readSweep(Path.of("s.yaml"), text, List.of(setting), Path.of(""));
+            // A game spreads messages only without repair.
+            boolean alone = kind == RunKind.GAME && setting.startsWith("messages") && !title.matches("pieces|the default");
+            List<String> settings = alone ? List.of(setting, "messages.repair=false") : List.of(setting);
+            Checked<Sweep> read = READER.readSweep(Path.of("s.yaml"), text, settings, Path.of(""));
             String said = read.ok()
                     ? Unused.notes(read.orThrow()).toString()
                     : read.problems().stream().map(Problem::text).toList().toString();

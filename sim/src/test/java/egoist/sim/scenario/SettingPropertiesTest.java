@@ -131,6 +131,17 @@ class SettingPropertiesTest {
                         List.of("messages={rate: 1, kbytes: 20, from: 30s, deadline: 10s, forwarding: " + rule + "}"),
                         Map.of("messages-", "block messages")));
             }
+            for (String rule : List.of("flood", "tree", "gossip-coded", "raptorcast")) {
+                all.add(new Workload(
+                        kind,
+                        "messages without repair " + rule,
+                        List.of(
+                                "duration=50s",
+                                "warmup=30s",
+                                "messages={repair: false, rate: 1, kbytes: 20, from: 30s, deadline: 10s, forwarding: "
+                                        + rule + "}"),
+                        Map.of("messages-", "block messages")));
+            }
         }
         return all;
     }

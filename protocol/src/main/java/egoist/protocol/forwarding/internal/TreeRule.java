@@ -5,7 +5,9 @@ import egoist.protocol.forwarding.ForwardingProblem;
 import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.forwarding.Topology;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends each message once, along a tree that is planned from the link state and the peers' uplinks, and a notice on the
@@ -17,10 +19,30 @@ import java.util.Objects;
 public record TreeRule(double uplinkMbps, long waitMicros) implements ForwardingRule {
     @Override
     public Forwarding forward(ForwardingProblem problem) {
+        return forward(problem, null);
+    }
+
+    /** Returns the decisions for trees that reach only the given peers and the relays that they need. */
+    public ForwardingRule prunedTo(BitSet audience) {
+        return new ForwardingRule() {
+            @Override
+            public Forwarding forward(ForwardingProblem problem) {
+                return TreeRule.this.forward(problem, audience);
+            }
+
+            @Override
+            public boolean needsOverlay() {
+                return true;
+            }
+        };
+    }
+
+    private Forwarding forward(ForwardingProblem problem, @Nullable BitSet audience) {
         Topology topology = Objects.requireNonNull(problem.topology(), "the rule tree needs the overlay");
         TreePlanner planner = topology.planner();
         int[] children = planner.children(
-                TreeDemand.of(problem.source(), problem.bytes(), uplinkMbps, null, planner.hasLegacy), problem.self());
+                TreeDemand.of(problem.source(), problem.bytes(), uplinkMbps, audience, planner.hasLegacy),
+                problem.self());
         int[] others = problem.others();
         int pushed = 0;
         for (int child : children) {

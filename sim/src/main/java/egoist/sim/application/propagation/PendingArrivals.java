@@ -1,9 +1,12 @@
 package egoist.sim.application.propagation;
 
+import egoist.sim.application.propagation.PieceQueues.Shipment;
 import egoist.sim.network.internal.SendingModel;
 import egoist.sim.network.internal.StableHeap;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class PendingArrivals {
     private static final int PERIOD_MICROS = 1_024;
 
-    private final StableHeap<Transfer> near = new StableHeap<>();
+    private final StableHeap<Shipment> near = new StableHeap<>();
     private final Map<Long, Period> later = new HashMap<>();
     /** The keys of {@link #later}, by the start of their periods. */
     private final TaskHeap periods = new TaskHeap();
@@ -25,13 +28,14 @@ final class PendingArrivals {
     /** Three numbers for each copy: its arrival, its packed form, and its sender and rank. */
     private static final class Period {
         long[] numbers = new long[6];
+        final List<Flight> flights = new ArrayList<>();
         int size;
     }
 
-    void add(double micros, int from, long packed, int rank) {
+    void add(double micros, Flight flight, int from, long packed, int rank) {
         long period = SendingModel.whole(micros) / PERIOD_MICROS;
         if (period <= nearPeriod) {
-            near.add(micros, Transfer.unpack(from, packed, rank));
+            near.add(micros, new Shipment(flight, Transfer.unpack(from, packed, rank)));
             return;
         }
         Period list = later.computeIfAbsent(period, key -> new Period());
@@ -42,6 +46,7 @@ final class PendingArrivals {
         }
         list.numbers[list.size++] = Double.doubleToRawLongBits(micros);
         list.numbers[list.size++] = packed;
+        list.flights.add(flight);
         list.numbers[list.size++] = (long) from << Integer.SIZE | rank;
     }
 
@@ -52,7 +57,7 @@ final class PendingArrivals {
 
     /** Returns the copy that arrives at {@link #nextMicros}, or null if only a period begins then. */
     @Nullable
-    Transfer poll() {
+    Shipment poll() {
         if (!near.isEmpty()) {
             return near.remove();
         }
@@ -60,9 +65,8 @@ final class PendingArrivals {
         Period list = Objects.requireNonNull(later.remove(nearPeriod));
         for (int i = 0; i < list.size; i += 3) {
             long pair = list.numbers[i + 2];
-            near.add(
-                    Double.longBitsToDouble(list.numbers[i]),
-                    Transfer.unpack((int) (pair >>> Integer.SIZE), list.numbers[i + 1], (int) pair));
+            Transfer copy = Transfer.unpack((int) (pair >>> Integer.SIZE), list.numbers[i + 1], (int) pair);
+            near.add(Double.longBitsToDouble(list.numbers[i]), new Shipment(list.flights.get(i / 3), copy));
         }
         return null;
     }

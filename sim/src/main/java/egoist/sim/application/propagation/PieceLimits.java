@@ -1,8 +1,9 @@
 package egoist.sim.application.propagation;
 
 import egoist.protocol.forwarding.Pieces;
+import org.jspecify.annotations.Nullable;
 
-/** Keeps the state of one message in pieces within one to two gigabytes. The limits do not depend on the machine. */
+/** Keeps the state of the messages in flight within one to two gigabytes. The limits do not depend on the machine. */
 final class PieceLimits {
     /** The greatest product of peers and pieces. */
     static final long MAX_SLOTS = 4_000_000;
@@ -18,7 +19,43 @@ final class PieceLimits {
 
     private static final long MAX_WAITING = 20_000_000;
 
+    private final String advice;
+    /** The limits that this part counts towards; null if it is the whole. */
+    private final @Nullable PieceLimits whole;
+
     private long waiting;
+    private boolean released;
+
+    private PieceLimits(String advice, @Nullable PieceLimits whole) {
+        this.advice = advice;
+        this.whole = whole;
+    }
+
+    static PieceLimits ofOneMessage() {
+        return new PieceLimits(
+                "the waiting copies and notices of one message would not fit in memory: use"
+                        + " fewer pieces or peers, or a rule that names fewer receivers for each piece",
+                null);
+    }
+
+    static PieceLimits ofLoad() {
+        return new PieceLimits(
+                "the messages in flight would not fit in memory, which mostly means that the uplinks cannot keep up:"
+                        + " lower 'messages.rate' or 'kbytes', shorten 'deadline' and 'retention', or use fewer"
+                        + " pieces or peers",
+                null);
+    }
+
+    /** Returns the limits of one of several messages. */
+    PieceLimits part() {
+        return new PieceLimits(advice, this);
+    }
+
+    /** Takes back all that this part has counted. */
+    void release() {
+        count((int) -waiting);
+        released = true;
+    }
 
     /** Returns why a message is too large to simulate, or an empty string. */
     static String whyTooLarge(Pieces pieces, int bytes, int peers) {
@@ -32,11 +69,12 @@ final class PieceLimits {
 
     /** Counts copies or notices that begin to wait, or with a negative number, that cease to. */
     void count(int more) {
-        waiting += more;
+        if (whole != null && !released) {
+            whole.count(more);
+        }
+        waiting += released ? 0 : more;
         if (waiting > MAX_WAITING) {
-            throw new IllegalArgumentException(
-                    "the waiting copies and notices of one message would not fit in memory: use"
-                            + " fewer pieces or peers, or a rule that names fewer receivers for each piece");
+            throw new IllegalArgumentException(advice);
         }
     }
 }

@@ -6,7 +6,7 @@ import java.util.BitSet;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** What cancellations and connections outside the overlay depend on. It describes the final links of a run. */
+/** What cancellations and connections outside the overlay depend on. It describes the links of one time. */
 final class PieceLinks {
     /** For each peer, the peers that have a link to it, in ascending order. */
     private final int[][] incoming;

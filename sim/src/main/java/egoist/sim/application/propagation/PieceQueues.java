@@ -1,105 +1,135 @@
 package egoist.sim.application.propagation;
 
+import static egoist.protocol.forwarding.ForwardingRule.CHUNK_BYTES;
 import static egoist.sim.engine.Carriage.LOST;
 
-import egoist.protocol.random.SplitMix64;
 import egoist.sim.network.internal.SendingModel;
 import egoist.sim.network.internal.SendingSettings;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the copies of one message's pieces until their uplinks can take them, so that they can still be withdrawn or
- * overtaken, and then carries them. A serial uplink takes a copy when it is idle. With shared uplinks or slow start, a
- * connection takes a copy when its previous one has left.
+ * Holds the copies of pieces until their uplinks can take them, so that they can still be withdrawn or overtaken, and
+ * then carries them. A serial uplink takes a copy when it is idle. With shared uplinks or slow start, a connection takes
+ * a copy when its previous one has left. The copies of all messages wait in the same queues.
  */
 final class PieceQueues {
-    private final Peers peers;
     private final SendingSettings settings;
-    private final PieceLimits limits;
-    private final int bytes;
+    /** Whether each packet of a copy meets its own delay or loss, and its receiver may leave before it arrives. */
+    private final boolean byPacket;
+
     private final int underWay;
     /** Null if a copy's arrival is known when it starts, in which case it is in {@link #arrivals}. */
     private final @Nullable SendingModel<Event> model;
 
     private final PendingArrivals arrivals = new PendingArrivals();
-    private final boolean byConnection;
-    /** The packed copies of each peer. */
-    private final TurnQueue[] waiting;
-    /** The deferred copies of each peer whose connections are free again. They are older than those that wait. */
-    private final TurnQueue[] resumed;
-
-    private final Map<Long, Connection> connections = new HashMap<>();
-    private final double[] freeMicros;
+    private final Sender[] senders;
     /** The times at which peers look for a copy to start. */
     private final TaskHeap starts = new TaskHeap();
 
-    private final BitSet starting = new BitSet();
+    /** What the model of sending reports. */
+    private sealed interface Event permits Shipment, Connection, Part {}
 
-    /** The two ends of all copies. */
-    interface Peers {
-        /** Returns a copy whose turn has come, or null if it is withdrawn. */
-        @Nullable
-        Transfer start(int from, long packed);
+    /** A copy under way. As an event, it has arrived. */
+    record Shipment(Flight flight, Transfer copy) implements Event {}
 
-        /** Returns the present delay or loss of a packet that concerns the given piece. */
-        long delay(int from, int to, int index);
+    /** The first packets of a copy have arrived. */
+    private record Part() implements Event {}
 
-        void lose(Transfer copy);
-
-        void arrive(Transfer copy);
-    }
-
-    /** A copy has arrived, or has only left its uplink. */
-    private record Event(Transfer copy, boolean arrived) {}
-
-    /** A connection in use, with the copies whose turn came while it was busy. */
-    private static final class Connection {
+    /** A connection in use. As an event, its copy has left the uplink. */
+    private static final class Connection implements Event {
+        final Sender sender;
+        final int to;
+        /** The copies whose turn came while it was busy. */
         final TurnQueue deferred = new TurnQueue();
+
         boolean busy;
-    }
 
-    PieceQueues(Peers peers, SendingSettings settings, PieceLimits limits, int bytes, boolean byModel) {
-        this.peers = peers;
-        this.settings = settings;
-        this.limits = limits;
-        this.bytes = bytes;
-        this.underWay = byModel ? PieceLimits.IN_MODEL : PieceLimits.UNDER_WAY;
-        this.model = byModel ? new SendingModel<>(settings) : null;
-        this.byConnection = byModel && (settings.shared() || settings.slowStart());
-        this.waiting = new TurnQueue[settings.uplinkMbps().length];
-        this.resumed = new TurnQueue[byConnection ? waiting.length : 0];
-        Arrays.setAll(waiting, peer -> new TurnQueue());
-        Arrays.setAll(resumed, peer -> new TurnQueue());
-        this.freeMicros = new double[waiting.length];
-    }
-
-    /** Submits a packed copy. Those of a lower turn are sent first. */
-    void add(long now, int from, int turn, long packed) {
-        limits.count(1);
-        waiting[from].add(turn, packed);
-        schedule(now, from);
-    }
-
-    private void schedule(long now, int peer) {
-        if (!starting.get(peer) && !next(peer).isEmpty()) {
-            starting.set(peer);
-            starts.add(Math.max(now, readyMicros(peer)), peer);
+        Connection(Sender sender, int to) {
+            this.sender = sender;
+            this.to = to;
         }
     }
 
-    /** Returns the queue that has a peer's next copy, if it has any. */
-    private TurnQueue next(int peer) {
-        return byConnection && resumed[peer].firstTurn() <= waiting[peer].firstTurn() ? resumed[peer] : waiting[peer];
+    /** The queues of one incarnation of a peer. */
+    private static final class Sender {
+        final int peer;
+        final TurnQueue waiting = new TurnQueue();
+        /** The deferred copies whose connections are free again. They are older than those that wait. */
+        final TurnQueue resumed = new TurnQueue();
+
+        final Map<Integer, Connection> connections = new HashMap<>();
+        /** The number of copies in all these queues. */
+        int copies;
+        /** Whether the peer is in {@link #starts}. */
+        boolean starting;
+        /** Without the model, the time at which the uplink is idle. */
+        double freeMicros;
+
+        Sender(int peer) {
+            this.peer = peer;
+        }
+
+        /** Returns the queue that has the next copy, if there is any. */
+        TurnQueue next() {
+            return resumed.firstTurn() <= waiting.firstTurn() ? resumed : waiting;
+        }
+    }
+
+    PieceQueues(SendingSettings settings, boolean byModel, boolean byPacket) {
+        this.settings = settings;
+        this.byPacket = byPacket;
+        this.underWay = byModel ? PieceLimits.IN_MODEL : PieceLimits.UNDER_WAY;
+        this.model = byModel ? new SendingModel<>(settings) : null;
+        this.senders = new Sender[settings.uplinkMbps().length];
+        Arrays.setAll(senders, Sender::new);
+    }
+
+    /** Submits a packed copy. Those of a lower turn are sent first. */
+    void add(Flight flight, int from, int turn, long packed) {
+        Sender sender = senders[from];
+        countWaiting(sender, flight, 1);
+        sender.waiting.add(turn, flight, packed);
+        schedule(flight.now, sender);
+    }
+
+    /**
+     * Submits a copy that is never withdrawn. It goes straight to the uplink, as on a node, unless it would overtake
+     * waiting copies or leave after its expiry.
+     */
+    void addFinal(Flight flight, int from, long packed) {
+        Sender sender = senders[from];
+        if (sender.copies > 0 || freeMicros(sender) > flight.launch.expiryMicros()) {
+            add(flight, from, 0, packed);
+        } else {
+            send(flight, sender, packed, null);
+        }
+    }
+
+    private static void countWaiting(Sender sender, Flight flight, int more) {
+        sender.copies += more;
+        flight.pendingCopies += more;
+        flight.launch.limits().count(more);
+    }
+
+    private void schedule(long now, Sender sender) {
+        if (!sender.starting && !sender.next().isEmpty()) {
+            sender.starting = true;
+            starts.add(Math.max(now, readyMicros(sender)), sender.peer);
+        }
+    }
+
+    private double freeMicros(Sender sender) {
+        return model == null ? sender.freeMicros : model.freeMicros(sender.peer);
     }
 
     /** Rounds down, so that the uplink does not idle between two copies. */
-    private long readyMicros(int peer) {
-        return settings.shared() ? 0 : (long) (model == null ? freeMicros[peer] : model.freeMicros(peer));
+    private long readyMicros(Sender sender) {
+        return settings.shared() ? 0 : (long) freeMicros(sender);
     }
 
     long nextStartMicros() {
@@ -108,77 +138,97 @@ final class PieceQueues {
 
     /** Starts the copies of the next peer that is ready. */
     void start(long now) {
-        int peer = (int) starts.remove();
-        for (TurnQueue queue = next(peer); !queue.isEmpty() && readyMicros(peer) <= now; queue = next(peer)) {
+        Sender sender = senders[(int) starts.remove()];
+        for (TurnQueue queue = sender.next(); !queue.isEmpty() && readyMicros(sender) <= now; queue = sender.next()) {
             int turn = queue.firstTurn();
+            Flight flight = queue.firstFlight();
             long packed = queue.remove();
-            if (!byConnection) {
-                send(now, peer, packed);
+            Connection connection = connection(sender, flight, Transfer.receiver(packed));
+            if (connection != null && connection.busy) {
+                connection.deferred.add(turn, flight, packed);
                 continue;
             }
-            int to = Transfer.receiver(packed);
-            Connection connection = connections.computeIfAbsent(key(peer, to), key -> new Connection());
-            if (connection.busy) {
-                connection.deferred.add(turn, packed);
-            } else if (send(now, peer, packed)) {
+            flight.now = now;
+            countWaiting(sender, flight, -1);
+            boolean sent = now <= flight.launch.expiryMicros() && send(flight, sender, packed, connection);
+            if (connection != null) {
                 connection.busy = true;
-            } else {
-                release(peer, to);
+                if (!sent) {
+                    release(connection);
+                }
             }
+            flight.launch.observer().changed();
         }
-        starting.clear(peer);
-        schedule(now, peer);
+        sender.starting = false;
+        schedule(now, sender);
     }
 
-    /** Mixes the ids without collisions, because the hash code of a plain pair would be their exclusive or. */
-    private static long key(int from, int to) {
-        return SplitMix64.mix((long) from << Integer.SIZE | to);
+    /** Returns the connection that a copy must wait for, or null if it waits only for the uplink. */
+    private @Nullable Connection connection(Sender sender, Flight flight, int to) {
+        boolean waits = model != null && (settings.shared() || (settings.slowStart() && !flight.inDatagrams()));
+        return waits ? sender.connections.computeIfAbsent(to, key -> new Connection(sender, key)) : null;
     }
 
     /** Lets a connection's next copy compete for the uplink. */
-    private void release(int from, int to) {
-        Connection connection = Objects.requireNonNull(connections.get(key(from, to)));
+    private static void release(Connection connection) {
+        TurnQueue deferred = connection.deferred;
         connection.busy = false;
-        if (connection.deferred.isEmpty()) {
-            connections.remove(key(from, to));
+        if (deferred.isEmpty()) {
+            connection.sender.connections.remove(connection.to);
         } else {
-            resumed[from].add(connection.deferred.firstTurn(), connection.deferred.remove());
+            connection.sender.resumed.add(deferred.firstTurn(), deferred.firstFlight(), deferred.remove());
         }
     }
 
     /** Returns false if the copy is withdrawn. */
-    private boolean send(long now, int from, long packed) {
-        limits.count(-1);
-        Transfer copy = peers.start(from, packed);
+    private boolean send(Flight flight, Sender sender, long packed, @Nullable Connection connection) {
+        Transfer copy = flight.start(sender.peer, packed);
         if (copy == null) {
             return false;
         }
-        long delay = peers.delay(from, copy.to(), copy.index());
+        int bytes = flight.bytes(copy.index());
+        flight.launch.observer().sent(sender.peer, bytes, flight.now);
+        long delay = flight.delay(copy.from(), copy.to(), copy.index());
+        int sent = 0;
+        for (int end = CHUNK_BYTES; byPacket && end < bytes && delay != LOST; end += CHUNK_BYTES) {
+            // A packet can hold up those behind it only if it takes longer than the next.
+            long next = flight.delay(copy.from(), copy.to(), copy.index() + end / CHUNK_BYTES);
+            if (next != LOST && next < delay) {
+                transmit(flight, copy, end - sent, delay, new Part(), null);
+                sent = end;
+            }
+            delay = next;
+        }
         if (delay == LOST) {
-            peers.lose(copy);
+            flight.lose(copy);
         } else {
-            limits.count(underWay);
+            flight.pendingCopies++;
+            flight.launch.limits().count(underWay);
         }
         if (model != null) {
-            long back = settings.slowStart() ? peers.delay(copy.to(), from, copy.index()) : delay;
-            long known = Math.max(0, Math.max(delay, back));
-            model.send(
-                    now,
-                    from,
-                    copy.to(),
-                    bytes,
-                    delay == LOST ? known : delay,
-                    back == LOST ? known : back,
-                    delay == LOST ? null : new Event(copy, true),
-                    byConnection ? new Event(copy, false) : null);
+            transmit(flight, copy, bytes - sent, delay, delay == LOST ? null : new Shipment(flight, copy), connection);
             return true;
         }
-        freeMicros[from] =
-                Math.max((double) now, freeMicros[from]) + SendingModel.micros(bytes, settings.uplinkMbps()[from]);
+        sender.freeMicros = Math.max((double) flight.now, sender.freeMicros)
+                + SendingModel.micros(bytes, settings.uplinkMbps()[sender.peer]);
         if (delay != LOST) {
-            arrivals.add(freeMicros[from] + delay, from, packed, copy.rank());
+            arrivals.add(sender.freeMicros + delay, flight, sender.peer, packed, copy.rank());
         }
         return true;
+    }
+
+    /** Passes bytes to the model. If one direction has no delay, the congestion window assumes that of the other. */
+    private void transmit(
+            Flight flight, Transfer copy, int bytes, long delay, @Nullable Event arrival, @Nullable Event receipt) {
+        SendingModel<Event> sending = Objects.requireNonNull(model);
+        if (flight.inDatagrams()) {
+            sending.sendDatagram(flight.now, copy.from(), copy.to(), bytes, Math.max(0, delay), arrival, receipt);
+            return;
+        }
+        long back = settings.slowStart() ? flight.delay(copy.to(), copy.from(), copy.index()) : delay;
+        long known = Math.max(0, Math.max(delay, back));
+        long there = delay == LOST ? known : delay;
+        sending.send(flight.now, copy.from(), copy.to(), bytes, there, back == LOST ? known : back, arrival, receipt);
     }
 
     long nextArrivalMicros() {
@@ -187,16 +237,44 @@ final class PieceQueues {
 
     /** Handles what is due at {@link #nextArrivalMicros}. */
     void deliver(long now) {
-        Event event = model == null ? null : model.poll(now);
-        if (event != null && !event.arrived) {
-            release(event.copy.from(), event.copy.to());
-            schedule(now, event.copy.from());
-            return;
+        Event event = model == null ? arrivals.poll() : model.poll(now);
+        if (event instanceof Connection connection && connection.sender == senders[connection.sender.peer]) {
+            release(connection);
+            schedule(now, connection.sender);
+        } else if (event instanceof Shipment shipment) {
+            Flight flight = shipment.flight;
+            flight.now = now;
+            flight.pendingCopies--;
+            flight.launch.limits().count(-underWay);
+            if (!byPacket || flight.isOnline(shipment.copy.to())) {
+                flight.arrive(shipment.copy);
+            }
+            flight.launch.observer().changed();
         }
-        Transfer copy = event != null ? event.copy : model == null ? arrivals.poll() : null;
-        if (copy != null) {
-            limits.count(-underWay);
-            peers.arrive(copy);
+    }
+
+    /** Drops all that a peer has not sent yet. */
+    void disconnect(long now, int peer) {
+        drop(senders[peer], flight -> true);
+        senders[peer] = new Sender(peer);
+        Objects.requireNonNull(model).disconnect(now, peer);
+    }
+
+    /** Drops the copies of expired messages, whose turn may never come on a busy uplink. */
+    void dropExpired(long now) {
+        for (Sender sender : senders) {
+            drop(sender, flight -> flight.launch.expiryMicros() < now);
         }
+    }
+
+    /** Leaves the resumed copies, because their connections are released only when they have had their turn. */
+    private static void drop(Sender sender, Predicate<Flight> test) {
+        Predicate<Flight> counted = flight -> {
+            boolean dropped = test.test(flight);
+            countWaiting(sender, flight, dropped ? -1 : 0);
+            return dropped;
+        };
+        sender.waiting.removeWhile(counted);
+        sender.connections.values().forEach(connection -> connection.deferred.removeWhile(counted));
     }
 }

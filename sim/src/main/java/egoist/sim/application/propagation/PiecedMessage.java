@@ -13,13 +13,12 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one message whose pieces take their own paths, for the {@link SpreadEngine}. Times count from its start.
+ * The state of one message whose pieces take their own paths, for the {@link SpreadEngine}.
  *
  * <p>A cancellation needs no event: when a copy's turn comes, the time at which its receiver got the piece tells whether
  * the cancellation has arrived. At equal times, pieces arrive first, then peers decide, and then copies start.
  */
-final class PiecedMessage implements PieceQueues.Peers {
-    private final Carriage links;
+final class PiecedMessage extends Flight {
     private final RuleForwarder forwarder;
     private final Relaying relaying;
     private final Pieces pieces;
@@ -27,7 +26,11 @@ final class PiecedMessage implements PieceQueues.Peers {
     private final int source;
     private final long startMicros;
     private final int pieceBytes;
-    private final PieceLimits limits = new PieceLimits();
+    /** The size of a piece without its header and coefficients. */
+    private final int contentBytes;
+
+    private final PieceLimits limits;
+    private final Observer observer;
     private final PieceStore store;
     private final PieceQueues queues;
     private final PieceRequests requests;
@@ -49,7 +52,9 @@ final class PiecedMessage implements PieceQueues.Peers {
     /** The pairs of peers that have a connection outside the overlay. */
     private final PairSet extraPairs = new PairSet();
 
-    private long now;
+    /** The time at which the source has encoded the message, until then. */
+    private long encodedMicros = Spread.NEVER;
+
     private long copyCount;
     private long noticeCount;
     private long requestCount;
@@ -68,18 +73,21 @@ final class PiecedMessage implements PieceQueues.Peers {
     /** @param index the piece's index at its receiver, or {@link PieceStore#REDUNDANT} if only its tag is new */
     private record Pending(long dueMicros, Transfer copy, int index) {}
 
-    PiecedMessage(Setup setup, int source, long startMicros, boolean byModel) {
-        this.links = setup.links;
+    PiecedMessage(Setup setup, Launch launch, PieceQueues queues) {
+        super(setup.links, launch);
         this.forwarder = setup.forwarder;
         this.relaying = setup.relaying;
         this.pieces = setup.pieces;
         this.overlay = setup.overlay;
-        this.source = source;
-        this.startMicros = startMicros;
+        this.source = launch.source();
+        this.startMicros = launch.originMicros();
+        this.limits = launch.limits();
+        this.observer = launch.observer();
         this.pieceBytes = pieces.wireBytes(setup.bytes);
         int peers = links.peers();
         this.store = new PieceStore(pieces, setup.bytes, peers, source);
-        this.queues = new PieceQueues(this, setup.settings, limits, pieceBytes, byModel);
+        this.contentBytes = -Math.floorDiv(-setup.bytes, store.needed);
+        this.queues = queues;
         this.requests = new PieceRequests(pieces, store, limits, peers, ~forwarder.sharedSeed(source), this::request);
         this.validated = new int[peers];
         this.receivedTags = new byte[peers * store.total];
@@ -88,12 +96,14 @@ final class PiecedMessage implements PieceQueues.Peers {
         this.served = new char[receivedTags.length];
     }
 
+    @Override
+    void publish() {
+        encodedMicros = now + pieces.encodeMicros();
+    }
+
+    /** Spreads a message that has its queues to itself. */
     Spread spread() {
-        now = pieces.encodeMicros();
-        validated[source] = store.total;
-        for (int index = 0; index < store.total; index++) {
-            forward(source, NO_SENDER, index, 0, 0);
-        }
+        publish();
         while (advance()) {}
         long[] arrivals = new long[links.peers()];
         Arrays.setAll(
@@ -117,26 +127,44 @@ final class PiecedMessage implements PieceQueues.Peers {
 
     private boolean advance() {
         long arrival = queues.nextArrivalMicros();
-        long decision = Math.min(due(validating), due(recovering));
-        long request = Math.min(requests.nextMicros(), serving.firstMicros());
-        now = Math.min(Math.min(arrival, decision), Math.min(request, queues.nextStartMicros()));
+        long task = nextTaskMicros();
+        now = Math.min(Math.min(arrival, task), queues.nextStartMicros());
         if (now == Spread.NEVER) {
             return false;
         }
         if (now == arrival) {
             queues.deliver(now);
-        } else if (now == due(validating)) {
-            accept(validating.remove());
-        } else if (now == decision) {
-            recover(recovering.remove().copy);
-        } else if (now == serving.firstMicros()) {
-            serve(serving.remove());
-        } else if (now == request) {
-            requests.advance(now);
+        } else if (now == task) {
+            runTask();
         } else {
             queues.start(now);
         }
         return true;
+    }
+
+    @Override
+    long nextTaskMicros() {
+        long decision = Math.min(encodedMicros, Math.min(due(validating), due(recovering)));
+        return Math.min(decision, Math.min(requests.nextMicros(), serving.firstMicros()));
+    }
+
+    @Override
+    void runTask() {
+        if (now == encodedMicros) {
+            encodedMicros = Spread.NEVER;
+            validated[source] = store.total;
+            for (int index = 0; index < store.total; index++) {
+                forward(source, NO_SENDER, index, 0, 0);
+            }
+        } else if (now == due(validating)) {
+            accept(validating.remove());
+        } else if (now == due(recovering)) {
+            recover(recovering.remove().copy);
+        } else if (now == serving.firstMicros()) {
+            serve(serving.remove());
+        } else {
+            requests.advance(now);
+        }
     }
 
     private static long due(ArrayDeque<Pending> queue) {
@@ -144,25 +172,31 @@ final class PiecedMessage implements PieceQueues.Peers {
     }
 
     @Override
-    public void arrive(Transfer copy) {
+    void arrive(Transfer copy) {
         int peer = copy.to();
         int index = store.add(copy, now);
         requests.arrived(now, copy);
         boolean isNew = index != PieceStore.REDUNDANT;
         boolean higherTag = raiseTag(copy);
+        boolean completes = isNew && store.missing(peer) == 0;
+        observer.received(copy, contentBytes, isNew && store.missing(peer) >= 0, now);
+        if (completes) {
+            observer.delivered(copy, now + pieces.decodeMicros());
+        }
         if ((!isNew && !higherTag) || isSilent(peer)) {
             return;
         }
         long due = now + relaying.validationMicros() + (store.recodes() ? pieces.encodeMicros() / store.needed : 0);
         validating.add(new Pending(due, copy, index));
-        boolean completes = isNew && store.missing(peer) == 0;
         if (completes && pieces.recovers()) {
             recovering.add(new Pending(due + pieces.decodeMicros(), copy, index));
         }
         if (pieces.cancels() && (completes || (isNew && !store.recodes() && store.missing(peer) > 0))) {
             // The sender knows of this piece, but not that a code needs no others.
             boolean senderKnows = !completes || pieces.coding() == Pieces.Coding.NONE;
-            cancellationCount += overlay.pushers(peer) - (senderKnows && overlay.pushes(copy.from(), peer) ? 1 : 0);
+            int count = overlay.pushers(peer) - (senderKnows && overlay.pushes(copy.from(), peer) ? 1 : 0);
+            cancellationCount += count;
+            observer.signalled(peer, count, now);
         }
     }
 
@@ -221,7 +255,7 @@ final class PiecedMessage implements PieceQueues.Peers {
             // A cancelled copy must not take a turn. Without turns, the check at its start is enough.
             if (!(pieces.interleaved() && isCancelled(peer, to, index, false)) && connect(peer, to, partners)) {
                 queues.add(
-                        now,
+                        this,
                         peer,
                         pieces.interleaved() ? turn++ : 0,
                         Transfer.pack(to, index, nextHops, chosen.tag(), false));
@@ -230,6 +264,7 @@ final class PiecedMessage implements PieceQueues.Peers {
         for (int to : chosen.notice()) {
             if (!isCancelled(peer, to, index, false) && connect(peer, to, partners)) {
                 noticeCount++;
+                observer.signalled(peer, 1, now);
                 long delay = store.wants(to, index) ? delay(peer, to, index) : LOST;
                 if (delay != LOST) {
                     requests.notice(now + delay + forwarder.waitMicros(), to, peer, index);
@@ -267,6 +302,7 @@ final class PiecedMessage implements PieceQueues.Peers {
                 return false;
             }
             cancellationCount++;
+            observer.signalled(to, 1, now);
         }
         long delay = links.delayMicros(to, from, startMicros + since);
         return delay != LOST && since + delay <= now;
@@ -274,6 +310,7 @@ final class PiecedMessage implements PieceQueues.Peers {
 
     private boolean request(int peer, int holder, int index) {
         requestCount++;
+        observer.signalled(peer, 1, now);
         long delay = delay(peer, holder, index);
         if (delay != LOST) {
             serving.add(now + delay, (long) store.slot(holder, index) << Integer.SIZE | peer);
@@ -285,27 +322,32 @@ final class PiecedMessage implements PieceQueues.Peers {
         int slot = (int) (request >>> Integer.SIZE);
         long copy = Transfer.pack(
                 (int) request, slot % store.total, sentHops[slot], Byte.toUnsignedInt(sentTags[slot]), true);
-        queues.add(now, slot / store.total, pieces.interleaved() ? served[slot]++ : 0, copy);
+        queues.add(this, slot / store.total, pieces.interleaved() ? served[slot]++ : 0, copy);
     }
 
     @Override
-    public @Nullable Transfer start(int from, long packed) {
+    @Nullable
+    Transfer start(int from, long packed) {
         Transfer copy = Transfer.unpack(from, packed, validated[from]);
-        if (isCancelled(from, copy.to(), copy.index(), copy.requested()) || !links.isOnline(from, startMicros + now)) {
+        if (isCancelled(from, copy.to(), copy.index(), copy.requested()) || !isOnline(from)) {
             return null;
         }
         copyCount++;
         return copy;
     }
 
-    /** Loss is a function of the time, so the index is added to give simultaneous packets their own fates. */
     @Override
-    public long delay(int from, int to, int index) {
-        return links.delayMicros(from, to, startMicros + now + index);
+    int bytes(int index) {
+        return pieceBytes;
     }
 
     @Override
-    public void lose(Transfer copy) {
+    boolean inDatagrams() {
+        return pieces.direct();
+    }
+
+    @Override
+    void lose(Transfer copy) {
         requests.lost(now, copy);
     }
 }

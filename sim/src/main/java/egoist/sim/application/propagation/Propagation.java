@@ -10,12 +10,16 @@ import egoist.protocol.random.SplitMix64;
 import egoist.sim.application.Application;
 import egoist.sim.application.Surroundings;
 import egoist.sim.engine.Carriage;
+import egoist.sim.engine.internal.RunningLinks;
 import egoist.sim.group.internal.Group;
 import egoist.sim.group.internal.Membership;
 import egoist.sim.measure.Measured;
 import egoist.sim.measure.internal.Quantiles;
 import egoist.sim.measure.internal.WeightedSample;
 import egoist.sim.measure.internal.WeightedTimes;
+import egoist.sim.messages.internal.MessageLoad;
+import egoist.sim.messages.internal.MessagePlan;
+import egoist.sim.messages.internal.UnrepairedMessages;
 import egoist.sim.network.internal.Rates;
 import egoist.sim.network.internal.SendingKeys;
 import egoist.sim.network.internal.SendingSettings;
@@ -23,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -159,6 +164,23 @@ public record Propagation(
                 sending.downlinks(),
                 sending.slowStart(),
                 null);
+    }
+
+    /**
+     * Returns the messages of a plan, which this application's engine spreads over uplinks that they share.
+     *
+     * @param overlays gives the overlay for a message by its time; the same object for as long as nothing changes
+     * @param running the simulation that maintains the links; null if they are fixed
+     */
+    public static UnrepairedMessages underLoad(
+            MessagePlan plan, LongFunction<Surroundings> overlays, @Nullable RunningLinks running) {
+        return new LoadEngine(plan, overlays, running);
+    }
+
+    /** Returns why the pieces of a load among so many peers cannot be simulated, or an empty string. */
+    public static String whyTooLarge(MessageLoad load, int peers) {
+        Pieces pieces = load.rule().pieces();
+        return pieces == null ? "" : PieceLimits.whyTooLarge(pieces, load.bytes(), peers);
     }
 
     /** Returns a copy in which peers forward by the given rule. */

@@ -7,6 +7,7 @@ import egoist.protocol.forwarding.Piece;
 import egoist.protocol.forwarding.Pieces;
 import egoist.protocol.forwarding.Topology;
 import egoist.protocol.forwarding.internal.FixedOverlay;
+import egoist.protocol.forwarding.internal.TreeRule;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.random.SplitMix64;
@@ -16,6 +17,7 @@ import egoist.sim.group.internal.Group;
 import egoist.sim.network.internal.SendingSettings;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Forwards by a {@link ForwardingRule}, which sees a peer's current partners and the final links of all others. */
@@ -27,21 +29,73 @@ final class RuleForwarder implements Forwarder {
     private final long hopMicros;
 
     private final int bytes;
+    private final double[] uplinkMbps;
     private final Members members;
+    /** The peers that have announced an interest in the messages; null if all have. */
+    private final @Nullable BitSet audience;
 
+    private final @Nullable PieceLinks pieceLinks;
+    /** Gives each message of a source its own random choices. */
+    private final long seedOffset;
+
+    /** Creates the forwarder of peers that all want the messages, and that announce their true uplinks. */
     RuleForwarder(
             Surroundings surroundings, ForwardingRule rule, double[] uplinkMbps, long validationMicros, int bytes) {
+        this(
+                surroundings,
+                rule,
+                uplinkMbps,
+                validationMicros,
+                bytes,
+                peer -> new Topology.Member(
+                        uplinkMbps[peer], surroundings.routing().mostRelays() > 0, false),
+                null);
+    }
+
+    RuleForwarder(
+            Surroundings surroundings,
+            ForwardingRule rule,
+            double[] uplinkMbps,
+            long validationMicros,
+            int bytes,
+            IntFunction<Topology.Member> announced,
+            @Nullable BitSet audience) {
         this.surroundings = surroundings;
         this.rule = rule;
         this.hopMicros = rule.needsOverlay() ? validationMicros : 0;
         this.bytes = bytes;
+        this.uplinkMbps = uplinkMbps;
         this.members = Members.of(surroundings.present(), surroundings.stakes(), uplinkMbps);
+        this.audience = audience;
+        this.seedOffset = 0;
         Overlay links = surroundings.inDelay();
         Arrays.setAll(links.costs(), link -> cost(links.costs()[link]));
-        boolean relays = surroundings.routing().mostRelays() > 0;
-        Topology topology =
-                Topology.of(links).withMembers(peer -> new Topology.Member(uplinkMbps[peer], relays, false));
-        this.overlay = new FixedOverlay(rule, topology, surroundings.seed());
+        this.overlay = new FixedOverlay(
+                audience != null && rule instanceof TreeRule tree ? tree.prunedTo(audience) : rule,
+                Topology.of(links).withMembers(announced),
+                surroundings.seed());
+        this.pieceLinks = rule.pieces() == null
+                ? null
+                : new PieceLinks(
+                        links.peers(),
+                        overlay::partners,
+                        rule.meshDegree() > 0,
+                        surroundings.groups().peersWith(Group::acceptsLinks, links.peers()));
+    }
+
+    /** Creates the forwarder of one message, which follows the given number of earlier ones from its source. */
+    RuleForwarder(RuleForwarder shared, long earlier) {
+        this.surroundings = shared.surroundings;
+        this.rule = shared.rule;
+        this.hopMicros = shared.hopMicros;
+        this.bytes = shared.bytes;
+        this.uplinkMbps = shared.uplinkMbps;
+        // They cache the draws of one message.
+        this.members = Members.of(surroundings.present(), surroundings.stakes(), uplinkMbps);
+        this.audience = shared.audience;
+        this.seedOffset = earlier << Integer.SIZE;
+        this.overlay = shared.overlay;
+        this.pieceLinks = shared.pieceLinks;
     }
 
     private int cost(int delay) {
@@ -54,12 +108,27 @@ final class RuleForwarder implements Forwarder {
         return forward(peer, source, sender, partners, null);
     }
 
+    /** As on nodes, only a rule that knows the overlay sends to peers without an interest, and only to relay. */
+    Forwarding forward(int peer, int source, int sender, int[] partners, @Nullable Piece piece) {
+        Forwarding chosen = decide(peer, source, sender, partners, piece);
+        BitSet interested = audience;
+        if (interested == null) {
+            return chosen;
+        }
+        return new Forwarding(
+                Arrays.stream(chosen.push())
+                        .filter(to -> rule.needsOverlay() || interested.get(to))
+                        .toArray(),
+                Arrays.stream(chosen.notice()).filter(interested::get).toArray(),
+                chosen.tag());
+    }
+
     /**
      * The peers of a source's outburst get a notice if the rule sends only notices, and otherwise the message. A rule
      * that sends to any member has no outburst.
      */
-    Forwarding forward(int peer, int source, int sender, int[] partners, @Nullable Piece piece) {
-        long seed = SplitMix64.mix(surroundings.seed()) + source;
+    private Forwarding decide(int peer, int source, int sender, int[] partners, @Nullable Piece piece) {
+        long seed = SplitMix64.mix(surroundings.seed()) + source + seedOffset;
         FixedOverlay.Partners current = overlay.partners(
                 peer, partners, to -> cost(surroundings.delays().cost(peer, to, surroundings.atMicros())));
         Forwarding chosen = overlay.forward(peer, current, source, sender, bytes, seed, piece);
@@ -88,21 +157,19 @@ final class RuleForwarder implements Forwarder {
     @Override
     public PiecedMessage.@Nullable Setup pieced(Carriage links, SendingSettings settings, Relaying relaying) {
         Pieces pieces = rule.pieces();
-        if (pieces == null) {
+        if (pieces == null || pieceLinks == null) {
             return null;
         }
         String refusal = PieceLimits.whyTooLarge(pieces, bytes, links.peers());
         if (!refusal.isEmpty()) {
             throw new IllegalArgumentException(refusal);
         }
-        BitSet accepting = surroundings.groups().peersWith(Group::acceptsLinks, links.peers());
-        PieceLinks known = new PieceLinks(links.peers(), overlay::partners, rule.meshDegree() > 0, accepting);
         SendingSettings own = new SendingSettings(
                 settings.uplinkMbps(),
                 settings.downlinkMbps(),
                 settings.shared(),
                 settings.slowStart() && !pieces.direct());
-        return new PiecedMessage.Setup(links, this, own, relaying, pieces, known, bytes);
+        return new PiecedMessage.Setup(links, this, own, relaying, pieces, pieceLinks, bytes);
     }
 
     Members members() {
@@ -111,6 +178,6 @@ final class RuleForwarder implements Forwarder {
 
     /** Returns the {@link Piece#sharedSeed} of a source's message. */
     long sharedSeed(int source) {
-        return SplitMix64.mix(SplitMix64.mix(~surroundings.seed()) + source);
+        return SplitMix64.mix(SplitMix64.mix(~surroundings.seed()) + source + seedOffset);
     }
 }

@@ -6,6 +6,7 @@ import egoist.protocol.forwarding.Forwarding;
 import egoist.protocol.forwarding.ForwardingProblem;
 import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.forwarding.internal.Packet;
+import egoist.sim.application.propagation.Flight.Launch;
 import egoist.sim.engine.Carriage;
 import egoist.sim.network.internal.SendingModel;
 import egoist.sim.network.internal.SendingSettings;
@@ -17,7 +18,8 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Defines how one message spreads over idle links, on a fixed or a changing overlay. Not thread-safe.
+ * Defines how one message spreads, on a fixed or a changing overlay. It has idle links to itself, or shares them with
+ * others in a {@link LoadEngine}. Not thread-safe.
  *
  * <p>Copies pass through the {@link SendingModel}; notices and requests take only the delay. Each meets the delay or
  * the loss of the time at which it is submitted, and the chunks of a copy share the fate of the first. A peer that has
@@ -83,8 +85,21 @@ final class SpreadEngine {
     /** Returns how long a message from the given source takes to each peer, and what is sent for it. */
     Spread from(int source, long startMicros) {
         return pieced != null
-                ? new PiecedMessage(pieced, source, startMicros, !predictable).spread()
-                : message(source, startMicros).spread();
+                ? inPieces(pieced, source, startMicros, !predictable)
+                : message(source, startMicros, !predictable).spread();
+    }
+
+    private Spread inPieces(PiecedMessage.Setup setup, int source, long startMicros, boolean byModel) {
+        return new PiecedMessage(setup, Launch.alone(source, startMicros), new PieceQueues(settings, byModel, false))
+                .spread();
+    }
+
+    /** Returns a message, not yet published, whose copies pass through queues that it shares with others. */
+    Flight among(PieceQueues queues, Launch launch) {
+        launch.limits()
+                .count(links.peers()
+                        * (1 + (pieced == null ? 0 : pieced.pieces().total(bytes) / 2)));
+        return pieced != null ? new PiecedMessage(pieced, launch, queues) : new Message(launch, null, queues);
     }
 
     /**
@@ -93,7 +108,7 @@ final class SpreadEngine {
      */
     Spread[] inStep(int[] sources, long startMicros) {
         List<Message> messages = Arrays.stream(sources)
-                .mapToObj(source -> message(source, startMicros))
+                .mapToObj(source -> message(source, startMicros, !predictable))
                 .toList();
         PriorityQueue<Message> due = new PriorityQueue<>(Comparator.comparingLong(Message::nextMicros));
         due.addAll(messages);
@@ -103,22 +118,27 @@ final class SpreadEngine {
         return messages.stream().map(Message::spread).toArray(Spread[]::new);
     }
 
-    private Message message(int source, long startMicros) {
-        return new Message(source, startMicros, predictable ? null : new SendingModel<>(settings));
+    private Message message(int source, long startMicros, boolean byModel) {
+        Message message =
+                new Message(Launch.alone(source, startMicros), byModel ? new SendingModel<>(settings) : null, null);
+        message.publish();
+        return message;
     }
 
     /** Returns the same as {@link #from}, but always runs the model of sending. */
     Spread byModel(int source, long startMicros) {
         return pieced != null
-                ? new PiecedMessage(pieced, source, startMicros, true).spread()
-                : new Message(source, startMicros, new SendingModel<>(settings)).spread();
+                ? inPieces(pieced, source, startMicros, true)
+                : message(source, startMicros, true).spread();
     }
 
-    /** The state of one message at all peers. Times count from its start. */
-    private final class Message {
+    /** The state of one message at all peers. */
+    private final class Message extends Flight {
         private final int source;
-        private final long startMicros;
         private final @Nullable SendingModel<Chunk> model;
+        /** The queues that carry its copies, if it shares the links with other messages. */
+        private final @Nullable PieceQueues queues;
+
         private final TaskHeap tasks = new TaskHeap();
         private final int peers = links.peers();
         /** The earliest known arrival of the first chunk at each peer. */
@@ -135,17 +155,25 @@ final class SpreadEngine {
 
         private final BitSet requesting = new BitSet();
         private final Targets[] targets = new Targets[chunks > 1 ? peers : 0];
-        private long now;
+        /** With {@link #queues}, the number of links that each peer's first chunk has crossed. */
+        private final int[] hops;
+
         private long copies;
         private long notices;
         private long requests;
 
-        Message(int source, long startMicros, @Nullable SendingModel<Chunk> model) {
-            this.source = source;
-            this.startMicros = startMicros;
+        Message(Launch launch, @Nullable SendingModel<Chunk> model, @Nullable PieceQueues queues) {
+            super(SpreadEngine.this.links, launch);
+            this.source = launch.source();
             this.model = model;
-            firstMicros[source] = 0;
-            lastMicros[source] = 0;
+            this.queues = queues;
+            this.hops = new int[queues == null ? 0 : peers];
+        }
+
+        @Override
+        void publish() {
+            firstMicros[source] = now;
+            lastMicros[source] = now;
             latest[source] = chunks - 1;
             senders[source] = ForwardingProblem.NO_SENDER;
             for (int index = 0; index < chunks; index++) {
@@ -166,14 +194,58 @@ final class SpreadEngine {
                 return false;
             }
             if (model == null || now < model.nextMicros()) {
-                long task = tasks.remove();
-                run(KINDS[(int) task % KINDS.length], (int) (task >>> Integer.SIZE), (int) task / KINDS.length);
+                runTask();
             } else {
                 for (Chunk chunk = model.poll(now); chunk != null; chunk = model.poll(now)) {
                     arrive(now, chunk.copy.from, chunk.copy.to, chunk.index);
                 }
             }
             return true;
+        }
+
+        @Override
+        long nextTaskMicros() {
+            return tasks.firstMicros();
+        }
+
+        @Override
+        void runTask() {
+            long task = tasks.remove();
+            run(KINDS[(int) task % KINDS.length], (int) (task >>> Integer.SIZE), (int) task / KINDS.length);
+        }
+
+        @Override
+        int bytes(int index) {
+            return index < chunks - 1 ? ForwardingRule.CHUNK_BYTES : bytes - index * ForwardingRule.CHUNK_BYTES;
+        }
+
+        @Override
+        boolean inDatagrams() {
+            return false;
+        }
+
+        @Override
+        @Nullable
+        Transfer start(int from, long packed) {
+            return isOnline(from) ? Transfer.unpack(from, packed, 0) : null;
+        }
+
+        /** A chunk is of no use after a gap, which a broken connection leaves. */
+        @Override
+        void arrive(Transfer copy) {
+            int peer = copy.to();
+            int index = copy.index();
+            boolean fresh = index == (firstMicros[peer] == Spread.NEVER ? 0 : latest[peer] + 1);
+            launch.observer().received(copy, bytes(index), fresh, now);
+            if (fresh && index == 0) {
+                hops[peer] = copy.hops();
+            }
+            if (fresh && index == chunks - 1) {
+                launch.observer().delivered(copy, now);
+            }
+            if (fresh || index == 0) {
+                arrive(now, copy.from(), peer, index);
+            }
         }
 
         private long nextMicros() {
@@ -198,7 +270,7 @@ final class SpreadEngine {
                     Copy copy = copy(peer, other);
                     requesting.set(copy.to, !copy.lost);
                     for (int index = 0; index < chunks; index++) {
-                        send(copy, index, 1);
+                        send(copy, index, 1, true);
                     }
                 }
             }
@@ -227,7 +299,7 @@ final class SpreadEngine {
         private void forward(int peer, int index) {
             Forwarding chosen = index > 0
                     ? targets[peer].chosen
-                    : forwarder.forward(peer, source, senders[peer], links.partners(peer, startMicros + now));
+                    : forwarder.forward(peer, source, senders[peer], links.partners(peer, launch.originMicros() + now));
             int[] push = chosen.push();
             if (index == 0 && chunks > 1) {
                 targets[peer] = new Targets(
@@ -235,7 +307,7 @@ final class SpreadEngine {
                         Arrays.stream(push).mapToObj(to -> copy(peer, to)).toArray(Copy[]::new));
             }
             for (int i = 0; i < push.length; i++) {
-                send(chunks > 1 ? targets[peer].pushed[i] : copy(peer, push[i]), index, push.length);
+                send(chunks > 1 ? targets[peer].pushed[i] : copy(peer, push[i]), index, push.length, false);
             }
             for (int i = 0; index == chunks - 1 && i < chosen.notice().length; i++) {
                 notice(peer, chosen.notice()[i]);
@@ -243,7 +315,7 @@ final class SpreadEngine {
         }
 
         private long delay(int from, int to) {
-            return links.delayMicros(from, to, startMicros + now);
+            return delay(from, to, 0);
         }
 
         /** Starts a copy. If one direction has no delay, the congestion window assumes that of the other. */
@@ -256,11 +328,15 @@ final class SpreadEngine {
         }
 
         /** Submits a chunk of one of {@code count} copies that a peer sends together. */
-        private void send(Copy copy, int index, int count) {
+        private void send(Copy copy, int index, int count, boolean requested) {
+            if (queues != null) {
+                int crossed = Math.min(hops[copy.from] + 1, Transfer.MAX_HOPS);
+                queues.addFinal(this, copy.from, Transfer.pack(copy.to, index, crossed, 0, requested));
+                return;
+            }
             if (model != null) {
-                int size = index < chunks - 1 ? ForwardingRule.CHUNK_BYTES : bytes - index * ForwardingRule.CHUNK_BYTES;
                 Chunk chunk = copy.lost ? null : new Chunk(copy, index);
-                model.send(now, copy.from, copy.to, size, copy.delayMicros, copy.backMicros, chunk);
+                model.send(now, copy.from, copy.to, bytes(index), copy.delayMicros, copy.backMicros, chunk);
                 return;
             }
             long left = bytes == 0 ? now : SendingModel.whole(transmit(copy.from, count));
@@ -281,6 +357,7 @@ final class SpreadEngine {
 
         private void notice(int from, int to) {
             notices++;
+            launch.observer().signalled(from, 1, now);
             long delay = requestMicros[to] < now || firstMicros[to] <= now ? LOST : delay(from, to);
             long due = now + delay + forwarder.waitMicros();
             if (delay != LOST && due <= requestMicros[to]) {
@@ -295,6 +372,7 @@ final class SpreadEngine {
             long delay = requesting.get(peer) || firstMicros[peer] <= now ? LOST : delay(peer, holder);
             if (delay != LOST) {
                 requests++;
+                launch.observer().signalled(peer, 1, now);
                 requesting.set(peer);
                 later(now + delay, Kind.SERVE, holder, peer);
             }

@@ -10,6 +10,8 @@
  *       Forwarder}, and returns a {@code Spread}. {@code FirstArrivals} and {@code EveryCopy} are released entry points.
  *   <li>Pieces: a {@code PiecedMessage} keeps what peers have in a {@code PieceStore}, what they send in {@code
  *       PieceQueues} and what they ask for in {@code PieceRequests}. {@code RankModel} counts network coding.
+ *   <li>Load: for the block {@code messages} with {@code repair: false}, a {@code LoadEngine} runs many messages, each a
+ *       {@code Flight}, through the same {@code PieceQueues}.
  * </ul>
  *
  * <p>Times are in integer microseconds.

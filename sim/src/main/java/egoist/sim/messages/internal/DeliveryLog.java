@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Measures the deliveries of a run's messages. Its driver reports events in order of time. It is not thread-safe.
@@ -35,6 +36,9 @@ public final class DeliveryLog {
      * their deadline in that time, and its {@code at} is the time's name and {@code at}, as in {@code messages-p90-ms:p99}.
      */
     public static final String CUT_OFF = "messages-cut-off-share";
+
+    /** The hops of a copy that has crossed one link more than its sender's. */
+    public static final int NEXT_HOP = -1;
 
     private static final double[] CURVE_PERCENTS = {5, 10, 20, 30, 40, 50, 60, 70, 80, 90, 95, 99, 100};
     private static final double[] PERCENTS = {50, 90, 99};
@@ -61,8 +65,13 @@ public final class DeliveryLog {
         }
     }
 
-    /** @param delays for each peer the microseconds until delivery, or a negative code */
-    private record Open(Id id, long micros, int[] delays) {}
+    /**
+     * @param number its place among the measured messages
+     * @param delays for each peer the microseconds until delivery, or a negative code
+     * @param senders for each peer the sender of its latest useful copy; empty unless rows are written
+     * @param hops the number of links that this copy has crossed
+     */
+    private record Open(Id id, long number, long micros, int[] delays, int[] senders, int[] hops) {}
 
     /** The sums of one group of peers, or of all. */
     private static final class Sums {
@@ -104,7 +113,15 @@ public final class DeliveryLog {
     private final Sums all = new Sums(0);
     private final Sums[] groups;
     private final Histogram[] reach;
-    private final long[] sentBytes = new long[Sent.values().length];
+    private final PeerBytes peerBytes;
+    /** A cell that writes rows has no checkpoints. */
+    private final transient @Nullable DeliveryRows rows;
+
+    private final long measuredMicros;
+    /** The numbers of messages that had receivers, and that reached them all. */
+    private long wanted;
+
+    private long complete;
     private long published;
     private long throttled;
     private double expected;
@@ -122,10 +139,14 @@ public final class DeliveryLog {
     DeliveryLog(
             MessageLoad load,
             double[] weights,
+            double[] uplinkMbps,
             IntPredicate subscribes,
             Membership membership,
             long warmupMicros,
-            long durationMicros) {
+            long durationMicros,
+            @Nullable DeliveryRows rows) {
+        this.rows = rows;
+        this.peerBytes = PeerBytes.none(uplinkMbps);
         int peers = weights.length;
         this.weights = weights;
         IntStream.range(0, peers).filter(subscribes).forEach(subscribers::set);
@@ -144,6 +165,7 @@ public final class DeliveryLog {
         this.joinedMicros = new long[peers];
         Arrays.fill(joinedMicros, OFFLINE);
         this.countedMicros = Math.max(warmupMicros, load.fromMicros());
+        this.measuredMicros = publishingEndMicros - countedMicros;
     }
 
     private static Histogram[] histograms(int count) {
@@ -168,7 +190,9 @@ public final class DeliveryLog {
     public void published(int source, long incarnation, long number, long micros) {
         advance(micros);
         if (micros >= warmupMicros) {
-            Open message = new Open(new Id(source, incarnation, number), micros, new int[joinedMicros.length]);
+            int traced = rows == null ? 0 : weights.length;
+            Id id = new Id(source, incarnation, number);
+            Open message = new Open(id, published, micros, new int[weights.length], new int[traced], new int[traced]);
             Arrays.fill(message.delays(), NOT_DELIVERED);
             open.add(message);
             byId.put(message.id(), message);
@@ -186,6 +210,27 @@ public final class DeliveryLog {
         Open message = byId.get(new Id(source, incarnation, number));
         if (message != null && message.delays()[peer] < 0 && micros - message.micros() <= deadlineMicros) {
             message.delays()[peer] = (int) Math.max(0, micros - message.micros());
+        }
+    }
+
+    /**
+     * Records where a useful copy came from. It must precede the delivery.
+     *
+     * @param hops the number of links that it has crossed, or {@link #NEXT_HOP}
+     */
+    public void relayed(int peer, int source, long incarnation, long number, int sender, int hops) {
+        Open message = rows == null ? null : byId.get(new Id(source, incarnation, number));
+        if (message != null && message.delays()[peer] < 0) {
+            message.senders()[peer] = sender;
+            message.hops()[peer] = hops == NEXT_HOP ? message.hops()[sender] + 1 : hops;
+        }
+    }
+
+    /** Records that nothing more happens to a message and that no peer leaves, so that it need not wait for its deadline. */
+    public void settled(int source, long incarnation, long number) {
+        byId.remove(new Id(source, incarnation, number));
+        while (!open.isEmpty() && !byId.containsKey(open.getFirst().id())) {
+            evaluate(open.remove());
         }
     }
 
@@ -209,6 +254,8 @@ public final class DeliveryLog {
         if (micros >= warmupMicros) {
             boolean needed = fresh && subscribers.get(peer);
             fetchedBytes += needed && requested ? bytes : 0;
+            peerBytes.received()[peer] += bytes;
+            peerBytes.needed()[peer] += needed ? bytes : 0;
             count(all, bytes, needed);
             if (groups.length > 0) {
                 count(groups[groupOf[peer]], bytes, needed);
@@ -222,8 +269,8 @@ public final class DeliveryLog {
     }
 
     /** Records traffic that a peer sent. */
-    public void sent(Sent kind, long bytes, long micros) {
-        sentBytes[kind.ordinal()] += micros >= warmupMicros ? bytes : 0;
+    public void sent(int peer, Sent kind, long bytes, long micros) {
+        peerBytes.sent(kind)[peer] += micros >= warmupMicros ? bytes : 0;
     }
 
     private void advance(long micros) {
@@ -244,6 +291,9 @@ public final class DeliveryLog {
         WeightedTimes times = new WeightedTimes(weights);
         WeightedTimes[] byGroup = new WeightedTimes[groups.length];
         Arrays.setAll(byGroup, group -> new WeightedTimes(weights));
+        String row = rows == null ? "" : rows.message(message.number(), message.micros(), source, !survived);
+        long expectedBefore = all.expected;
+        long missedBefore = all.expected - all.delivered;
         for (int peer = 0; peer < weights.length; peer++) {
             int delay = message.delays()[peer];
             if (joinedMicros[peer] <= message.micros() && peer != source && subscribers.get(peer)) {
@@ -255,11 +305,18 @@ public final class DeliveryLog {
                 long micros = delay >= 0 ? delay : deadlineMicros;
                 count(all, delay);
                 times.add(micros, peer);
+                if (rows != null) {
+                    rows.delivery(row, peer, message.senders()[peer], message.hops()[peer], delay);
+                }
                 if (groups.length > 0) {
                     count(groups[groupOf[peer]], delay);
                     byGroup[groupOf[peer]].add(micros, peer);
                 }
             }
+        }
+        if (all.expected > expectedBefore) {
+            wanted++;
+            complete += all.expected - all.delivered == missedBefore ? 1 : 0;
         }
         if (survived) {
             add(reach, curvePercents, times);
@@ -318,7 +375,7 @@ public final class DeliveryLog {
                     0);
         }
         for (Sent kind : Sent.values()) {
-            double bitsPerSecond = (double) sentBytes[kind.ordinal()] * Byte.SIZE / (peerMicros / 1e6);
+            double bitsPerSecond = (double) Arrays.stream(peerBytes.sent(kind)).sum() * Byte.SIZE / (peerMicros / 1e6);
             measures.add(new Measured("messages-bits-per-s", kind.name().toLowerCase(Locale.ROOT), bitsPerSecond));
         }
         for (int group = 0; group < groups.length; group++) {
@@ -333,6 +390,11 @@ public final class DeliveryLog {
                 addGroupTime(measures, name("", percents[i]), at, sums.sent[i]);
                 addGroupTime(measures, name("reception-", percents[i]), at, sums.received[i]);
             }
+        }
+        measures.add(new Measured("messages-complete-share", (double) complete / wanted));
+        measures.add(new Measured("messages-busiest-uplink-share", peerBytes.busiestMicros() / measuredMicros));
+        for (int peer = 0; rows != null && peer < weights.length; peer++) {
+            rows.peer(peer, groups.length == 0 ? "" : groupNames[groupOf[peer]], weights[peer], peerBytes);
         }
         return measures;
     }

@@ -26,6 +26,8 @@ import java.util.stream.Stream;
  * @param deadlineMicros the time within which a delivery counts
  * @param validationMicros the time from the arrival of a message or a chunk until it is forwarded
  * @param quantiles the shares of the receivers, in per cent, whose times are reported besides the usual ones
+ * @param repair whether peers run the code of real nodes, instead of only the rule
+ * @param deliveries whether each delivery is written to a file
  * @param classes the classes of messages by name, in the order written. If there are any, they replace this load
  */
 public record MessageLoad(
@@ -43,10 +45,29 @@ public record MessageLoad(
         ForwardingRule rule,
         SpreadLimits limits,
         SendingKeys sending,
+        boolean repair,
+        boolean deliveries,
         Map<String, MessageLoad> classes) {
 
     /** The name of the block. */
     public static final String KEY = "messages";
+
+    /** The size of the largest message that nodes spread, in kilobytes. */
+    public static final int MAX_REPAIRED_KBYTES = 4_194;
+
+    /** The keys that hold for all classes. */
+    public static final List<Parameter> COMMON = Stream.concat(
+                    Stream.of(
+                            Parameter.flag(
+                                    "repair",
+                                    true,
+                                    "true: peers run the code of real nodes, which fetches what a rule misses; false: the rule runs alone"),
+                            Parameter.flag(
+                                    "deliveries",
+                                    false,
+                                    "whether to write each delivery and each peer's bytes to deliveries.csv.gz and traffic.csv.gz")),
+                    SendingKeys.PARAMETERS.stream())
+            .toList();
 
     private static final double BYTES_PER_KBYTE = 1e3;
 
@@ -55,7 +76,12 @@ public record MessageLoad(
                     Stream.of(
                             Parameter.number(
                                     "rate", 0.0, 0, 100_000, "messages per second of all sources together; 0 for none"),
-                            Parameter.number("kbytes", 1.0, 0.001, 4_194, "size of a message in kilobytes"),
+                            Parameter.number(
+                                    "kbytes",
+                                    1.0,
+                                    0.001,
+                                    100_000,
+                                    "size of a message in kilobytes; with repair, at most " + MAX_REPAIRED_KBYTES),
                             Parameter.integer(
                                     "sources",
                                     100,
@@ -92,14 +118,18 @@ public record MessageLoad(
                                     "30m",
                                     "time within which a delivery counts; publishing stops this long before the end"),
                             Parameter.duration(
-                                    "retention", "60s", "1s", "1h", "how long a peer keeps a message for repair"),
+                                    "retention",
+                                    "60s",
+                                    "1s",
+                                    "1h",
+                                    "how long a peer keeps a message; without repair, at least until the deadline"),
                             Parameter.duration(
                                     "validation", "0s", "0s", "10s", "time before a peer forwards a message"),
                             Parameter.text(
                                     "quantiles",
                                     "",
                                     "shares of the receivers whose times are reported besides 50, 90 and 99 %, like \"33.3%, 67%\"")),
-                    SendingKeys.PARAMETERS.stream())
+                    COMMON.stream())
             .toList();
 
     /** No messages. */
@@ -138,6 +168,8 @@ public record MessageLoad(
                 new SpreadLimits(
                         values.micros("retention"), usual.sourceBytes(), usual.totalBytes(), usual.bytesPerSecond()),
                 SendingKeys.of(values),
+                values.flag("repair"),
+                values.flag("deliveries"),
                 classes);
     }
 

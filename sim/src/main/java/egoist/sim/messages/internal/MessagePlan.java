@@ -4,7 +4,6 @@ import egoist.protocol.forwarding.internal.Interest;
 import egoist.protocol.forwarding.internal.MemberProfile;
 import egoist.protocol.forwarding.internal.Profiles;
 import egoist.protocol.overlay.RandomSample;
-import egoist.sim.group.internal.Group;
 import egoist.sim.group.internal.Membership;
 import egoist.sim.misbehaviour.Claims;
 import egoist.sim.network.World;
@@ -17,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The messages of one run: a scenario's load, applied to the peers of one network.
@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
  * @param weights the weight of each peer as a source and a receiver; all are 1 if the array is empty
  * @param relays whether the policy lets peers forward the messages of others
  * @param seeds the streams of the run's replication
+ * @param rows receives the raw data; null if none are wanted
  */
 public record MessagePlan(
         MessageLoad load,
@@ -33,7 +34,8 @@ public record MessagePlan(
         boolean relays,
         SeedStreams seeds,
         long warmupMicros,
-        long durationMicros) {
+        long durationMicros,
+        @Nullable DeliveryRows rows) {
     public MessagePlan {
         if (weights.length == 0) {
             weights = new double[world.peers()];
@@ -46,8 +48,10 @@ public record MessagePlan(
         Map<String, MessagePlan> plans = new LinkedHashMap<>();
         load.published().forEach((name, own) -> {
             SeedStreams streams = name.isEmpty() ? seeds : new SeedStreams(seeds.seed("message-class-" + name, 0));
+            DeliveryRows named = rows == null ? null : rows.ofClass(name);
             plans.put(
-                    name, new MessagePlan(own, world, groups, weights, relays, streams, warmupMicros, durationMicros));
+                    name,
+                    new MessagePlan(own, world, groups, weights, relays, streams, warmupMicros, durationMicros, named));
         });
         return plans;
     }
@@ -59,7 +63,8 @@ public record MessagePlan(
 
     /** Returns a new, empty log. */
     public DeliveryLog log() {
-        return new DeliveryLog(load, weights, subscribers()::get, groups, warmupMicros, durationMicros);
+        return new DeliveryLog(
+                load, weights, sending().uplinkMbps(), subscribers()::get, groups, warmupMicros, durationMicros, rows);
     }
 
     /** Returns the peers that send only their own messages, because they misbehave or the policy has no relays. */
@@ -92,12 +97,31 @@ public record MessagePlan(
         BitSet subscribers = subscribers();
         List<MemberProfile> profiles = new ArrayList<>();
         for (int peer = 0; peer < uplinks.length; peer++) {
-            Group group = groups.group(peer);
-            double mbps = Double.isNaN(group.announcedUplinkMbps()) ? uplinks[peer] : group.announcedUplinkMbps();
             Interest interest = subscribers.get(peer) ? Interest.ALL : Interest.NONE;
-            boolean willing = relays && group.relaysMessages();
-            profiles.add(MemberProfile.of(mbps, willing, interest.under(load.rule(), willing)));
+            boolean willing = isWilling(peer);
+            profiles.add(MemberProfile.of(announcedMbps(peer, uplinks), willing, interest.under(load.rule(), willing)));
         }
         return new Profiles(profiles);
+    }
+
+    /** Returns the peers that announce an interest in the messages, for themselves or to relay them. */
+    public BitSet audience() {
+        Profiles profiles = profiles();
+        BitSet audience = new BitSet();
+        IntStream.range(0, weights.length)
+                .filter(peer -> !profiles.of(peer).interest().equals(Interest.NONE))
+                .forEach(audience::set);
+        return audience;
+    }
+
+    /** Returns whether a peer announces that it forwards the messages of others. */
+    public boolean isWilling(int peer) {
+        return relays && groups.group(peer).relaysMessages();
+    }
+
+    /** Returns the uplink rate that a peer announces, given the true rates. */
+    public double announcedMbps(int peer, double[] uplinks) {
+        double announced = groups.group(peer).announcedUplinkMbps();
+        return Double.isNaN(announced) ? uplinks[peer] : announced;
     }
 }

@@ -96,6 +96,9 @@ public final class SendingModel<T> {
     private static final class Connection<T> {
         final Uplink<T> sender;
         final Downlink receiver;
+        /** Orders the connections of a sender: twice the receiver's id, plus 1 for the datagrams to it. */
+        final int key;
+
         final CongestionWindow window = new CongestionWindow();
         /** The packets that wait for the window, from {@link #firstWaiting} on. */
         final List<Packet<T>> waiting = new ArrayList<>();
@@ -111,9 +114,10 @@ public final class SendingModel<T> {
         double lastReachMicros;
         double lastDeliveryMicros;
 
-        Connection(Uplink<T> sender, Downlink receiver) {
+        Connection(Uplink<T> sender, Downlink receiver, int key) {
             this.sender = sender;
             this.receiver = receiver;
+            this.key = key;
         }
     }
 
@@ -178,9 +182,19 @@ public final class SendingModel<T> {
             long backMicros,
             @Nullable T packet,
             @Nullable T receipt) {
-        Connection<T> connection = connection(nowMicros, uplinks.get(from), downlinks.get(to));
+        submit(nowMicros, from, 2 * to, new Packet<>(packet, receipt, bytes, delayMicros, backMicros));
+    }
+
+    /** Submits a packet that needs no congestion window, and does not wait for those of the TCP connection. */
+    public void sendDatagram(
+            long nowMicros, int from, int to, long bytes, long delayMicros, @Nullable T packet, @Nullable T receipt) {
+        submit(nowMicros, from, 2 * to + 1, new Packet<>(packet, receipt, bytes, delayMicros, delayMicros));
+    }
+
+    private void submit(long nowMicros, int from, int key, Packet<T> packet) {
+        Connection<T> connection = connection(nowMicros, uplinks.get(from), key);
         connection.undelivered++;
-        connection.waiting.add(new Packet<>(packet, receipt, bytes, delayMicros, backMicros));
+        connection.waiting.add(packet);
         transmitWaiting(connection, nowMicros);
     }
 
@@ -229,7 +243,8 @@ public final class SendingModel<T> {
         downlinks.set(peer, new Downlink(peer));
     }
 
-    private Connection<T> connection(long nowMicros, Uplink<T> sender, Downlink receiver) {
+    private Connection<T> connection(long nowMicros, Uplink<T> sender, int key) {
+        Downlink receiver = downlinks.get(key / 2);
         List<Connection<T>> known = sender.connections;
         if (known.size() >= sender.purgeAt) {
             known.removeIf(each -> each.undelivered == 0 && each.window.isCold(nowMicros));
@@ -238,30 +253,30 @@ public final class SendingModel<T> {
         int low = 0;
         for (int high = known.size(); low < high; ) {
             int middle = (low + high) >>> 1;
-            if (known.get(middle).receiver.peer < receiver.peer) {
+            if (known.get(middle).key < key) {
                 low = middle + 1;
             } else {
                 high = middle;
             }
         }
-        if (low == known.size() || known.get(low).receiver.peer != receiver.peer) {
-            known.add(low, new Connection<>(sender, receiver));
+        if (low == known.size() || known.get(low).key != key) {
+            known.add(low, new Connection<>(sender, receiver, key));
         } else if (known.get(low).receiver != receiver) {
-            known.set(low, new Connection<>(sender, receiver));
+            known.set(low, new Connection<>(sender, receiver, key));
         }
         return known.get(low);
     }
 
     /** Hands as many waiting bytes to the uplink as the window admits. */
     private void transmitWaiting(Connection<T> connection, long nowMicros) {
-        boolean inBursts = settings.slowStart() || hasDownlink(connection.receiver);
+        boolean inBursts = hasWindow(connection) || hasDownlink(connection.receiver);
         while (connection.firstWaiting < connection.waiting.size() && nowMicros <= connection.sender.closedMicros) {
             Packet<T> packet = connection.waiting.get(connection.firstWaiting);
             long left = packet.bytes - connection.sentOfFirst;
             long bytes = inBursts
                     ? Math.min(left, Math.max(CongestionWindow.INITIAL_BYTES, packet.bytes / BURSTS_PER_PACKET))
                     : left;
-            if (settings.slowStart()) {
+            if (hasWindow(connection)) {
                 long available = connection.window.available(nowMicros);
                 if (available < Math.min(bytes, CongestionWindow.SEGMENT_BYTES)) {
                     break;
@@ -343,7 +358,7 @@ public final class SendingModel<T> {
         burst.startMicros = startMicros;
         burst.endMicros = endMicros;
         connection.lastReachMicros = Math.max(connection.lastReachMicros, endMicros + burst.packet.delayMicros);
-        if (!settings.slowStart() && !hasDownlink(connection.receiver)) {
+        if (!hasWindow(connection) && !hasDownlink(connection.receiver)) {
             burst.step = Step.DELIVER;
         }
         steps.add(connection.lastReachMicros, burst);
@@ -362,7 +377,7 @@ public final class SendingModel<T> {
         }
         double end = Math.max(Math.max(nowMicros, receiver.freeMicros), connection.lastDeliveryMicros);
         connection.lastDeliveryMicros = end;
-        if (settings.slowStart()) {
+        if (hasWindow(connection)) {
             // Bursts overlap on a downlink that keeps up, so it delays the first bit no more than the last.
             start = Math.min(start, burst.startMicros + burst.packet.delayMicros + (end - nowMicros));
             // The first acknowledgements of a burst start the next one, and the others keep pace with it.
@@ -374,6 +389,10 @@ public final class SendingModel<T> {
             burst.step = Step.DELIVER;
             steps.add(end, burst);
         }
+    }
+
+    private boolean hasWindow(Connection<T> connection) {
+        return settings.slowStart() && connection.key % 2 == 0;
     }
 
     private boolean hasDownlink(Downlink receiver) {

@@ -33,10 +33,17 @@ class DeliveryLogTest {
     void sharesAreByWeightAndRatesCoverTheTimeOfPublishing() {
         MessageLoad load = load(Map.of("deadline", "30m", "from", "2s", "quantiles", "12.5%"));
         DeliveryLog log = new DeliveryLog(
-                load, new double[] {5, 1, 6, 1}, peer -> true, Membership.NONE, 1_000 * MS, 1_803_000 * MS);
+                load,
+                new double[] {5, 1, 6, 1},
+                new double[] {0.1, 9, 9, 9},
+                peer -> true,
+                Membership.NONE,
+                1_000 * MS,
+                1_803_000 * MS,
+                null);
         IntStream.range(0, 4).forEach(peer -> log.joined(peer, 0));
         log.published(0, 1, 0, 2_000 * MS);
-        log.sent(DeliveryLog.Sent.PAYLOAD, 500, 2_000 * MS);
+        log.sent(0, DeliveryLog.Sent.PAYLOAD, 500, 2_000 * MS);
         log.delivered(1, 0, 1, 0, 2_010 * MS);
         log.delivered(2, 0, 1, 0, 1_801_000 * MS);
         Map<String, Double> measures = measures(log, 1_803_000 * MS);
@@ -45,6 +52,8 @@ class DeliveryLogTest {
         assertEquals(1_799_000, measures.get("messages-time-ms:20"));
         assertEquals(1_800_000, measures.get("messages-p90-ms:"));
         assertEquals(1_000, measures.get("messages-bits-per-s:payload"));
+        assertEquals(0.04, measures.get("messages-busiest-uplink-share:"), 1e-12);
+        assertEquals(0, measures.get("messages-complete-share:"));
     }
 
     /** Peer 0 has half of the weight, and the odd peers have none. */
@@ -68,10 +77,12 @@ class DeliveryLogTest {
         DeliveryLog log = new DeliveryLog(
                 load(Map.of("deadline", "500ms")),
                 new double[] {1, 1, 1, 1, 1, 1},
+                new double[] {1, 1, 1, 1, 1, 1},
                 peer -> true,
                 Membership.NONE,
                 1_000 * MS,
-                3_000 * MS);
+                3_000 * MS,
+                null);
         for (int peer = 0; peer < 5; peer++) {
             log.joined(peer, 0);
         }

@@ -236,6 +236,7 @@ final class CellMessages {
             synchronized (CellMessages.this) {
                 if (online) {
                     log.sent(
+                            peer,
                             packet instanceof Packet.Piece ? DeliveryLog.Sent.PAYLOAD : DeliveryLog.Sent.NOTICES,
                             bytes,
                             clock.nowMicros());

@@ -1,0 +1,90 @@
+package egoist.sim.application.propagation;
+
+import egoist.sim.engine.Carriage;
+import org.jspecify.annotations.Nullable;
+
+/** A message that is spreading, as the {@link PieceQueues} that carry its copies and the {@link LoadEngine} see it. */
+abstract class Flight {
+    final Carriage links;
+    final Launch launch;
+
+    /** The present time, which the caller sets before it calls a method. */
+    long now;
+    /** The number of its copies that wait or are under way. */
+    int pendingCopies;
+
+    /** Receives what happens to one message. */
+    interface Observer {
+        Observer NONE = new Observer() {};
+
+        /** A copy of the given size has begun to leave. */
+        default void sent(int peer, int bytes, long micros) {}
+
+        /** A peer has sent notices, requests or cancellations. */
+        default void signalled(int peer, int count, long micros) {}
+
+        /** @param fresh whether the copy brought its receiver closer to having the message */
+        default void received(Transfer copy, int bytes, boolean fresh, long micros) {}
+
+        /** A copy has completed the message, which its receiver can read from the given time. */
+        default void delivered(Transfer last, long micros) {}
+
+        /** The message may have an earlier task, or fewer pending copies. */
+        default void changed() {}
+    }
+
+    /**
+     * The circumstances of one message.
+     *
+     * @param originMicros the time of the links at which the message's clock shows 0
+     * @param beginMicros the time of its publication, by that clock
+     * @param expiryMicros the time after which none of its copies starts
+     */
+    record Launch(
+            int source, long originMicros, long beginMicros, long expiryMicros, PieceLimits limits, Observer observer) {
+        /** Describes a message that has the links to itself. */
+        static Launch alone(int source, long startMicros) {
+            return new Launch(source, startMicros, 0, Spread.NEVER, PieceLimits.ofOneMessage(), Observer.NONE);
+        }
+    }
+
+    Flight(Carriage links, Launch launch) {
+        this.links = links;
+        this.launch = launch;
+        this.now = launch.beginMicros;
+    }
+
+    /** Lets the source send the message. */
+    abstract void publish();
+
+    /** Returns when a peer next acts of its own accord, or {@link Spread#NEVER}. */
+    abstract long nextTaskMicros();
+
+    /** Handles one task that is due now. */
+    abstract void runTask();
+
+    /** Returns the size of a copy of a piece or a chunk. */
+    abstract int bytes(int index);
+
+    /** Returns whether the copies travel outside connections. */
+    abstract boolean inDatagrams();
+
+    /** Returns a copy whose turn has come, or null if it is withdrawn. */
+    abstract @Nullable Transfer start(int from, long packed);
+
+    abstract void arrive(Transfer copy);
+
+    void lose(Transfer copy) {}
+
+    /**
+     * Returns the present delay or loss of a packet. Loss is a function of the time, so the index is added to give
+     * simultaneous packets their own fates.
+     */
+    final long delay(int from, int to, int index) {
+        return links.delayMicros(from, to, launch.originMicros + now + index);
+    }
+
+    final boolean isOnline(int peer) {
+        return links.isOnline(peer, launch.originMicros + now);
+    }
+}

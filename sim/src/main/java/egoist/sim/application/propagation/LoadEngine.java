@@ -1,0 +1,293 @@
+package egoist.sim.application.propagation;
+
+import egoist.protocol.forwarding.Pieces;
+import egoist.protocol.forwarding.Topology;
+import egoist.sim.application.Surroundings;
+import egoist.sim.engine.Carriage;
+import egoist.sim.engine.internal.RunningLinks;
+import egoist.sim.measure.Measured;
+import egoist.sim.measure.internal.MeasureLabels;
+import egoist.sim.messages.internal.DeliveryLog;
+import egoist.sim.messages.internal.MessageLoad;
+import egoist.sim.messages.internal.MessagePlan;
+import egoist.sim.messages.internal.MessageSchedule;
+import egoist.sim.messages.internal.UnrepairedMessages;
+import egoist.sim.network.internal.SendingSettings;
+import egoist.sim.network.internal.StableHeap;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Publishes the messages of a plan, and spreads them with the {@link SpreadEngine} through one set of {@link PieceQueues}.
+ * A message is forgotten when nothing more can happen to it, or at its expiry.
+ *
+ * <p>At equal times, copies arrive first, then peers act and publish, and then copies start, as for a single message.
+ */
+final class LoadEngine implements UnrepairedMessages {
+    /** Changes of links are seen at most this late, because advancing the protocol for every event would be slow. */
+    private static final long LINK_STEP_MICROS = 1_000;
+
+    private static final int EVENTS_PER_POLL = 1 << 14;
+
+    private final MessagePlan plan;
+    private final LongFunction<Surroundings> overlays;
+    /** Null in a game, whose links are fixed. */
+    private final @Nullable RunningLinks running;
+
+    private final SendingSettings settings;
+    private final PieceQueues queues;
+    private final PieceLimits limits = PieceLimits.ofLoad();
+    private final List<MessageClass> classes = new ArrayList<>();
+    /** The messages, by the times of their tasks. An entry is obsolete unless its time is the message's own. */
+    private final StableHeap<Published> wakes = new StableHeap<>();
+
+    private final Presence presence;
+    /** The class that publishes next. */
+    private MessageClass nextClass;
+
+    private long linksMicros;
+
+    LoadEngine(MessagePlan plan, LongFunction<Surroundings> overlays, @Nullable RunningLinks running) {
+        this.plan = plan;
+        this.overlays = overlays;
+        this.running = running;
+        this.settings = plan.sending();
+        boolean predictable = running == null
+                && !settings.shared()
+                && !settings.slowStart()
+                && Arrays.stream(settings.downlinkMbps()).allMatch(Double::isInfinite);
+        this.queues = new PieceQueues(settings, !predictable, running != null);
+        this.presence = new Presence(plan.world().peers());
+        plan.classes().forEach((name, own) -> classes.add(new MessageClass(name, own)));
+        this.nextClass = earliestClass();
+        for (int peer = 0; running == null && peer < plan.world().peers(); peer++) {
+            joined(peer, 0);
+        }
+    }
+
+    private MessageClass earliestClass() {
+        return Collections.min(classes, Comparator.comparingLong(each -> each.schedule.nextMicros()));
+    }
+
+    @Override
+    public void joined(int peer, long micros) {
+        presence.joined(peer);
+        classes.forEach(each -> each.log.joined(peer, micros));
+    }
+
+    @Override
+    public void left(int peer, long micros) {
+        presence.left(peer, micros);
+        queues.disconnect(micros, peer);
+        classes.forEach(each -> each.log.left(peer, micros));
+    }
+
+    @Override
+    public boolean runUntil(long untilMicros, LongConsumer advanceLinks, BooleanSupplier stopped) {
+        for (int events = 1; events % EVENTS_PER_POLL != 0 || !stopped.getAsBoolean(); events++) {
+            long arrival = queues.nextArrivalMicros();
+            // The key of an empty heap is infinite, which becomes NEVER.
+            long task = (long) wakes.firstKey();
+            long publication = nextClass.schedule.nextMicros();
+            long now = Math.min(Math.min(arrival, task), Math.min(publication, queues.nextStartMicros()));
+            if (now >= untilMicros) {
+                return true;
+            }
+            if (running != null && now > linksMicros + (now == publication ? 0 : LINK_STEP_MICROS)) {
+                linksMicros = now;
+                advanceLinks.accept(now);
+            } else if (now == arrival) {
+                queues.deliver(now);
+            } else if (now == task) {
+                wakes.remove().wake(now);
+            } else if (now == publication) {
+                nextClass.publish(now);
+                nextClass = earliestClass();
+            } else {
+                queues.start(now);
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public List<Measured> finish() {
+        return classes.stream()
+                .flatMap(own -> own.log.finish(plan.durationMicros()).stream()
+                        .map(each ->
+                                new Measured(MeasureLabels.labelled(own.name, each.name()), each.at(), each.value())))
+                .toList();
+    }
+
+    /** One class of messages. */
+    private final class MessageClass {
+        final String name;
+        final MessagePlan own;
+        final MessageLoad load;
+        final MessageSchedule schedule;
+        final DeliveryLog log;
+        final BitSet audience;
+        /** The number of messages that each peer has published. */
+        final int[] numbers;
+        /** The messages in flight, the oldest first. */
+        final Set<Published> inFlight = new LinkedHashSet<>();
+
+        @Nullable
+        Prepared prepared;
+
+        /** What the messages share that are published on the same overlay. */
+        private record Prepared(Surroundings overlay, RuleForwarder forwarder, Relaying relaying, Carriage fixed) {}
+
+        MessageClass(String name, MessagePlan own) {
+            this.name = name;
+            this.own = own;
+            this.load = own.load();
+            this.schedule = own.schedule();
+            this.log = own.log();
+            this.audience = own.audience();
+            this.numbers = new int[own.world().peers()];
+        }
+
+        void publish(long now) {
+            forgetExpired(now);
+            int source = schedule.take(peer -> running == null || running.canPublish(peer));
+            if (source == MessageSchedule.NO_SOURCE) {
+                return;
+            }
+            Prepared on = preparedFor(overlays.apply(now));
+            Pieces pieces = load.rule().pieces();
+            Carriage links =
+                    running == null ? on.fixed : presence.links(running, now, pieces == null || !pieces.direct());
+            int number = numbers[source]++;
+            SpreadEngine engine = new SpreadEngine(
+                    links, new RuleForwarder(on.forwarder, number), settings, on.relaying, load.bytes());
+            log.published(source, 0, number, now);
+            Published message = new Published(this, engine, source, number, now);
+            inFlight.add(message);
+            message.flight.publish();
+            message.changed();
+        }
+
+        private void forgetExpired(long now) {
+            while (!inFlight.isEmpty()
+                    && inFlight.iterator().next().flight.launch.expiryMicros() < now) {
+                inFlight.iterator().next().forget();
+                queues.dropExpired(now);
+            }
+        }
+
+        @SuppressWarnings("ReferenceEquality") // The overlay is the same object until the links change.
+        private Prepared preparedFor(Surroundings overlay) {
+            if (prepared != null && prepared.overlay == overlay) {
+                return prepared;
+            }
+            double[] uplinks = settings.uplinkMbps();
+            RuleForwarder forwarder = new RuleForwarder(
+                    overlay.drawing(own.seeds().seed("applications", 0)),
+                    load.rule(),
+                    uplinks,
+                    load.validationMicros(),
+                    load.bytes(),
+                    peer -> new Topology.Member(own.announcedMbps(peer, uplinks), own.isWilling(peer), false),
+                    audience.cardinality() == overlay.peers() ? null : audience);
+            BitSet silent = (BitSet) overlay.silent().clone();
+            // A rule that knows the overlay uses unwilling peers only where there is no other path.
+            IntStream.range(0, load.rule().needsOverlay() ? 0 : overlay.peers())
+                    .filter(peer -> !own.isWilling(peer))
+                    .forEach(silent::set);
+            prepared = new Prepared(
+                    overlay,
+                    forwarder,
+                    new Relaying(load.validationMicros(), 0, settings.shared(), false).withSilent(silent),
+                    new FixedLinks(overlay.inDelay(), overlay.delays(), overlay.atMicros()));
+            return prepared;
+        }
+    }
+
+    /** Keeps one message in {@link #wakes}, and reports what happens to it to the log of its class. */
+    private final class Published implements Flight.Observer {
+        final MessageClass of;
+        final int source;
+        final int number;
+        final Flight flight;
+        /** The time of its valid entry in {@link #wakes}. */
+        long wakeMicros = Spread.NEVER;
+
+        boolean forgotten;
+
+        Published(MessageClass of, SpreadEngine engine, int source, int number, long now) {
+            this.of = of;
+            this.source = source;
+            this.number = number;
+            long expiry =
+                    now + Math.max(of.load.deadlineMicros(), of.load.limits().retentionMicros());
+            this.flight = engine.among(queues, new Flight.Launch(source, 0, now, expiry, limits.part(), this));
+        }
+
+        void wake(long now) {
+            if (now == wakeMicros && !forgotten) {
+                flight.now = now;
+                while (flight.nextTaskMicros() <= now) {
+                    flight.runTask();
+                }
+                wakeMicros = Spread.NEVER;
+                changed();
+            }
+        }
+
+        @Override
+        public void changed() {
+            long task = flight.nextTaskMicros();
+            if (forgotten) {
+                return;
+            }
+            if (task < wakeMicros && task <= flight.launch.expiryMicros()) {
+                wakeMicros = task;
+                wakes.add((double) task, this);
+            } else if (task == Spread.NEVER && flight.pendingCopies == 0) {
+                forget();
+            }
+        }
+
+        void forget() {
+            forgotten = true;
+            of.inFlight.remove(this);
+            flight.launch.limits().release();
+            if (running == null) {
+                of.log.settled(source, 0, number);
+            }
+        }
+
+        @Override
+        public void sent(int peer, int bytes, long micros) {
+            of.log.sent(peer, DeliveryLog.Sent.PAYLOAD, bytes, micros);
+        }
+
+        @Override
+        public void signalled(int peer, int count, long micros) {
+            of.log.sent(peer, DeliveryLog.Sent.NOTICES, (long) count * SpreadEngine.NOTICE_BYTES, micros);
+        }
+
+        @Override
+        public void received(Transfer copy, int bytes, boolean fresh, long micros) {
+            of.log.received(copy.to(), bytes, fresh, copy.requested(), micros);
+        }
+
+        @Override
+        public void delivered(Transfer last, long micros) {
+            of.log.relayed(last.to(), source, 0, number, last.from(), last.hops());
+            of.log.delivered(last.to(), source, 0, number, micros);
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package egoist.sim.engine.internal;
+
+/** The links and the network of a simulation as they are at its present time, for messages that run beside it. */
+public interface RunningLinks {
+    /** Returns the peers to which a peer has links, or had when it left. */
+    int[] partners(int peer);
+
+    boolean isOnline(int peer);
+
+    /** Returns whether a peer is online, is not about to leave, and is not paused. */
+    boolean canPublish(int peer);
+
+    /**
+     * Returns the time until a packet is handled by its receiver, who may be paused, or {@code Carriage.LOST}.
+     *
+     * @param resent whether it travels on a connection, which sends it again if it is lost
+     */
+    long delayMicros(int from, int to, long atMicros, boolean resent);
+}

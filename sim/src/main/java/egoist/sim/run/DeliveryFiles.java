@@ -1,0 +1,79 @@
+package egoist.sim.run;
+
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+
+import de.siegmar.fastcsv.writer.CsvWriter;
+import de.siegmar.fastcsv.writer.LineDelimiter;
+import egoist.cli.UserError;
+import egoist.sim.data.SpreadsheetText;
+import egoist.sim.experiment.Cell;
+import egoist.sim.messages.internal.DeliveryRows;
+import egoist.sim.scenario.Scenario;
+import java.io.BufferedReader;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.StringWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Joins the raw data of the cells' messages into the files of a result folder, behind the columns that name each cell.
+ * Each cell adds a gzip member, so the files are readable between any two cells.
+ */
+record DeliveryFiles(Path directory, List<String> axes) {
+    static boolean wantedBy(@Nullable Scenario scenario) {
+        return scenario != null && scenario.publishes() && scenario.messages().deliveries();
+    }
+
+    void delete() throws IOException {
+        for (String name : DeliveryRows.FILES) {
+            Files.deleteIfExists(directory.resolve(name));
+        }
+    }
+
+    /** Appends the rows that a cell wrote into its own folder. */
+    void append(Cell cell, Path own) throws IOException {
+        List<String> header = new ArrayList<>(List.of("policy", "k", "n", "metric", "seed"));
+        List<String> values = new ArrayList<>(
+                List.of(cell.label(), "" + cell.degree(), "" + cell.peers(), cell.metric(), "" + cell.seed()));
+        header.addAll(axes);
+        axes.forEach(axis -> values.add(cell.point().values().getOrDefault(axis, "")));
+        String prefix = fields(values);
+        for (String name : DeliveryRows.FILES) {
+            boolean first = !Files.exists(directory.resolve(name));
+            try (InputStream bytes = Files.newInputStream(own.resolve(name));
+                    BufferedReader rows = new BufferedReader(
+                            new InputStreamReader(new GZIPInputStream(bytes), StandardCharsets.UTF_8));
+                    Writer out = DeliveryRows.compressed(directory.resolve(name), CREATE, APPEND)) {
+                String columns = rows.readLine();
+                out.write(first ? fields(header) + columns + '\n' : "");
+                for (String row = rows.readLine(); row != null; row = rows.readLine()) {
+                    out.append(prefix).append(row).append('\n');
+                }
+            } catch (EOFException | ZipException | NoSuchFileException e) {
+                throw new UserError(
+                        own.resolve(name) + " is missing or damaged; run " + cell + " again with --force", e);
+            }
+        }
+    }
+
+    /** Returns the start of a CSV row, up to the comma before the next field. */
+    private static String fields(List<String> values) throws IOException {
+        StringWriter text = new StringWriter();
+        try (CsvWriter csv = CsvWriter.builder().lineDelimiter(LineDelimiter.LF).build(text)) {
+            csv.writeRecord(SpreadsheetText.of(values));
+        }
+        return text.toString().replaceFirst("\n\\z", ",");
+    }
+}
