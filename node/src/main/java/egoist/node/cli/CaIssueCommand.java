@@ -5,6 +5,8 @@ import egoist.cli.UserError;
 import egoist.node.FileTrouble;
 import egoist.node.config.Secrets;
 import egoist.node.fleet.internal.KeyFiles;
+import egoist.node.fleet.internal.LocalAuthority;
+import egoist.node.fleet.internal.Replacement;
 import egoist.node.identity.CertificateAuthority;
 import egoist.node.identity.Identity;
 import egoist.node.identity.internal.AuthorityFolder;
@@ -14,7 +16,6 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -75,6 +76,7 @@ public final class CaIssueCommand implements Callable<Integer> {
         KeyFiles authorityFiles = new KeyFiles(authorityDirectory, "ca");
         KeyFiles files = new KeyFiles(directory, name);
         files.refuseToOverwrite();
+        PrintWriter err = spec.commandLine().getErr();
         Identity identity;
         String overlay;
         Instant expiry;
@@ -83,8 +85,8 @@ public final class CaIssueCommand implements Callable<Integer> {
             CertificateAuthority authority =
                     CertificateAuthority.load(authorityFiles.keyStore(), Secrets.password(passwordFile));
             overlay = authority.overlay();
-            try (AuthorityFolder folder = AuthorityFolder.open(authority, authorityDirectory, InstantSource.system())) {
-                identity = folder.issue(name, CaCreateCommand.term(days));
+            try (AuthorityFolder folder = LocalAuthority.openBesideNode(authority, authorityDirectory, err)) {
+                identity = folder.issue(name, Replacement.term(folder, name, CaCreateCommand.term(days), err));
             }
             expiry = authority.expiry(identity.certificate());
             identity.store(files.keyStore(), files.password(null));

@@ -8,6 +8,7 @@ import egoist.node.config.Secrets;
 import egoist.node.files.DurableFiles;
 import egoist.node.fleet.internal.Invitation;
 import egoist.node.fleet.internal.KeyFiles;
+import egoist.node.fleet.internal.LocalAuthority;
 import egoist.node.identity.CertificateAuthority;
 import egoist.node.identity.CertificateFiles;
 import egoist.node.identity.Identity;
@@ -18,7 +19,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
-import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -96,7 +96,9 @@ public final class CaRenewCommand implements Callable<Integer> {
             Path passwordFile = authorityPasswordFile == null ? authorityFiles.passwordFile() : authorityPasswordFile;
             CertificateAuthority authority =
                     CertificateAuthority.load(authorityFiles.keyStore(), Secrets.password(passwordFile));
-            try (AuthorityFolder folder = AuthorityFolder.open(authority, authorityDirectory, InstantSource.system())) {
+            try (AuthorityFolder folder = LocalAuthority.openBesideNode(
+                    authority, authorityDirectory, spec.commandLine().getErr())) {
+                folder.publish();
                 if (directory == null) {
                     renewPublicKey(authority, folder);
                 } else {
@@ -166,6 +168,7 @@ public final class CaRenewCommand implements Callable<Integer> {
                 .getOut()
                 .println("renewed " + (CertificateAuthority.isRenewable(renewed) ? "node " : "guest ") + name + ", id "
                         + Identity.idIn(renewed) + ", valid until " + authority.expiry(renewed) + "; copy " + copy
-                        + ": the node needs no restart");
+                        + ": the node needs no restart. An expired node of version 0.6 or later fetches it by itself from the"
+                        + " node that has the authority");
     }
 }

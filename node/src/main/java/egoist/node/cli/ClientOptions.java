@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -114,12 +115,39 @@ final class ClientOptions {
         }
     }
 
+    private @Nullable Path source() {
+        Path named = file.named();
+        return named == null && Files.exists(ConfigSource.DEFAULT_FILE) ? ConfigSource.DEFAULT_FILE : named;
+    }
+
+    /** Returns the process id of the configured node if it runs without an API. */
+    Optional<Long> processWithoutApi() {
+        LocalNode node = givenAddress() == null && source() != null ? localNode() : null;
+        if (node == null
+                || node.listen() != null
+                || !NodePresence.isRunning(node.dataDirectory())
+                || NodePresence.apiAddress(node.dataDirectory()).isPresent()) {
+            return Optional.empty();
+        }
+        // The sandbox of a systemd unit hides the main process from the unit's other commands.
+        return NodePresence.process(node.dataDirectory())
+                .map(ProcessHandle::pid)
+                .or(() -> Optional.ofNullable(environment.get("MAINPID"))
+                        .filter(pid -> pid.matches("[0-9]{1,9}"))
+                        .map(Long::valueOf));
+    }
+
+    /** Fails with the errors of the configuration file, if it has any. */
+    void checkFile() {
+        ConfigSource.valid(new NodeConfigReader(environment).read(source(), List.of()));
+    }
+
     private LocalNode localNode() {
         Path named = file.named();
         if (named != null && !Files.isReadable(named) && file.isGiven()) {
             throw new UserError(named + (Files.exists(named) ? ": permission denied" : ": no such file"));
         }
-        Path from = named == null && Files.exists(ConfigSource.DEFAULT_FILE) ? ConfigSource.DEFAULT_FILE : named;
+        Path from = source();
         NodeConfigReader reader = NodeConfigReader.withoutPrograms(environment);
         NodeConfig config = reader.read(from, List.of()).value();
         if (config != null) {
@@ -127,7 +155,12 @@ final class ClientOptions {
             return LocalNode.of(NodePresence.hasRun(beside.dataDirectory()) ? beside : config, from != null);
         }
         // An error in the file must not keep the operator from the node, which runs with its earlier settings.
-        LocalNode guessed = LocalNode.inspect(from);
+        NodeConfig essential =
+                from == null ? null : LocalNode.essential(from, reader).value();
+        if (essential != null && NodePresence.isRunning(essential.dataDirectory())) {
+            return LocalNode.of(essential, true);
+        }
+        LocalNode guessed = LocalNode.inspect(from, environment.get("EGOIST_DATA_DIR"));
         if (from != null && NodePresence.apiAddress(guessed.dataDirectory()).isEmpty()) {
             command.commandLine()
                     .getErr()

@@ -210,7 +210,10 @@ final class InviteCommand implements Callable<Integer> {
         }
         Identity own;
         try (AuthorityFolder folder = AuthorityFolder.open(authority, authorityDirectory(), InstantSource.system())) {
-            own = folder.issue(given.name(), null);
+            folder.holders(given.name())
+                    .forEach(id -> err().println("this machine replaces the earlier " + given.name() + " (" + id
+                            + "), which is no longer admitted"));
+            own = folder.replace(given.name(), null);
         }
         setup.install(new Invitation.Certified(new IssuedIdentity(own, List.of(authority.certificate()))));
     }
@@ -321,10 +324,10 @@ final class InviteCommand implements Callable<Integer> {
                     + (authorityDirectory == null ? "" : " and --ca") + ", and name the new member with 'join --name'");
         }
         LocalAuthority local = new LocalAuthority(authorityDirectory(), authorityPasswordFile, config);
-        Replacement member = Replacement.issue(local, Objects.requireNonNull(guest), CaCreateCommand.term(days));
+        Replacement member = Replacement.issue(local, Objects.requireNonNull(guest), CaCreateCommand.term(days), err());
         invited = member;
         CaCreateCommand.noteExpiry(local.authority(), member.identity().certificate(), err());
-        if (days == null) {
+        if (CertificateAuthority.isRenewable(member.identity().certificate())) {
             local.noteNoRenewal(err());
         }
         err().println("the token is the identity of " + guest + " ("

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import org.bouncycastle.operator.ContentSigner;
 
@@ -32,6 +33,10 @@ public final class CertificateAuthority {
     public static final Duration BACKDATED = Certificates.BACKDATED;
     /** How long after its issue a certificate expires, unless the operator chooses a term. */
     public static final Duration DEFAULT_VALIDITY = Certificates.DEFAULT_VALIDITY;
+
+    /** Orders the certificates of one key. An operator's renewal begins later, and an automatic one only ends later. */
+    public static final Comparator<X509Certificate> BY_ISSUE =
+            Comparator.comparing(X509Certificate::getNotBefore).thenComparing(X509Certificate::getNotAfter);
 
     private final Identity identity;
     private final String overlay;
@@ -114,6 +119,18 @@ public final class CertificateAuthority {
     /** Returns whether this authority has signed a certificate. */
     public boolean hasIssued(X509Certificate certificate) {
         return NodeTrust.isSignedBy(certificate, certificate());
+    }
+
+    /** Fails unless this authority is valid at a time, because no node would accept what it signs otherwise. */
+    public void requireValid(Instant now) throws IOException {
+        Instant start = certificate().getNotBefore().toInstant();
+        if (now.isBefore(start)) {
+            throw new IOException("the authority is not valid before " + start + ": set the clock of this machine");
+        }
+        if (now.isAfter(expiry(certificate()))) {
+            throw new IOException("the authority expired at " + expiry(certificate())
+                    + "; replace it with a new one ('egoist node ca create')");
+        }
     }
 
     /** Returns when a certificate of this authority stops being accepted: at its own end, or at the authority's. */

@@ -148,6 +148,15 @@ public final class CertificateFiles {
     synchronized Credentials.Certified reload(
             Credentials.Certified before, InstantSource clock, boolean atOnce, List<IOException> problems) {
         saveRenewal(problems);
+        Credentials.Certified after = reloadChanged(before, clock, atOnce, problems);
+        if (renewal != null) {
+            renewal.damage().ifPresent(problems::add);
+        }
+        return after;
+    }
+
+    private Credentials.Certified reloadChanged(
+            Credentials.Certified before, InstantSource clock, boolean atOnce, List<IOException> problems) {
         List<Stamp> now = stamps();
         boolean stable = now.equals(seen);
         seen = now;

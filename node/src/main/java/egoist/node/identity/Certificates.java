@@ -82,7 +82,9 @@ final class Certificates {
     }
 
     static X509Certificate authority(KeyPair keys, String overlay, Duration validity) throws GeneralSecurityException {
-        X500Name self = distinguished("authority of " + overlay);
+        // Other tools tell authorities apart by name alone (RFC 5280, section 5), and a name has at most 64 characters.
+        X500Name self = distinguished(
+                "authority of %.40s (%.8s)".formatted(overlay, GlobalId.ofKey(Identity.rawKey(keys.getPublic()))));
         Instant now = Instant.now();
         X509v3CertificateBuilder builder =
                 builder(self, self, keys.getPublic(), now.minus(BACKDATED), now.plus(validity));

@@ -75,7 +75,7 @@ public final class Credentials {
     }
 
     /** A cached TLS context, with the certificates and the overlay that it was built for. */
-    private record Context(Certified of, String overlay, List<KeyManager> keys, SSLContext tls) {}
+    private record Context(Certified of, String overlay, List<KeyManager> keys, SSLContext tls, SSLContext links) {}
 
     private Credentials(
             Certified certified,
@@ -342,13 +342,23 @@ public final class Credentials {
     }
 
     /**
+     * Returns a context like {@link #tls} that also lets an expired member prove its key. The caller must refuse it then.
+     *
+     * @hidden
+     */
+    @Internal
+    public SSLContext tlsHearingExpired(String overlay) throws GeneralSecurityException {
+        return context(overlay).links;
+    }
+
+    /**
      * Returns a DTLS 1.2 context with the same key and checks as {@link #tls}.
      *
      * @hidden
      */
     @Internal
     public SSLContext dtls(String overlay) throws GeneralSecurityException {
-        return newContext("DTLSv1.2", overlay, context(overlay).keys);
+        return newContext("DTLSv1.2", trust(overlay), context(overlay).keys);
     }
 
     private Context context(String overlay) throws GeneralSecurityException {
@@ -357,16 +367,22 @@ public final class Credentials {
         Context made = context;
         if (made == null || !made.of.equals(now) || !made.overlay.equals(overlay)) {
             List<KeyManager> own = keyManagers(identity);
-            made = new Context(now, overlay, own, newContext("TLSv1.3", overlay, own));
+            NodeTrust trust = trust(overlay);
+            made = new Context(
+                    now,
+                    overlay,
+                    own,
+                    newContext("TLSv1.3", trust, own),
+                    newContext("TLSv1.3", trust.hearingExpired(), own));
             context = made;
         }
         return made;
     }
 
-    private SSLContext newContext(String protocol, String overlay, List<KeyManager> own)
+    private static SSLContext newContext(String protocol, NodeTrust trust, List<KeyManager> own)
             throws GeneralSecurityException {
         SSLContext made = SSLContext.getInstance(protocol);
-        made.init(own.toArray(KeyManager[]::new), new TrustManager[] {trust(overlay)}, new SecureRandom());
+        made.init(own.toArray(KeyManager[]::new), new TrustManager[] {trust}, new SecureRandom());
         // Sessions are never resumed, so do not let Java cache its default of 20,000 sessions for a day.
         made.getServerSessionContext().setSessionCacheSize(1);
         made.getClientSessionContext().setSessionCacheSize(1);

@@ -24,8 +24,19 @@ public final class NodeTrust extends X509ExtendedTrustManager {
     private final List<X509Certificate> authorities;
     private final DenyList denyList;
     private final InstantSource clock;
+    private final boolean expiredMayShakeHands;
 
     NodeTrust(String overlay, List<X509Certificate> authorities, DenyList denyList, InstantSource clock) {
+        this(overlay, authorities, denyList, clock, false);
+    }
+
+    private NodeTrust(
+            String overlay,
+            List<X509Certificate> authorities,
+            DenyList denyList,
+            InstantSource clock,
+            boolean expiredMayShakeHands) {
+        this.expiredMayShakeHands = expiredMayShakeHands;
         this.overlay = overlay;
         this.authorities = authorities;
         this.denyList = denyList;
@@ -39,6 +50,30 @@ public final class NodeTrust extends X509ExtendedTrustManager {
      */
     public GlobalId check(X509Certificate certificate) throws CertificateException {
         return check(certificate, true);
+    }
+
+    /** Returns a verifier with which an expired member finishes TLS, and so proves its key. {@link #check} still fails. */
+    NodeTrust hearingExpired() {
+        return new NodeTrust(overlay, authorities, denyList, clock, true);
+    }
+
+    /**
+     * Returns whether a certificate has expired, and would pass {@link #check} apart from the dates.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean hasOnlyExpired(X509Certificate certificate) {
+        if (authorities.isEmpty()
+                || !clock.instant().isAfter(certificate.getNotAfter().toInstant())) {
+            return false;
+        }
+        try {
+            check(certificate, false);
+            return true;
+        } catch (CertificateException e) {
+            return false;
+        }
     }
 
     /** Verifies a certificate, with or without its dates. */
@@ -116,7 +151,9 @@ public final class NodeTrust extends X509ExtendedTrustManager {
         if (chain.length == 0) {
             throw new CertificateException("no certificate");
         }
-        check(chain[0]);
+        if (!expiredMayShakeHands || !hasOnlyExpired(chain[0])) {
+            check(chain[0]);
+        }
     }
 
     @Override

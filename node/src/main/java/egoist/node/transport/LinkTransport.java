@@ -7,6 +7,7 @@ import egoist.node.identity.Credentials;
 import egoist.node.identity.GlobalId;
 import egoist.node.transport.internal.Deadlines;
 import egoist.node.transport.internal.admission.ConnectionQuota;
+import egoist.node.transport.internal.admission.RenewalExchange;
 import egoist.node.transport.internal.frame.FrameLink;
 import egoist.node.transport.internal.frame.FrameLinks;
 import egoist.node.transport.internal.frame.LinkFrames;
@@ -29,9 +30,12 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +52,7 @@ public final class LinkTransport implements AutoCloseable {
     private static final long THREADLESS_MILLIS = 100;
 
     /** The clock skew above which a warning is reported. */
-    private static final long SKEW_SECONDS = 60;
+    static final long SKEW_SECONDS = 60;
 
     /** How long a connection refused at a limit explains why another node could not dial this one. */
     private static final Duration REFUSED_RECENTLY = Duration.ofSeconds(10);
@@ -64,6 +68,7 @@ public final class LinkTransport implements AutoCloseable {
     private final Dialler dialler;
     private final NodeThreads.Standing acceptor;
     private volatile @Nullable Legs legs;
+    private volatile Function<X509Certificate, Optional<X509Certificate>> successors = expired -> Optional.empty();
     private volatile long refusedNanos;
     private volatile boolean closed;
 
@@ -111,6 +116,11 @@ public final class LinkTransport implements AutoCloseable {
     /** Sets the handler of incoming stream connections, which are recognised by not starting with TLS. */
     void leaveLegsTo(Legs taking) {
         legs = taking;
+    }
+
+    /** Sets the source of valid certificates for expired members. */
+    void readmitThrough(RenewalExchange renewals) {
+        successors = renewals::successor;
     }
 
     private boolean isLeg(IOException error) {
@@ -221,7 +231,8 @@ public final class LinkTransport implements AutoCloseable {
         guard.within(context.settings().limits().handshakeTime());
         try {
             Sockets.Secured secured = Sockets.secure(socket, context.tls(), client);
-            Handshake handshake = new Handshake(context, secured.tls(), client, socket instanceof ProxyTunnel);
+            Handshake handshake =
+                    new Handshake(context, secured.tls(), client, socket instanceof ProxyTunnel, successors);
             Handshake.Other other = handshake.perform(only);
             int local = context.directory().local(other.node().id());
             if (local < 0) {

@@ -145,6 +145,7 @@ public class NodeTransport implements AutoCloseable {
                 context.directory(), context.verifier().revocations(), direct, outbound::sendFrame, clock::nanos);
         this.renewals = new RenewalExchange(
                 context.directory(), context.verifier().renewal(), direct, outbound::sendFrame, clock::nanos);
+        links.readmitThrough(renewals);
         this.secrets = new SecretFiles(
                 context.directory(),
                 context.verifier(),

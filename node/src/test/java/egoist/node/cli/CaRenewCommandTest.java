@@ -1,12 +1,23 @@
 package egoist.node.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.node.Loopback;
 import egoist.node.identity.CertificateAuthority;
+import egoist.node.identity.CertificateFiles;
+import egoist.node.identity.internal.RevocationList;
+import egoist.node.identity.internal.RevocationStore;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -82,5 +93,79 @@ class CaRenewCommandTest {
                 "--name=n2",
                 "--public-key=" + shown.path("publicKey").asString());
         assertTrue(other.err().contains("belongs to n1"), other.err());
+    }
+
+    private CommandRun node(String command, String... flags) {
+        List<String> words = new ArrayList<>(List.of(command, "-c", in("node.yaml")));
+        if (Files.notExists(directory.resolve("node.yaml"))) {
+            words.addAll(
+                    List.of("--no-start", "--name=server", "--listen=" + Loopback.freeEndpoint(), "--api.listen="));
+        }
+        words.addAll(List.of(flags));
+        return good(CommandRun.of(words.toArray(String[]::new)));
+    }
+
+    private CommandRun renew(String authority, String name, String... flags) {
+        List<String> words = new ArrayList<>(List.of("ca", "renew", "--ca=" + in(authority), "--name=" + name));
+        words.addAll(List.of(flags));
+        return CommandRun.of(words.toArray(String[]::new));
+    }
+
+    private X509Certificate authority(String folder) throws IOException {
+        return CertificateAuthority.readCertificate(directory.resolve(folder + "/ca.crt"));
+    }
+
+    @Test
+    void aGuestStaysAGuestThroughEveryCommand() throws Exception {
+        node("invite", "--for=laptop");
+        good(renew("ca", "laptop", "--days=7"));
+        assertTrue(good(renew("ca", "laptop")).out().startsWith("renewed guest"));
+        good(CommandRun.of("ca", "create", "--overlay=egoist", "--out=" + in("next")));
+        CommandRun successor = good(renew("next", "laptop"));
+        assertTrue(
+                successor.out().startsWith("renewed guest") && successor.err().contains("nodes refuse"));
+        assertNotEquals(
+                authority("ca").getSubjectX500Principal(), authority("next").getSubjectX500Principal());
+
+        good(CommandRun.of("ca", "issue", "--ca=" + in("ca"), "--name=laptop", "--out=" + in("copy")));
+        List<X509Certificate> issued = CertificateAuthority.readCertificates(directory.resolve("ca/issued.crt"));
+        assertFalse(CertificateAuthority.isRenewable(issued.get(issued.size() - 1)));
+    }
+
+    @Test
+    void nothingIsSignedForARemovedMemberOrByARetiredAuthority() throws Exception {
+        node("invite", "--for=laptop");
+        Path list = directory.resolve("ca/ca.crl");
+        byte[] backup = Files.readAllBytes(list);
+        node("remove", "laptop", "--wait=0");
+        Files.write(list, backup);
+        CommandRun removed = renew("ca", "laptop");
+        assertTrue(removed.err().contains("has removed laptop"), removed::toString);
+        assertFalse(Arrays.equals(backup, Files.readAllBytes(list)), "other tools see the removal again");
+
+        good(CommandRun.of("ca", "create", "--overlay=egoist", "--out=" + in("next")));
+        Files.write(directory.resolve("ca.crt"), CertificateAuthority.pem(List.of(authority("next"))));
+        CommandRun retired = renew("ca", "server");
+        assertTrue(retired.err().contains("would refuse what it signs"), retired::toString);
+    }
+
+    @Test
+    void foundingAgainReplacesTheLostFounder() throws Exception {
+        node("invite", "--for=laptop");
+        X509Certificate lost = CertificateFiles.identity(
+                        directory.resolve("server.p12"), directory.resolve("server.password"))
+                .certificate();
+        for (String file : List.of("node.yaml", "server.p12", "server.password", "ca.crt", "deny-list")) {
+            Files.delete(directory.resolve(file));
+        }
+        assertTrue(node("invite", "--for=unused").err().contains("replaces the earlier server"));
+        List<RevocationList> lists = RevocationStore.read(directory.resolve("egoist-data"), List.of(authority("ca")));
+        assertNotNull(lists.get(0).revocationOf(lost));
+    }
+
+    @Test
+    void theLongestOverlayNameFitsIntoTheAuthoritysName() throws Exception {
+        good(CommandRun.of("ca", "create", "--overlay=" + "x".repeat(64), "--out=" + in("ca")));
+        assertTrue(authority("ca").getSubjectX500Principal().getName().length() <= "CN=".length() + 64);
     }
 }

@@ -14,11 +14,13 @@ import egoist.node.client.internal.Confirmations;
 import egoist.node.client.internal.NodeExitCodes;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
+import egoist.node.config.Secrets;
 import egoist.node.daemon.internal.LeavingView;
 import egoist.node.fleet.internal.LocalAuthority;
 import egoist.node.http.About;
 import egoist.node.http.StatusServer;
 import egoist.node.http.Token;
+import egoist.node.identity.Credentials;
 import egoist.node.identity.GlobalId;
 import egoist.node.topic.Connectivity;
 import egoist.node.view.Access;
@@ -31,6 +33,8 @@ import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -250,5 +254,34 @@ class RemoveCommandTest {
                 List.of("confirmed: server (this machine), nas", "not confirmed: tablet", "too old: pi"),
                 text.toString().lines().filter(line -> !line.startsWith(" ")).toList());
         assertContains(text.toString(), "  " + laptop);
+    }
+
+    private Node startInTwoYears(String machine) throws IOException {
+        NodeConfig config = config(machine);
+        Credentials credentials =
+                Secrets.certificates(config).at(() -> Instant.now().plus(Duration.ofDays(730)));
+        Node node = Node.start(
+                NodeSettings.of(config.overlay(), config.listen(), config.dataDirectory(), credentials, config.recipe())
+                        .withBootstraps(config.bootstraps()));
+        running.add(node);
+        return node;
+    }
+
+    @Test
+    void anExpiredMemberReturnsOnceTheFounderHasRenewedIt() throws Exception {
+        assertEquals(
+                0,
+                run("board", atServer("invite", "--name=server", "--for=board").out(), "join")
+                        .code());
+        Node server = startInTwoYears("server");
+        Node board = startInTwoYears("board");
+        Await.until(
+                "the refusal",
+                () -> board.status().refusals().toString().contains("the certificate of board expired"),
+                board::status);
+        assertEquals(1, server.members().size());
+
+        CommandRun.of("ca", "renew", "--ca=" + directory.resolve("server/ca"), "--name=board", "--days=1000");
+        assertTrue(board.awaitReady(Await.DEADLINE), board.status()::toString);
     }
 }

@@ -32,6 +32,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -167,6 +168,8 @@ final class ModelMember implements FrameLinks, SecretFiles.Effects {
 
     /** Connects two nodes if each accepts the other's record, as a handshake does. */
     void connect(ModelMember other) {
+        readmit(other);
+        other.readmit(this);
         if (isLinkedTo(other) || !trusts(other) || !other.trusts(this)) {
             return;
         }
@@ -178,6 +181,14 @@ final class ModelMember implements FrameLinks, SecretFiles.Effects {
             other.exchange.connected(other.links.get(id()));
             showNewerRecord(other);
             other.showNewerRecord(this);
+        }
+    }
+
+    /** Answers a node that has proved the key in an expired certificate. */
+    private void readmit(ModelMember other) {
+        X509Certificate shown = other.verifier.credentials().identity().certificate();
+        if (!isLinkedTo(other) && verifier.renewal().hasOnlyExpired(shown) && other.trusts(this)) {
+            renewals.successor(shown).ifPresent(other.verifier.renewal()::acceptSuccessor);
         }
     }
 

@@ -9,7 +9,9 @@ import egoist.node.identity.CertificateAuthority;
 import egoist.node.identity.CertificateFiles;
 import egoist.node.identity.Credentials;
 import egoist.node.identity.DenyList;
+import egoist.node.identity.PrivateFiles;
 import egoist.node.identity.internal.AuthorityFolder;
+import egoist.node.identity.internal.RenewalIssuer;
 import egoist.node.identity.internal.RevocationStore;
 import egoist.node.state.internal.DataDirectory;
 import egoist.node.state.internal.StoredTime;
@@ -18,17 +20,21 @@ import egoist.protocol.random.SplitMix64;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +44,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Runs two random years of a small overlay against the code for the data directory, stored time, admission, renewal and
  * removal. Each machine has its own clocks and disk. Whenever all problems have passed, every member must serve every
- * other within a minute. Removed members and expired guests must stay out. {@link ModelMember} stands in for sockets and
+ * other within a minute. Removed members and expired guests must stay out. In some histories, machines are also
+ * restored from the backup of any earlier step, and the operator can reach only the founder. {@link ModelMember} stands in for sockets and
  * dialling. Repeat one history with {@code -Degoist.history.seed=N}.
  */
 class RecoveryHistoryTest {
@@ -69,6 +76,7 @@ class RecoveryHistoryTest {
         private final Instant end;
         private long clockError;
         private long nanos;
+        private final List<Map<String, byte[]>> backups = new ArrayList<>();
         private boolean asleep;
         private boolean removed;
 
@@ -117,6 +125,35 @@ class RecoveryHistoryTest {
             begin();
         }
 
+        private List<Path> files() throws IOException {
+            try (Stream<Path> all = Files.walk(directory.resolve(name))) {
+                return all.filter(Files::isRegularFile).toList();
+            }
+        }
+
+        void backUp() throws IOException {
+            Map<String, byte[]> backup = new HashMap<>();
+            for (Path file : files()) {
+                backup.put(file.toString(), Files.readAllBytes(file));
+            }
+            backups.add(backup);
+        }
+
+        void restore() throws IOException {
+            int step = random.nextInt(backups.size());
+            history.add(name + " is restored from step " + step);
+            data.close();
+            for (Path file : files()) {
+                Files.delete(file);
+            }
+            for (Map.Entry<String, byte[]> file : backups.get(step).entrySet()) {
+                PrivateFiles.write(Path.of(file.getKey()), file.getValue());
+            }
+            disk.set(FaultyDisk.State.HEALTHY);
+            machines.forEach(machine -> machine.removalKnown = false);
+            boot();
+        }
+
         private void begin() throws IOException {
             run = data.time().begin(() -> clock().toEpochMilli(), () -> nanos, event -> {});
             node = new ModelMember(credentials, data.path(), run.clock(), network, list -> {});
@@ -152,6 +189,16 @@ class RecoveryHistoryTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void membersReturnAndOthersStayOut(int seed) throws Exception {
+        run(seed, false);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void alsoAfterRestores(int seed) throws Exception {
+        run(seed, true);
+    }
+
+    private void run(int seed, boolean restores) throws Exception {
         random = new Random(SplitMix64.mix(seed));
         history.add("seed " + seed);
         authority = CertificateAuthority.create(OVERLAY, Duration.ofDays(3650));
@@ -162,13 +209,21 @@ class RecoveryHistoryTest {
         }
         int removalStep = random.nextInt(24);
         for (int step = 0; step < 24; step++) {
+            if (restores) {
+                for (Machine machine : machines) {
+                    machine.backUp();
+                }
+                if (random.nextInt(3) == 0) {
+                    pick(machines).restore();
+                }
+            }
             act(pick(machines));
             if (step == removalStep) {
                 remove(pick(machines.subList(2, 4)));
             }
             pass(step % 6 == 2 ? PERIOD : pick(List.of(1L, 5L, 3600L, DAY)));
             if (step % 6 == 5) {
-                recover();
+                recover(restores);
             }
         }
     }
@@ -268,13 +323,16 @@ class RecoveryHistoryTest {
         }
     }
 
-    private void recover() throws IOException {
+    private void recover(boolean restores) throws Exception {
         history.add("all problems pass");
         for (Machine machine : machines) {
             machine.clockError = 0;
             machine.asleep = false;
             machine.disk.set(FaultyDisk.State.HEALTHY);
             crash(machine, random.nextInt(6) / 5);
+        }
+        if (restores) {
+            repeatWhatWasLost();
         }
         awaitService();
         pass(600); // for renewals
@@ -284,6 +342,38 @@ class RecoveryHistoryTest {
         history.add("old records are replayed to " + listener.name);
         overheard.forEach(listener.node::learn);
         awaitService();
+    }
+
+    /** The operator repeats a removal that no member remembers, and renews members that have no valid certificate anywhere. */
+    private void repeatWhatWasLost() throws Exception {
+        Machine founder = machines.get(0);
+        boolean remembered = false;
+        for (Machine one : machines) {
+            remembered |= one.isMember()
+                    && !RevocationStore.read(one.data.path(), List.of(authority.certificate()))
+                            .isEmpty();
+        }
+        for (Machine one : machines.subList(1, machines.size())) {
+            if (one.removed && !remembered) {
+                remove(one);
+            }
+            X509Certificate own = one.credentials.identity().certificate();
+            try (AuthorityFolder records = records(founder)) {
+                records.learn(RenewalIssuer.recorded(founder.data.path()), List.of());
+                records.learn(List.of(own), List.of());
+                if (one.isMember() && records.certificates(one.name).stream().noneMatch(this::isUsable)) {
+                    history.add("ca renew --name " + one.name);
+                    records.renew(one.name, own.getPublicKey(), null);
+                }
+            }
+        }
+    }
+
+    /** A renewal that lasts more than a year was signed with a clock that was ahead. A guest may have a longer term. */
+    private boolean isUsable(X509Certificate certificate) {
+        Instant end = certificate.getNotAfter().toInstant();
+        return end.isAfter(now)
+                && (end.isBefore(now.plusSeconds(366 * DAY)) || !CertificateAuthority.isRenewable(certificate));
     }
 
     private void awaitService() throws IOException {

@@ -14,6 +14,7 @@ import egoist.node.identity.DenyList;
 import egoist.node.identity.Identity;
 import egoist.node.identity.internal.AuthorityFolder;
 import egoist.node.identity.internal.Renewal;
+import egoist.node.identity.internal.RenewalIssuer;
 import egoist.node.identity.internal.RevocationList;
 import egoist.node.identity.internal.RevocationStore;
 import egoist.node.view.NodeProblem;
@@ -27,6 +28,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -150,6 +152,67 @@ class RenewalExchangeTest {
         assertEquals(335, member.daysLeft(), "the data directory has the renewal too");
         guest.assertProblem(true, "expired at");
         assertFalse(founder.node.isLinkedTo(guest.node));
+    }
+
+    /** Lets a machine dial another repeatedly, because a node without the authority must first ask for the answer. */
+    private void dial(Machine caller, Machine open) {
+        for (int attempt = 0; attempt < 3; attempt++) {
+            caller.node.connect(open.node);
+            pass(0);
+        }
+    }
+
+    @Test
+    void anExpiredMemberGetsOnlyWhatTheAuthorityLastDecided() throws Exception {
+        Machine open = new Machine("open", YEAR.multipliedBy(5));
+        Machine member = new Machine("member", null);
+        Machine demoted = new Machine("demoted", null);
+        Machine removed = new Machine("removed", null);
+        open.node.connect(founder.node);
+        for (int quarter = 0; quarter < 4; quarter++) {
+            pass(100);
+        }
+        dial(member, open);
+        assertFalse(open.node.isLinkedTo(member.node), "nothing is on record");
+
+        try (AuthorityFolder records = records()) {
+            for (Machine one : List.of(member, demoted, removed)) {
+                records.renew(
+                        one.credentials.identity().name(), one.certificate().getPublicKey(), null);
+            }
+            records.renew("demoted", demoted.certificate().getPublicKey(), Duration.ofDays(7));
+            records.remove("removed");
+        }
+        pass(8);
+        for (Machine one : List.of(member, demoted, removed)) {
+            dial(one, open);
+            dial(one, founder);
+        }
+        assertTrue(open.node.serves(member.node), "through a node without the authority");
+        assertEquals(List.of(357L, -43L, -43L), List.of(member.daysLeft(), demoted.daysLeft(), removed.daysLeft()));
+    }
+
+    @Test
+    void aRenewalThatIsAWeekOverdueIsAProblem() throws Exception {
+        Machine member = new Machine("member", null);
+        pass(96);
+        assertEquals(Optional.empty(), member.node.secrets.certificateProblem());
+        pass(2);
+        member.assertProblem(false, "has not been renewed");
+        dial(member, founder);
+        assertEquals(Optional.empty(), member.node.secrets.certificateProblem());
+    }
+
+    @Test
+    void anExpiredAuthoritySignsNothing() throws Exception {
+        now = now.plus(YEAR.multipliedBy(11));
+        try (AuthorityFolder records = records()) {
+            IOException refusal = assertThrows(IOException.class, () -> records.replace("founder", null));
+            assertTrue(refusal.getMessage().contains("the authority expired"), refusal::toString);
+            assertNull(records.list());
+        }
+        assertEquals(1, founder.renewal().poll().size());
+        assertEquals(List.of(), RenewalIssuer.recorded(founder.data()));
     }
 
     @Test

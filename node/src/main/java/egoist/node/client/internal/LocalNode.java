@@ -1,6 +1,7 @@
 package egoist.node.client.internal;
 
 import egoist.cli.UserError;
+import egoist.config.Checked;
 import egoist.config.GivenSetting;
 import egoist.node.Endpoint;
 import egoist.node.config.NodeConfig;
@@ -42,19 +43,35 @@ public record LocalNode(
      * if the file sets no data directory, because the default is relative to the working directory.
      */
     public static NodeConfig startedBeside(Path file, NodeConfig config, NodeConfigReader reader) {
-        if (config.settings().stream()
-                .anyMatch(setting ->
-                        setting.path().equals("data-dir") && !setting.origin().isDefault())) {
-            return config;
-        }
-        String data = file.resolveSibling(DEFAULT_DATA).toString();
-        return ConfigSource.valid(reader.read(file, List.of(GivenSetting.flag("--data-dir", "data-dir", data))));
+        return namesDataDirectory(config) ? config : ConfigSource.valid(reader.read(file, dataBeside(file)));
     }
 
-    /** Returns what can still be found out about a node whose configuration is invalid. */
-    public static LocalNode inspect(@Nullable Path file) {
-        Path data = DEFAULT_DATA;
-        if (file != null) {
+    /** Reads the settings that locate a node, as for one that is started in the file's folder. */
+    public static Checked<NodeConfig> essential(Path file, NodeConfigReader reader) {
+        Checked<NodeConfig> read = reader.readEssential(file, List.of());
+        NodeConfig config = read.value();
+        return config == null || namesDataDirectory(config) ? read : reader.readEssential(file, dataBeside(file));
+    }
+
+    private static boolean namesDataDirectory(NodeConfig config) {
+        return config.settings().stream()
+                .anyMatch(setting ->
+                        setting.path().equals("data-dir") && !setting.origin().isDefault());
+    }
+
+    private static List<GivenSetting> dataBeside(Path file) {
+        return List.of(GivenSetting.flag(
+                "--data-dir", "data-dir", file.resolveSibling(DEFAULT_DATA).toString()));
+    }
+
+    /**
+     * Returns what can still be found out about a node whose essential settings are invalid.
+     *
+     * @param variable the value of {@code EGOIST_DATA_DIR}, if any
+     */
+    public static LocalNode inspect(@Nullable Path file, @Nullable String variable) {
+        Path data = variable == null ? DEFAULT_DATA : Path.of(variable);
+        if (file != null && variable == null) {
             data = file.resolveSibling(data);
             try (InputStream in = Files.newInputStream(file)) {
                 if (new Load(LoadSettings.builder().build()).loadFromInputStream(in) instanceof Map<?, ?> settings

@@ -1,10 +1,14 @@
 package egoist.node.fleet.internal;
 
 import egoist.cli.UserError;
+import egoist.config.Checked;
+import egoist.node.client.internal.LocalNode;
 import egoist.node.client.internal.RunningNode;
 import egoist.node.client.internal.StoredMembers;
 import egoist.node.config.NodeConfig;
+import egoist.node.config.NodeConfigReader;
 import egoist.node.config.Secrets;
+import egoist.node.config.internal.ConfigSource;
 import egoist.node.identity.CertificateAuthority;
 import egoist.node.identity.CertificateFiles;
 import egoist.node.identity.Identity;
@@ -21,7 +25,9 @@ import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The certificate authority on this machine, together with the node of its overlay, if the machine has one. */
@@ -49,8 +55,7 @@ public final class LocalAuthority {
         if (trusted.stream()
                 .noneMatch(
                         one -> one.getPublicKey().equals(authority.certificate().getPublicKey()))) {
-            throw new UserError("the authority in " + directory + " is not in " + trustStore
-                    + ", so this node would refuse what it signs");
+            throw untrusted(directory, trustStore);
         }
     }
 
@@ -104,13 +109,25 @@ public final class LocalAuthority {
 
     /** Locks the authority's folder, and adds the certificates and revocation lists that the node has stored. */
     public AuthorityFolder open() throws IOException {
+        return open(authority, directory, config, trusted);
+    }
+
+    private static AuthorityFolder open(
+            CertificateAuthority authority, Path directory, NodeConfig config, List<X509Certificate> trusted)
+            throws IOException {
         List<X509Certificate> certificates = new ArrayList<>();
         List<RevocationList> lists = List.of();
-        if (hasNode()) {
+        Path trustStore = config.security().authority();
+        if (trustStore != null) {
             certificates.addAll(StoredMembers.certificates(config.dataDirectory()));
             certificates.addAll(RenewalIssuer.recorded(config.dataDirectory()));
-            if (own != null) {
-                certificates.add(own);
+            Optional.ofNullable(certificateOf(config)).ifPresent(certificates::add);
+            // A new authority learns from its predecessor who is a guest.
+            Path record = trustStore.resolveSibling("ca").resolve(AuthorityFolder.ISSUED);
+            if (Files.isReadable(record)) {
+                CertificateAuthority.readCertificates(record).stream()
+                        .filter(one -> one.getBasicConstraints() < 0)
+                        .forEach(certificates::add);
             }
             certificates.removeIf(one -> trusted.stream().noneMatch(issuer -> isSignedBy(one, issuer)));
             lists = RevocationStore.read(config.dataDirectory(), trusted);
@@ -121,6 +138,51 @@ public final class LocalAuthority {
             folder.shareOverlay();
         }
         return folder;
+    }
+
+    /**
+     * Opens an authority for the commands {@code ca}, which take no configuration. If {@code node.yaml} beside its
+     * folder describes a member of its overlay, that node's records count too, as in {@link #open()}.
+     *
+     * @throws UserError if that node no longer trusts the authority
+     */
+    public static AuthorityFolder openBesideNode(CertificateAuthority authority, Path directory, PrintWriter err)
+            throws IOException {
+        NodeConfig config = nodeBeside(directory, err);
+        Path trustStore = config == null ? null : config.security().authority();
+        if (config == null || trustStore == null || !config.overlay().equals(authority.overlay())) {
+            return AuthorityFolder.open(authority, directory, InstantSource.system());
+        }
+        X509Certificate own = authority.certificate();
+        List<X509Certificate> trusted = CertificateAuthority.readCertificates(trustStore);
+        if (trusted.stream().noneMatch(one -> isSignedBy(own, one))) {
+            // The operator may prepare the certificates of a successor before any node trusts it.
+            boolean successor = !directory.endsWith("ca")
+                    && trusted.stream().noneMatch(one -> one.getNotBefore().after(own.getNotBefore()));
+            if (!successor) {
+                throw untrusted(directory, trustStore);
+            }
+            err.println("note: nodes refuse this authority until its ca.crt is in their truststore; it is not in "
+                    + trustStore);
+        }
+        return open(authority, directory, config, trusted);
+    }
+
+    private static UserError untrusted(Path directory, @Nullable Path trustStore) {
+        return new UserError("the authority in " + directory + " is not in " + trustStore
+                + ", so this node would refuse what it signs");
+    }
+
+    private static @Nullable NodeConfig nodeBeside(Path directory, PrintWriter err) {
+        Path file = directory.toAbsolutePath().normalize().resolveSibling(ConfigSource.DEFAULT_FILE);
+        if (!Files.exists(file) || !NodeSetup.isConfigured(file)) {
+            return null;
+        }
+        Checked<NodeConfig> read = LocalNode.essential(file, NodeConfigReader.withoutPrograms(Map.of()));
+        if (!read.ok()) {
+            err.println("note: " + file + " cannot be used, so what only its node knows about removals is left out");
+        }
+        return read.value();
     }
 
     private static boolean isSignedBy(X509Certificate certificate, X509Certificate issuer) {

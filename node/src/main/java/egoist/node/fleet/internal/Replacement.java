@@ -3,6 +3,7 @@ package egoist.node.fleet.internal;
 import egoist.cli.UserError;
 import egoist.node.client.internal.Confirmations;
 import egoist.node.client.internal.RunningNode;
+import egoist.node.identity.CertificateAuthority;
 import egoist.node.identity.GlobalId;
 import egoist.node.identity.Identity;
 import egoist.node.identity.internal.AuthorityFolder;
@@ -33,7 +34,7 @@ public record Replacement(
     private static final Duration COURIER_WAIT = Duration.ofSeconds(10);
 
     /** Issues an identity for a name, and revokes the name's earlier certificates. */
-    public static Replacement issue(LocalAuthority local, String name, @Nullable Duration term)
+    public static Replacement issue(LocalAuthority local, String name, @Nullable Duration term, PrintWriter err)
             throws IOException, GeneralSecurityException {
         try (AuthorityFolder folder = local.open()) {
             if (local.isOwnName(name, folder)) {
@@ -43,12 +44,23 @@ public record Replacement(
             }
             List<GlobalId> former = folder.holders(name);
             RevocationList before = folder.list();
-            Identity identity = folder.replace(name, term);
+            Identity identity = folder.replace(name, term(folder, name, term, err));
             folder.publish();
             RevocationList list = folder.list();
             return new Replacement(
                     local, identity, former, list, list != null && !list.equals(before), folder.revoked());
         }
+    }
+
+    /** Returns the term of a name's new holder. Unless one is given, a guest stays a guest, for a year. */
+    public static @Nullable Duration term(
+            AuthorityFolder folder, String name, @Nullable Duration given, PrintWriter err) {
+        if (given != null || !folder.isGuest(name)) {
+            return given;
+        }
+        err.println("note: " + name + " is a guest, and stays one for a year. --days sets another term; for a permanent"
+                + " member, first run 'egoist node remove " + name + "'");
+        return CertificateAuthority.DEFAULT_VALIDITY;
     }
 
     /** Stores the list for this machine's node. */

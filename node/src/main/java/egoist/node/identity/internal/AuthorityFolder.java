@@ -25,6 +25,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -247,6 +248,9 @@ public final class AuthorityFolder implements Closeable {
 
     /** Creates a member that replaces all earlier holders of its name. If there may be any, signs a new list. */
     public Identity replace(String name, @Nullable Duration term) throws GeneralSecurityException, IOException {
+        if (hasExpired(authority.certificate())) {
+            authority.requireValid(clock.instant()); // before a list is signed
+        }
         Set<GlobalId> former = unrevoked(name);
         if (!isComplete() || !former.isEmpty()) {
             Revocation earlier = revocations.get(NameMatching.key(name));
@@ -267,7 +271,7 @@ public final class AuthorityFolder implements Closeable {
         issued.add(node.certificate());
         Identity renewed = authority.renew(
                 node,
-                start(node.name()),
+                renewalStart(node.name(), node.certificate().getPublicKey(), term),
                 end(term),
                 term == null && !isGuest(node.certificate().getPublicKey()));
         record(renewed.certificate());
@@ -291,7 +295,8 @@ public final class AuthorityFolder implements Closeable {
             throw new IllegalArgumentException("this is not the public key on record for " + name
                     + ". To give the name to another machine, run 'egoist node invite --for " + name + "'");
         }
-        X509Certificate renewed = authority.certify(key, holder, start(name), end(term), term == null && !isGuest(key));
+        X509Certificate renewed =
+                authority.certify(key, holder, renewalStart(name, key, term), end(term), term == null && !isGuest(key));
         requireUnrevoked(renewed);
         record(renewed);
         return renewed;
@@ -304,9 +309,38 @@ public final class AuthorityFolder implements Closeable {
                 .toList();
     }
 
-    private boolean isGuest(PublicKey key) {
-        List<X509Certificate> earlier = certificates(key);
-        return !earlier.isEmpty() && earlier.stream().noneMatch(CertificateAuthority::isRenewable);
+    private Optional<X509Certificate> latest(PublicKey key) {
+        return certificates(key).stream().max(CertificateAuthority.BY_ISSUE);
+    }
+
+    /** Returns whether the latest certificate for a key has a fixed term. */
+    boolean isGuest(PublicKey key) {
+        return latest(key).filter(one -> !CertificateAuthority.isRenewable(one)).isPresent();
+    }
+
+    /** Returns whether a name belongs to a guest, which may have expired but has not been removed. */
+    public boolean isGuest(String name) {
+        return certificates(name).stream()
+                .filter(one -> !isRevoked(one))
+                .max(CertificateAuthority.BY_ISSUE)
+                .filter(one -> isGuest(one.getPublicKey()))
+                .isPresent();
+    }
+
+    /** Returns the start of an operator's renewal, which outranks the key's earlier certificates by beginning later. */
+    private Instant renewalStart(String name, PublicKey key, @Nullable Duration term) throws IOException {
+        Instant start = start(name);
+        Instant next = latest(key)
+                .map(one -> later(start, one.getNotBefore().toInstant().plusSeconds(1)))
+                .orElse(start);
+        if (!next.isAfter(clock.instant())) {
+            return next;
+        }
+        if (term != null && !isGuest(key)) {
+            throw new IOException(name + " cannot become a guest before " + next
+                    + ", when its latest certificate begins; set this machine's clock, or remove the member");
+        }
+        return start;
     }
 
     private void requireUnrevoked(X509Certificate certificate) {
@@ -327,6 +361,7 @@ public final class AuthorityFolder implements Closeable {
 
     /** Returns the start of a new certificate's validity, which no revocation of its name reaches. */
     private Instant start(String name) throws IOException {
+        authority.requireValid(clock.instant());
         Instant start = clock.instant().minus(CertificateAuthority.BACKDATED);
         Revocation earlier = revocations.get(NameMatching.key(name));
         if (earlier != null && earlier.cutoff().isAfter(clock.instant())) {

@@ -16,6 +16,9 @@ import java.util.Optional;
 public record Expiry(X509Certificate certificate, Instant time) {
     private static final Duration WARNING = Duration.ofDays(30);
 
+    /** A permanent member's certificate has this much time left when its renewal is a week overdue. */
+    private static final Duration OVERDUE = Renewal.DUE.minusDays(7);
+
     public static Expiry of(Credentials credentials) {
         return new Expiry(credentials.identity().certificate(), credentials.expiry());
     }
@@ -32,7 +35,7 @@ public record Expiry(X509Certificate certificate, Instant time) {
                 : Optional.empty();
     }
 
-    /** Returns a warning from 30 days before the expiry. A renewal would have come long before. */
+    /** Returns a warning from 30 days before the expiry, or once a renewal is a week overdue. */
     public Optional<String> warning(Instant now) {
         boolean expired = now.isAfter(time);
         // Only the commands that join for a few seconds have a certificate for a few hours.
@@ -41,11 +44,14 @@ public record Expiry(X509Certificate certificate, Instant time) {
                                 certificate.getNotAfter().toInstant())
                         .toHours()
                 < 12;
-        if (!expired && (temporary || time.isAfter(now.plus(WARNING)))) {
+        boolean soon = !time.isAfter(now.plus(WARNING));
+        boolean overdue = CertificateAuthority.isRenewable(certificate)
+                && certificate.getNotAfter().toInstant().isBefore(now.plus(OVERDUE));
+        if (!expired && (temporary || !(soon || overdue))) {
             return Optional.empty();
         }
         String ends = (expired ? " expired at " : " expires at ") + time;
-        if (time.isBefore(certificate.getNotAfter().toInstant())) {
+        if (soon && time.isBefore(certificate.getNotAfter().toInstant())) {
             return Optional.of("the overlay's certificate authority" + ends
                     + "; replace it with a new one ('egoist node ca create')");
         }
@@ -53,7 +59,7 @@ public record Expiry(X509Certificate certificate, Instant time) {
         String why = expired
                 ? ""
                 : CertificateAuthority.isRenewable(certificate)
-                        ? " and has not been renewed, which needs a running node with the authority, and version 0.5 or later on both nodes"
+                        ? " and has not been renewed when it was due, which needs a running node with the authority, and version 0.5 or later on both nodes"
                         : " and is not renewed automatically, because it has a fixed term";
         return Optional.of("the certificate of " + name + ends + why
                 + "; to extend it, run 'egoist node ca renew --name " + name + "' where the authority is");

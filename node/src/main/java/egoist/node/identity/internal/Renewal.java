@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Renewal {
     /** A certificate is renewed after 90 of its 365 days, so that either machine may be off for nine months. */
-    private static final Duration DUE = Duration.ofDays(275);
+    static final Duration DUE = Duration.ofDays(275);
     /** A renewal that lasts longer than this was signed with a clock that is ahead. */
     private static final Duration MAX_VALIDITY = CertificateAuthority.DEFAULT_VALIDITY.plusDays(1);
 
@@ -35,7 +37,13 @@ public final class Renewal {
     private Instant attempted = Instant.EPOCH;
 
     @GuardedBy("this")
+    private Instant searched = Instant.EPOCH;
+
+    @GuardedBy("this")
     private @Nullable IOException failure;
+
+    @GuardedBy("this")
+    private @Nullable IOException searchFailure;
 
     /** @param dataDirectory null for a node that stores nothing, and so takes no part in renewal */
     public Renewal(Credentials credentials, String overlay, RevocationStore revocations, @Nullable Path dataDirectory) {
@@ -79,8 +87,11 @@ public final class Renewal {
      * @return the errors that currently keep this node from signing or recording renewals
      */
     public synchronized List<IOException> poll() {
-        if (issuer == null || !issuer.isPresent()) {
+        if (issuer == null) {
             return List.of();
+        }
+        if (!issuer.isPresent()) {
+            return issuer.inaccessible();
         }
         if (isDue() && Duration.between(attempted, credentials.now()).abs().compareTo(RETRY) >= 0) {
             attempted = credentials.now();
@@ -89,12 +100,18 @@ public final class Renewal {
                 accept(renewed);
             }
         }
+        X509Certificate own = credentials.identity().certificate();
+        if (hasOnlyExpired(own)
+                && Duration.between(searched, credentials.now()).abs().compareTo(RETRY) >= 0) {
+            searched = credentials.now();
+            successor(own, null).ifPresent(this::acceptSuccessor);
+        }
         try {
             issuer.save();
         } catch (IOException e) {
             return List.of(e);
         }
-        return failure == null ? List.of() : List.of(failure);
+        return Stream.of(failure, searchFailure).filter(Objects::nonNull).toList();
     }
 
     /** Returns the renewal of another member's certificate, or null if that member is not admitted, not due, or a guest. */
@@ -122,6 +139,49 @@ public final class Renewal {
             credentials.renew(renewed);
         }
         return valid;
+    }
+
+    /**
+     * Returns a valid certificate that the authority on this machine has on record for the key of an expired one. Nothing
+     * is signed, so this admits nobody whom the authority had not admitted.
+     *
+     * @param expired a certificate that {@link #hasOnlyExpired}
+     * @param seen the certificate in this node's record of that member, which a restored authority may lack
+     */
+    public synchronized Optional<X509Certificate> successor(X509Certificate expired, @Nullable X509Certificate seen) {
+        if (issuer == null || !issuer.isPresent()) {
+            return Optional.empty();
+        }
+        searchFailure = null;
+        try {
+            return issuer.current(seen == null ? List.of(expired) : List.of(expired, seen)).stream()
+                    .filter(one -> succeeds(one, expired))
+                    .max(CertificateAuthority.BY_ISSUE);
+        } catch (IOException e) {
+            searchFailure = e;
+            return Optional.empty();
+        }
+    }
+
+    /** Returns whether a certificate is a member's, apart from its expiry. */
+    public boolean hasOnlyExpired(X509Certificate certificate) {
+        return credentials.trust(overlay).hasOnlyExpired(certificate);
+    }
+
+    /** Returns whether a certificate is valid, and a later one for the same key. */
+    public boolean succeeds(X509Certificate later, X509Certificate old) {
+        return later.getPublicKey().equals(old.getPublicKey())
+                && CertificateAuthority.BY_ISSUE.compare(later, old) > 0
+                && (endsWithin(later, MAX_VALIDITY) || !CertificateAuthority.isRenewable(later))
+                && revocations.revocationOf(later) == null
+                && isTrusted(later);
+    }
+
+    /** Puts a certificate into effect if it {@linkplain #succeeds succeeds} this node's own. */
+    public synchronized void acceptSuccessor(X509Certificate later) {
+        if (isEnabled() && succeeds(later, credentials.identity().certificate())) {
+            credentials.renew(later);
+        }
     }
 
     private boolean renews(X509Certificate renewed, X509Certificate old) {

@@ -5,13 +5,14 @@ import egoist.node.identity.CertificateAuthority;
 import egoist.node.identity.CertificateFiles;
 import egoist.node.identity.Identity;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -70,6 +71,13 @@ public final class RenewalIssuer {
         return present;
     }
 
+    /** Returns the error if this account is kept from finding out whether the authority is in its folder. */
+    List<IOException> inaccessible() {
+        return Files.isDirectory(folder) && !Files.isExecutable(folder)
+                ? List.of(new AccessDeniedException(folder.toString()))
+                : List.of();
+    }
+
     /**
      * Returns a renewal, or null if the authority did not issue the certificate, has revoked it, or has since given its
      * key a fixed term.
@@ -79,14 +87,15 @@ public final class RenewalIssuer {
     @Nullable
     X509Certificate renew(X509Certificate old, Predicate<X509Certificate> reusable)
             throws IOException, GeneralSecurityException {
-        CertificateAuthority signer = authority;
-        if (signer == null || !signer.hasIssued(old)) {
-            signer = CertificateAuthority.load(
-                    folder.resolve("ca.p12"), CertificateFiles.password(folder.resolve("ca.password")));
-            authority = signer;
-        }
-        if (!signer.hasIssued(old) || !isPermanent(old, signer)) {
+        CertificateAuthority signer = signer(old);
+        if (!signer.hasIssued(old)) {
             return null;
+        }
+        signer.requireValid(clock.instant());
+        try (AuthorityFolder records = records(signer, List.of(old))) {
+            if (records.isRevoked(old) || records.isGuest(old.getPublicKey())) {
+                return null;
+            }
         }
         for (X509Certificate earlier : all()) {
             if (reusable.test(earlier) && signer.hasIssued(earlier)) {
@@ -103,12 +112,37 @@ public final class RenewalIssuer {
         return renewed;
     }
 
-    private boolean isPermanent(X509Certificate old, CertificateAuthority signer) throws IOException {
-        try (AuthorityFolder records = AuthorityFolder.view(signer, folder, clock)) {
-            X509Certificate latest = Stream.concat(Stream.of(old), records.certificates(old.getPublicKey()).stream())
-                    .max(Comparator.comparing(X509Certificate::getNotBefore))
-                    .orElseThrow();
-            return !records.isRevoked(old) && CertificateAuthority.isRenewable(latest);
+    /** Returns the authority, which is loaded again if it may have been replaced by the issuer of a certificate. */
+    private CertificateAuthority signer(X509Certificate certificate) throws IOException {
+        CertificateAuthority signer = authority;
+        if (signer == null || !signer.hasIssued(certificate)) {
+            signer = CertificateAuthority.load(
+                    folder.resolve("ca.p12"), CertificateFiles.password(folder.resolve("ca.password")));
+            authority = signer;
+        }
+        return signer;
+    }
+
+    private AuthorityFolder records(CertificateAuthority signer, List<X509Certificate> known) throws IOException {
+        AuthorityFolder records = AuthorityFolder.view(signer, folder, clock);
+        records.learn(known, List.of());
+        return records;
+    }
+
+    /**
+     * Returns the unrevoked certificates on record that stem from the operator's latest decision about a key. An older
+     * one may last longer, but would undo a later fixed term.
+     *
+     * @param known the first is a certificate for the key; all are verified
+     */
+    List<X509Certificate> current(List<X509Certificate> known) throws IOException {
+        try (AuthorityFolder records = records(signer(known.get(0)), known)) {
+            records.learn(all(), List.of());
+            List<X509Certificate> ofKey = records.certificates(known.get(0).getPublicKey());
+            X509Certificate latest = Collections.max(ofKey, CertificateAuthority.BY_ISSUE);
+            return ofKey.stream()
+                    .filter(one -> one.getNotBefore().compareTo(latest.getNotBefore()) == 0 && !records.isRevoked(one))
+                    .toList();
         }
     }
 

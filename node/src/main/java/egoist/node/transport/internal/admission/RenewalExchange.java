@@ -3,6 +3,7 @@ package egoist.node.transport.internal.admission;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
+import egoist.node.identity.Identity;
 import egoist.node.identity.internal.Renewal;
 import egoist.node.transport.internal.TokenBucket;
 import egoist.node.transport.internal.frame.FrameLink;
@@ -17,11 +18,14 @@ import egoist.node.wire.LinkEnvelope;
 import egoist.node.wire.NodeRecord;
 import egoist.protocol.message.IdMap;
 import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +33,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Carries requests for a new certificate to the nodes that have an authority, and the answers back. Two hidden nodes
  * may be unable to connect, so a request also goes through a neighbour. That neighbour needs no trust: the issuer renews
- * only the certificate in a member's record, and the result is useless without the member's key. Thread-safe.
+ * only the certificate in a member's record, and the result is useless without the member's key.
+ *
+ * <p>An expired member has no connections. Any node that refuses it asks the issuers on its behalf, and hands it the answer
+ * with the next refusal. Thread-safe.
  */
 public final class RenewalExchange {
     private static final long FIRST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -38,6 +45,8 @@ public final class RenewalExchange {
     private static final double PER_SECOND = 5;
 
     private static final double BURST = 50;
+    /** Longer than the pause between an expired member's attempts. */
+    private static final long KEEP_NANOS = TimeUnit.MINUTES.toNanos(2);
 
     private final Directory directory;
     private final Renewal renewal;
@@ -45,9 +54,15 @@ public final class RenewalExchange {
     private final BiConsumer<Integer, Outgoing> sender;
     private final LongSupplier nanoClock;
     private final TokenBucket answers;
+    private final AtomicInteger turns = new AtomicInteger();
 
     @GuardedBy("this")
     private final Map<GlobalId, Request> requests = new HashMap<>();
+
+    /** The expired certificates about which this node has asked. The limit on requests bounds their number. */
+    private final Map<X509Certificate, Inquiry> inquiries = new ConcurrentHashMap<>();
+
+    private record Inquiry(long sentNanos, @Nullable X509Certificate answer) {}
 
     /** The last request to an issuer, which had the record with that time stamp. */
     private record Request(long issuedMicros, long sentNanos, long pauseNanos, int attempt) {}
@@ -69,6 +84,7 @@ public final class RenewalExchange {
 
     /** Asks each issuer, with growing pauses, while this node's certificate is due. Called once a second. */
     public synchronized void poll() {
+        inquiries.values().removeIf(inquiry -> nanoClock.getAsLong() - inquiry.sentNanos > KEEP_NANOS);
         if (!renewal.isDue()) {
             requests.clear();
             return;
@@ -84,18 +100,49 @@ public final class RenewalExchange {
                 requests.put(
                         node.id(),
                         new Request(node.issuedMicros(), now, Math.min(MAX_PAUSE_NANOS, 2 * pause), attempt));
-                request(node.id(), attempt);
+                request(message(node.id()), node.id(), attempt);
             }
         }
     }
 
-    private void request(GlobalId issuer, int attempt) {
-        Outgoing request = frame(issuer, ByteString.EMPTY);
+    /** Returns a valid certificate for an expired member that has proved its key, or asks the issuers for one. */
+    public Optional<X509Certificate> successor(X509Certificate expired) {
+        if (!renewal.isEnabled() || !answers.tryTake(1)) {
+            return Optional.empty();
+        }
+        Optional<X509Certificate> found = onRecord(expired)
+                .or(() -> Optional.ofNullable(inquiries.remove(expired))
+                        .map(Inquiry::answer)
+                        .filter(answer -> renewal.succeeds(answer, expired)));
+        if (found.isEmpty()) {
+            inquiries.put(expired, new Inquiry(nanoClock.getAsLong(), null));
+            for (KnownNode node : directory.others()) {
+                if (node.renewalRole() == NodeRecord.RenewalRole.ISSUER) {
+                    request(
+                            message(node.id()).setExpired(NodeRecords.encoded(expired)),
+                            node.id(),
+                            turns.getAndIncrement());
+                }
+            }
+        }
+        return found;
+    }
+
+    private Optional<X509Certificate> onRecord(X509Certificate expired) {
+        return renewal.successor(
+                expired,
+                Optional.ofNullable(directory.record(Identity.idIn(expired)))
+                        .flatMap(KnownNode::certificate)
+                        .orElse(null));
+    }
+
+    private void request(CertificateRenewal.Builder message, GlobalId issuer, int attempt) {
+        Outgoing request = frame(message.build());
         int local = directory.local(issuer);
         List<? extends FrameLink> neighbours =
                 links.links().stream().filter(link -> takesPart(link.node())).toList();
         if (links.link(local) == null && !neighbours.isEmpty()) {
-            neighbours.get(attempt % neighbours.size()).send(request);
+            neighbours.get(Math.floorMod(attempt, neighbours.size())).send(request);
         }
         sender.accept(local, request);
     }
@@ -115,13 +162,30 @@ public final class RenewalExchange {
         if (!to.equals(directory.self().id())) {
             if (from.equals(link.node().id())
                     && takesPart(directory.record(to))
-                    && message.getSerializedSize() <= NodeRecords.MAX_RECORD) {
+                    && message.getSerializedSize() <= 2 * NodeRecords.MAX_RECORD) {
                 sender.accept(directory.local(to), frame(message));
             }
+        } else if (!message.getExpired().isEmpty()) {
+            receivedInquiry(link, from, message);
         } else if (!message.getCertificate().isEmpty()) {
             renewal.accept(NodeRecords.certificate(message.getCertificate()));
         } else if (answers.tryTake(1)) {
             answer(link, from);
+        }
+    }
+
+    private void receivedInquiry(FrameLink link, GlobalId from, CertificateRenewal message)
+            throws CertificateException {
+        X509Certificate expired = NodeRecords.certificate(message.getExpired());
+        if (!message.getCertificate().isEmpty()) {
+            X509Certificate answer = NodeRecords.certificate(message.getCertificate());
+            inquiries.computeIfPresent(expired, (same, inquiry) -> new Inquiry(inquiry.sentNanos, answer));
+        } else if (answers.tryTake(1) && renewal.hasOnlyExpired(expired)) {
+            onRecord(expired)
+                    .ifPresent(found -> link.send(frame(message(from)
+                            .setExpired(message.getExpired())
+                            .setCertificate(NodeRecords.encoded(found))
+                            .build())));
         }
     }
 
@@ -130,7 +194,9 @@ public final class RenewalExchange {
                 .flatMap(KnownNode::certificate)
                 .map(renewal::issue)
                 .ifPresentOrElse(
-                        renewed -> link.send(frame(member, NodeRecords.encoded(renewed))),
+                        renewed -> link.send(frame(message(member)
+                                .setCertificate(NodeRecords.encoded(renewed))
+                                .build())),
                         // The member's record may be missing or outdated here.
                         () -> link.send(LinkFrames.request(List.of(member))));
     }
@@ -142,12 +208,10 @@ public final class RenewalExchange {
         return GlobalId.of(bytes.toByteArray());
     }
 
-    private Outgoing frame(GlobalId to, ByteString certificate) {
-        return frame(CertificateRenewal.newBuilder()
+    private CertificateRenewal.Builder message(GlobalId to) {
+        return CertificateRenewal.newBuilder()
                 .setFrom(ByteString.copyFrom(directory.self().id().bytes()))
-                .setTo(ByteString.copyFrom(to.bytes()))
-                .setCertificate(certificate)
-                .build());
+                .setTo(ByteString.copyFrom(to.bytes()));
     }
 
     private static Outgoing frame(CertificateRenewal message) {

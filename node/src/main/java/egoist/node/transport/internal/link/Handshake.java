@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import egoist.node.identity.Credentials;
 import egoist.node.identity.GlobalId;
+import egoist.node.identity.Identity;
 import egoist.node.identity.Signing;
 import egoist.node.transport.internal.frame.Frames;
 import egoist.node.transport.internal.member.KnownNode;
@@ -22,11 +23,14 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +38,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The handshake that starts every connection: mutually authenticated TLS 1.3, then a hello in each direction. With
  * admission by overlay key, each end also sends a proof that is bound to both TLS keys, so that a third party cannot
- * relay it.
+ * relay it. A member whose certificate has expired finishes TLS, but then gets only a refusal, which may hold a valid
+ * certificate for the key that it has proved.
  */
 public final class Handshake {
     /** The protocol version, which is also the oldest one supported. */
@@ -45,23 +50,33 @@ public final class Handshake {
     private static final int MAX_REFUSAL = 200;
     private static final int LINGER_MILLIS = 1000;
     private static final int CHALLENGE_BYTES = 32;
+    /** How the refusal of an expired member begins. */
+    private static final String EXPIRED = "the certificate of ";
 
     private final LinkContext context;
     private final SSLSocket socket;
     private final boolean dialled;
     private final boolean tunnelled;
     private final HelloClocks clocks;
+    private final Function<X509Certificate, Optional<X509Certificate>> successors;
 
     public Handshake(LinkContext context, SSLSocket socket, boolean dialled) {
-        this(context, socket, dialled, false);
+        this(context, socket, dialled, false, expired -> Optional.empty());
     }
 
     /**
      * Creates one end of a handshake.
      *
      * @param tunnelled whether the connection passes an HTTP proxy, whose address both ends then see
+     * @param successors finds a valid certificate for the key in an expired one
      */
-    public Handshake(LinkContext context, SSLSocket socket, boolean dialled, boolean tunnelled) {
+    public Handshake(
+            LinkContext context,
+            SSLSocket socket,
+            boolean dialled,
+            boolean tunnelled,
+            Function<X509Certificate, Optional<X509Certificate>> successors) {
+        this.successors = successors;
         this.tunnelled = tunnelled;
         this.clocks =
                 new HelloClocks(context.clock(), context.settings().limits().clockSkew());
@@ -115,7 +130,10 @@ public final class Handshake {
             String who = name.isEmpty() ? called : name;
             String why = switch (reason) {
                 case OVERLAY -> "it belongs to another overlay";
-                case ADMISSION -> "another overlay key or authority (" + getMessage() + ")";
+                case ADMISSION ->
+                    String.valueOf(getMessage()).startsWith(EXPIRED)
+                            ? String.valueOf(getMessage())
+                            : "another overlay key or authority (" + getMessage() + ")";
                 case DUPLICATE_ID -> "another node runs with this node's key";
                 default -> String.valueOf(getMessage());
             };
@@ -153,6 +171,9 @@ public final class Handshake {
         }
         OutputStream out = socket.getOutputStream();
         InputStream in = socket.getInputStream();
+        if (context.verifier().renewal().hasOnlyExpired(certificate(socket))) {
+            throw refuseExpired(certificate(socket), in, out);
+        }
         byte[] challenge = new byte[CHALLENGE_BYTES];
         new SecureRandom().nextBytes(challenge);
         send(out, LinkEnvelope.newBuilder().setHello(hello(challenge)).build());
@@ -180,6 +201,27 @@ public final class Handshake {
             context.directory().versions().greeted(node, hello);
         }
         return new Other(node, hello.getBootNonce(), aheadMillis, crossesNat(hello));
+    }
+
+    private IOException refuseExpired(X509Certificate expired, InputStream in, OutputStream out) throws IOException {
+        Optional<X509Certificate> successor = successors.apply(expired);
+        String text = EXPIRED + Identity.nameIn(expired) + " expired at "
+                + expired.getNotAfter().toInstant()
+                + (successor.isPresent() ? ", and it was sent the valid one that the authority has on record" : "");
+        Refused refused = new Refused(Reject.Reason.ADMISSION, text, false);
+        Reject.Builder reject = reject(refused).toBuilder();
+        successor.map(NodeRecords::encoded).ifPresent(reject::setCertificate);
+        send(out, LinkEnvelope.newBuilder().setReject(reject).build());
+        awaitClose(in, refused);
+        return new IOException(text, new CertificateExpiredException(text));
+    }
+
+    private void acceptSuccessor(ByteString der) throws IOException {
+        try {
+            context.verifier().renewal().acceptSuccessor(NodeRecords.certificate(der));
+        } catch (CertificateException e) {
+            throw new Frames.BadFrame("a refusal with a malformed certificate");
+        }
     }
 
     /**
@@ -349,6 +391,9 @@ public final class Handshake {
             throw new Frames.BadFrame("a malformed hello");
         }
         if (envelope.hasReject()) {
+            if (!envelope.getReject().getCertificate().isEmpty()) {
+                acceptSuccessor(envelope.getReject().getCertificate());
+            }
             Reject.Reason reason = envelope.getReject().getReason();
             boolean known = reason != Reject.Reason.UNRECOGNIZED;
             throw new Refused(known ? reason : Reject.Reason.REASON_UNSPECIFIED, text(envelope.getReject()), true);

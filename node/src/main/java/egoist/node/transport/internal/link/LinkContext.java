@@ -143,7 +143,7 @@ public record LinkContext(
     /** Returns the TLS context with the current certificates. */
     public SSLContext tls() throws IOException {
         try {
-            return settings.credentials().tls(settings.overlay());
+            return settings.credentials().tlsHearingExpired(settings.overlay());
         } catch (GeneralSecurityException e) {
             throw new IOException("the credentials cannot be used: " + e.getMessage(), e);
         }
