@@ -71,7 +71,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: the certificate ends in less than thirty days"
       - alert: EgoistProblem
-        expr: egoist_problems > 0
+        expr: egoist_problems{cause!="rule"} > 0 # a rule may name a member that has yet to join
         for: 5m
         annotations:
           summary: "{{ $labels.instance }} has a {{ $labels.cause }} problem; see 'egoist node status'"

@@ -9,6 +9,7 @@ import egoist.node.view.NodeListener;
 import egoist.node.view.NodeProblem;
 import egoist.node.view.StreamAccess;
 import egoist.node.view.internal.Problems;
+import egoist.node.view.internal.RepeatedWarnings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ final class Announcer implements Reporter {
     private final CopyOnWriteArrayList<NodeListener> listeners = new CopyOnWriteArrayList<>();
 
     private final Problems problems = new Problems(this::happened);
+    private final RepeatedWarnings repeated = new RepeatedWarnings(System::nanoTime);
 
     void add(NodeListener listener) {
         listeners.add(listener);
@@ -32,6 +34,10 @@ final class Announcer implements Reporter {
     @Override
     public void problems(String source, List<NodeProblem> current) {
         problems.update(source, current);
+    }
+
+    List<NodeProblem> repeatedWarnings() {
+        return repeated.current();
     }
 
     Problems problems() {
@@ -45,6 +51,7 @@ final class Announcer implements Reporter {
 
     @Override
     public void happened(NodeEvent event) {
+        repeated.happened(event);
         listeners.forEach(listener -> listener.happened(event));
     }
 

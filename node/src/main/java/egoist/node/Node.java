@@ -24,6 +24,7 @@ import egoist.node.view.LinkHealth;
 import egoist.node.view.LocalHealth;
 import egoist.node.view.Measurements;
 import egoist.node.view.Member;
+import egoist.node.view.Namesakes;
 import egoist.node.view.NodeEvent;
 import egoist.node.view.NodeListener;
 import egoist.node.view.NodeProblem;
@@ -457,6 +458,8 @@ public final class Node implements NodeView, AutoCloseable {
     @Override
     public List<NodeProblem> problems() {
         List<NodeProblem> problems = new ArrayList<>(announcer.problems().current());
+        problems.addAll(announcer.repeatedWarnings());
+        Namesakes.among(members()).forEach(text -> problems.add(NodeProblem.warning(NodeProblem.Cause.IDENTITY, text)));
         String policy = policyWarning();
         if (!policy.isEmpty()) {
             problems.add(NodeProblem.warning(NodeProblem.Cause.POLICY, policy));

@@ -5,27 +5,24 @@ import egoist.node.stream.rule.TopicRules;
 import egoist.node.stream.rule.internal.RuleWarnings;
 import egoist.node.transport.Reporter;
 import egoist.node.view.Member;
-import egoist.node.view.NodeEvent;
+import egoist.node.view.NodeProblem;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Reports each warning about the operator's link and stream rules only once. A warning is reported again only if its
- * cause disappears and later returns.
- */
+/** Reports the warnings about the operator's link, stream and topic rules as problems. */
 final class RuleWatch {
     private final Reporter reporter;
-    private List<String> reported = List.of();
 
     RuleWatch(Reporter reporter) {
         this.reporter = reporter;
     }
 
-    synchronized void update(List<String> warnings) {
-        warnings.stream()
-                .filter(text -> !reported.contains(text))
-                .forEach(text -> reporter.happened(new NodeEvent(NodeEvent.Kind.WARNING, "", "rule", text)));
-        reported = List.copyOf(warnings);
+    void update(List<String> warnings) {
+        reporter.problems(
+                "rules",
+                warnings.stream()
+                        .map(text -> NodeProblem.warning(NodeProblem.Cause.RULE, text))
+                        .toList());
     }
 
     /** Returns the current warnings, and reports the new ones. */

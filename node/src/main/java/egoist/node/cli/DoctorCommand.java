@@ -2,10 +2,14 @@ package egoist.node.cli;
 
 import egoist.cli.Columns;
 import egoist.cli.ExitCodes;
+import egoist.cli.UserError;
+import egoist.node.client.internal.LocalNode;
+import egoist.node.client.internal.RunningNode;
 import egoist.node.config.NodeConfig;
 import egoist.node.doctor.internal.Examination;
 import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -53,7 +57,7 @@ public final class DoctorCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        NodeConfig config = options.config();
+        NodeConfig config = config();
         List<Examination.Finding> findings = new Examination(config, ClientOptions.timeout(timeoutSeconds)).findings();
         PrintWriter out = spec.commandLine().getOut();
         if (format == Reading.Layout.JSON) {
@@ -66,6 +70,23 @@ public final class DoctorCommand implements Callable<Integer> {
         out.flush();
         boolean failed = findings.stream().anyMatch(finding -> finding.verdict() == Examination.Verdict.FAILED);
         return failed ? ExitCodes.ERROR : ExitCodes.OK;
+    }
+
+    /** Returns the configuration. If it is invalid, says what that means for a node that is running. */
+    private NodeConfig config() {
+        try {
+            return options.config();
+        } catch (UserError e) {
+            Path file = options.source();
+            NodeConfig essential = file == null
+                    ? null
+                    : LocalNode.essential(file, options.reader()).value();
+            if (essential != null) {
+                RunningNode.problems(essential)
+                        .forEach(text -> spec.commandLine().getErr().println("the running node reports: " + text));
+            }
+            throw e;
+        }
     }
 
     private static ObjectNode json(List<Examination.Finding> findings) {

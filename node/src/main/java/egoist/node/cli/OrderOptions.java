@@ -12,6 +12,10 @@ final class OrderOptions {
     @Mixin
     private TokenOption token;
 
+    ClientOptions node() {
+        return node;
+    }
+
     /** Fetches a document from the same node. */
     JsonNode get(String path) {
         return node.client().get(path);

@@ -3,7 +3,9 @@ package egoist.node.cli;
 import egoist.cli.ExitCodes;
 import egoist.node.client.internal.ApiClient;
 import egoist.protocol.annotation.Internal;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,11 +48,30 @@ public final class ReloadCommand implements Callable<Integer> {
     private String logLevel;
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException, InterruptedException {
+        Optional<Long> process = logLevel.isEmpty() ? order.node().processWithoutApi() : Optional.empty();
+        if (process.isPresent()) {
+            return signal(process.get());
+        }
         String page = logLevel.isEmpty() ? "/v1/reload" : "/v1/loglevel?level=" + ApiClient.encoded(logLevel);
         JsonNode outcome = order.post(page);
         PrintWriter out = spec.commandLine().getOut();
         outcome.path("lines").forEach(line -> out.println(line.asString()));
+        return ExitCodes.OK;
+    }
+
+    /** Without an API the node cannot answer, so this command reads the file itself to find out whether it is refused. */
+    private int signal(long pid) throws IOException, InterruptedException {
+        // Java cannot send this signal, and minimal systems have only the shell's own kill.
+        if (new ProcessBuilder("/bin/sh", "-c", "kill -HUP " + pid)
+                        .inheritIO()
+                        .start()
+                        .waitFor()
+                != 0) {
+            return ExitCodes.ERROR;
+        }
+        order.node().checkFile();
+        spec.commandLine().getOut().println("the node has no API, so it was sent SIGHUP; its log shows the changes");
         return ExitCodes.OK;
     }
 }

@@ -142,16 +142,16 @@ public final class StatusCommand extends Reading {
                 && !status.path("policyWarning").asString("").isEmpty()) {
             line(out, "warning", status.path("policyWarning").asString());
         }
-        Stream.concat(
-                        status.path("problems").valueStream().map(problem -> problem.path("text")),
-                        status.path("accessWarnings").valueStream())
-                .map(JsonNode::asString)
+        Stream.of(
+                        status.path("problems")
+                                .valueStream()
+                                .map(problem -> problem.path("text").asString()),
+                        status.path("accessWarnings").valueStream().map(JsonNode::asString),
+                        ReachNotes.warnings(status).stream(),
+                        status.path("namesakes").valueStream().map(JsonNode::asString))
+                .flatMap(warnings -> warnings)
                 .distinct()
                 .forEach(warning -> line(out, "warning", warning));
-        ReachNotes.warnings(status).forEach(warning -> line(out, "warning", warning));
-        for (JsonNode namesakes : status.path("namesakes")) {
-            line(out, "warning", namesakes.asString());
-        }
         if (status.path("insecure").asBoolean()) {
             line(out, "warning", "any node can join this overlay, because it uses neither certificates nor a key");
         }

@@ -48,6 +48,7 @@ public final class StatusServer implements AutoCloseable {
     private final NodeMetrics metrics;
     private final LastPicture overlay;
     private final PathHistory paths = new PathHistory();
+    private volatile boolean outdated;
 
     private StatusServer(
             HttpServer server, NodeView view, About about, Token token, HostNames hosts, TopicRoutes.Limits limits) {
@@ -134,6 +135,11 @@ public final class StatusServer implements AutoCloseable {
         return server.getAddress().getPort();
     }
 
+    /** Returns whether the latest update of the metrics has failed. */
+    public boolean isOutdated() {
+        return outdated;
+    }
+
     /** Shows on the live map how one message spread. */
     public void showSpread(List<MessageHop> hops) {
         messages.showSpread(hops);
@@ -148,7 +154,9 @@ public final class StatusServer implements AutoCloseable {
             watch.look(now);
             paths.look(now, nowMillis);
             metrics.look(nowMillis);
+            outdated = false;
         } catch (RuntimeException | Error e) { // an uncaught exception would cancel the periodic updates
+            outdated = true;
             LOG.warn("the metrics of the overlay could not be updated", e);
         }
     }

@@ -18,6 +18,7 @@ import egoist.node.transport.Leg;
 import egoist.node.transport.LegRefused;
 import egoist.node.transport.Legs;
 import egoist.node.view.Carried;
+import egoist.node.view.NodeProblem;
 import egoist.node.view.RouteTestPlan;
 import egoist.node.view.RouteTestResult;
 import egoist.protocol.annotation.Internal;
@@ -142,11 +143,13 @@ public final class Streams implements AutoCloseable {
         inbound.enforceRules();
         relay.lookAfter();
         startOrStop();
-        if (rules.limits().streams() > registry.maxStreams() && !rules.isEmpty()) {
-            String text = "the heap holds only " + registry.maxStreams() + " of the "
-                    + rules.limits().streams() + " streams that limits.streams allows; raise -Xmx by 128 KiB for each";
-            ground.warn("", "stream-memory", text);
-        }
+        boolean cramped = rules.limits().streams() > registry.maxStreams() && !rules.isEmpty();
+        String text = "the heap holds only " + registry.maxStreams() + " of the "
+                + rules.limits().streams() + " streams that limits.streams allows; raise -Xmx by 128 KiB for each";
+        ground.reporter()
+                .problems(
+                        "stream-memory",
+                        cramped ? List.of(NodeProblem.warning(NodeProblem.Cause.RESOURCES, text)) : List.of());
         return listen(rules);
     }
 

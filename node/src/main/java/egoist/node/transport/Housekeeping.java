@@ -9,6 +9,7 @@ import egoist.node.transport.internal.probe.ProbeSocket;
 import egoist.node.view.NodeProblem;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -60,12 +61,14 @@ final class Housekeeping {
         Thread.sleep(HOUSEKEEPING_MILLIS);
         if (rounds++ % ROUNDS_BETWEEN_SAVES == 0) {
             Path cache = context.settings().dataDirectory().resolve(LinkContext.CACHE);
+            List<NodeProblem> failures = new ArrayList<>();
             // Under a wrong clock all certificates are invalid, but the members' addresses will be needed again.
             if (!context.directory().others().isEmpty()
                     || context.settings().credentials().authorities().isEmpty()) {
-                attempt(() -> context.directory().save(cache));
+                attempt(() -> context.directory().save(cache)).ifPresent(failures::add);
             }
-            attempt(() -> storedReach.save(context.directory().self().reach()));
+            attempt(() -> storedReach.save(context.directory().self().reach())).ifPresent(failures::add);
+            context.reporter().problems("members", failures);
             probes.followAddresses();
         }
         List<String> unusable = secrets.poll(false).problems();
@@ -86,8 +89,11 @@ final class Housekeeping {
     }
 
     /** Runs a file operation and reports its failure, so that one unusable file does not stop the remaining work. */
-    private void attempt(FileWork work) {
-        failureOf(work).ifPresent(problem -> context.refuse("", LinkContext.FILE, problem));
+    private Optional<NodeProblem> attempt(FileWork work) {
+        Optional<String> failure = failureOf(work);
+        failure.ifPresent(text -> context.refuse("", LinkContext.FILE, text));
+        return failure.map(
+                text -> NodeProblem.warning(NodeProblem.Cause.DISK, "cannot save the known members: " + text));
     }
 
     /** Runs a file operation. A node that stops interrupts it, which says nothing about the file. */

@@ -10,9 +10,11 @@ import egoist.node.transport.internal.member.KnownNode;
 import egoist.node.transport.internal.member.Sightings;
 import egoist.node.transport.internal.peer.OwnRecord;
 import egoist.node.view.NodeEvent;
+import egoist.node.view.NodeProblem;
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.forwarding.internal.MemberProfile;
 import java.io.IOException;
+import java.util.List;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
@@ -201,6 +203,11 @@ public final class MessageLinks {
 
     public void warn(String peer, String reason, String text) {
         context.reporter().happened(new NodeEvent(NodeEvent.Kind.WARNING, peer, reason, text));
+    }
+
+    /** Replaces the current problems of one source; an empty list ends them. */
+    public void problems(String source, List<NodeProblem> current) {
+        context.reporter().problems(source, current);
     }
 
     public GlobalId self() {

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -117,8 +118,20 @@ final class Surroundings {
                 && links.refusals().stream()
                         .anyMatch(refusal -> refusal.reason().endsWith("clock-skew"));
         String text = "the clocks of this machine and of the members that answer differ too much: set the wrong one";
+        // A connection does not show a later correction of the other clock, so one member alone proves nothing.
+        LongSummaryStatistics ahead = links.health().stream()
+                .mapToLong(link -> link.clockAheadMillis() / 1000)
+                .summaryStatistics();
+        boolean apart = ahead.getCount() > 1
+                && (ahead.getMin() > LinkTransport.SKEW_SECONDS || ahead.getMax() < -LinkTransport.SKEW_SECONDS);
+        if (apart) {
+            text = "this machine's clock is more than a minute " + (ahead.getMin() > 0 ? "behind" : "ahead of")
+                    + " those of all connected members";
+        }
         context.reporter()
-                .problems("skew", refused ? List.of(NodeProblem.warning(NodeProblem.Cause.CLOCK, text)) : List.of());
+                .problems(
+                        "skew",
+                        refused || apart ? List.of(NodeProblem.warning(NodeProblem.Cause.CLOCK, text)) : List.of());
     }
 
     private void happened(NodeEvent.Kind kind, String text) {

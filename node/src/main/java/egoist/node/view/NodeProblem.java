@@ -12,7 +12,7 @@ import java.util.Locale;
 public record NodeProblem(Cause cause, String text, boolean blocking) {
     /** The kinds of problems. Later versions may add more. */
     public enum Cause {
-        /** This node's certificate expires soon, has expired or was revoked. */
+        /** This node's certificate is overdue for renewal, expires soon, has expired or was revoked. */
         CERTIFICATE,
         /** The machine's clock is wrong, or was wrong in an earlier run. */
         CLOCK,
@@ -23,7 +23,17 @@ public record NodeProblem(Cause cause, String text, boolean blocking) {
         /** A port cannot be opened. */
         PORT,
         /** A file with keys, certificates or revocations cannot be used. */
-        SECRETS;
+        SECRETS,
+        /** The configuration file is not in effect, because it is invalid or needs a restart. */
+        CONFIGURATION,
+        /** Two machines run with the same key or the same name. */
+        IDENTITY,
+        /** A part of the node keeps failing. */
+        INTERNAL,
+        /** The node lacks memory, threads or file descriptors. */
+        RESOURCES,
+        /** A rule has no effect, or may refer to another member than intended. */
+        RULE;
 
         /** Returns the name that users see, such as {@code disk}. */
         public String label() {

@@ -47,7 +47,7 @@ public final class RunningNode {
         }
     }
 
-    /** Returns the current problems of the running node; none if it has not published its API's address. */
+    /** Returns the running node's problems, except those of rules, which commands note themselves; none if it has not published its API's address. */
     public static List<String> problems(NodeConfig config) {
         RunningNode node = NodePresence.apiAddress(config.dataDirectory()).isPresent() ? of(config, TIMEOUT) : null;
         return node == null
@@ -55,6 +55,7 @@ public final class RunningNode {
                 : node.status
                         .path("problems")
                         .valueStream()
+                        .filter(problem -> !problem.path("cause").asString("").equals("rule"))
                         .map(problem -> problem.path("text").asString())
                         .toList();
     }

@@ -71,6 +71,10 @@ final class ApiPort implements AutoCloseable {
         } catch (IOException e) {
             found.add(DataDirectory.unwritable(config.dataDirectory(), e));
         }
+        if (open != null && open.server.isOutdated()) {
+            found.add(
+                    NodeProblem.warning(NodeProblem.Cause.INTERNAL, "the metrics cannot be updated; the log says why"));
+        }
         problems.update("api", found);
     }
 

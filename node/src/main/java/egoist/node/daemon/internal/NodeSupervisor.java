@@ -143,9 +143,14 @@ final class NodeSupervisor implements AutoCloseable {
         waiting.update("start", problems);
         if (api == null) {
             NodeConfig config = current.config();
+            WaitingView view = new WaitingView(config, summary.role(), waiting, System.currentTimeMillis(), onLeave);
             serve(
-                    new WaitingView(config, summary.role(), waiting, System.currentTimeMillis(), onLeave),
-                    new About(Version.text(), config::settings, config.recipe().config()),
+                    view,
+                    new About(
+                            Version.text(),
+                            config::settings,
+                            view,
+                            config.recipe().config()),
                     waiting);
             summary.waiting(config);
         }
@@ -189,7 +194,8 @@ final class NodeSupervisor implements AutoCloseable {
                 adopt(read, settings(read));
             }
         } catch (UserError e) {
-            await(List.of(NodeProblem.blocking(NodeProblem.Cause.SECRETS, String.valueOf(e.getMessage()))));
+            NodeProblem.Cause cause = read.checked().ok() ? NodeProblem.Cause.SECRETS : NodeProblem.Cause.CONFIGURATION;
+            await(List.of(NodeProblem.blocking(cause, String.valueOf(e.getMessage()))));
         }
     }
 
@@ -201,6 +207,7 @@ final class NodeSupervisor implements AutoCloseable {
 
     private void maintain(Running now) throws IOException {
         now.reload.retryPorts();
+        now.reload.retry(seconds % PROGRAM_RETRY_SECONDS == 0);
         // A node that is joining does not know all members yet, so the names in its rules cannot be checked.
         if (seconds >= JOIN_SECONDS || now.node.status().ready()) {
             now.node.checkRules();

@@ -3,6 +3,7 @@ package egoist.node.daemon.internal;
 import egoist.config.Checked;
 import egoist.config.InvalidConfigException;
 import egoist.config.Nearest;
+import egoist.config.Problem;
 import egoist.config.Setting;
 import egoist.node.FileTrouble;
 import egoist.node.Node;
@@ -23,7 +24,8 @@ import org.slf4j.Logger;
 
 /**
  * Reloads the configuration of a running node. Applies the settings that can change at run time, reports those that
- * need a restart, and rejects a configuration with errors as a whole.
+ * need a restart, and rejects a configuration with errors as a whole. Both are problems for as long as they last, and a
+ * rejected reload is completed once the configuration is valid.
  */
 public final class Reload implements Orders {
     private final Supplier<Checked<NodeConfig>> reader;
@@ -35,6 +37,12 @@ public final class Reload implements Orders {
     private final Path apiTokenFile;
     private volatile MqttPort mqtt;
     private boolean detached;
+    /** Why the latest reload was refused; empty if it was not. */
+    private String refusal = "";
+    /** The valid settings that the latest retry has read, if any. */
+    private List<Setting> corrected = List.of();
+
+    private List<String> awaitingRestart = List.of();
 
     /**
      * Creates a reloader.
@@ -58,6 +66,45 @@ public final class Reload implements Orders {
         mqtt = new MqttPort(started, apiTokenFile);
         detached = false;
         applyRules();
+        report();
+    }
+
+    private void report() {
+        node.problemList()
+                .update(
+                        "reload",
+                        (refusal.isEmpty() ? awaitingRestart : List.of(refusal))
+                                .stream()
+                                        .map(text -> NodeProblem.warning(NodeProblem.Cause.CONFIGURATION, text))
+                                        .toList());
+    }
+
+    /**
+     * Completes a refused reload if two reads in a row give the same valid settings. A single read may meet a file that
+     * is half written.
+     *
+     * @param due whether to read even if the last read has failed
+     */
+    synchronized void retry(boolean due) {
+        if (refusal.isEmpty() || detached || (!due && corrected.isEmpty())) {
+            return;
+        }
+        List<Setting> before = corrected;
+        corrected = List.of();
+        try {
+            NodeConfig next = reader.get().value();
+            if (next != null && values(next.settings()).equals(values(before))) {
+                apply(next);
+            } else if (next != null) {
+                corrected = next.settings();
+            }
+        } catch (RuntimeException e) {
+            log.debug("the configuration is still unusable", e);
+        }
+    }
+
+    private static List<String> values(List<Setting> settings) {
+        return settings.stream().map(Setting::value).toList();
     }
 
     /** Refuses reloads from now on, because they would open ports on a node that has closed. */
@@ -109,10 +156,23 @@ public final class Reload implements Orders {
         try {
             Checked<NodeConfig> read = reader.get();
             NodeConfig next = read.value();
-            return next == null ? refused(text(read)) : apply(next);
+            if (next != null) {
+                return apply(next);
+            }
+            // The status needs no token, so it gets no excerpts of the file.
+            Problem first = read.problems().get(0);
+            return postponed((first.path() + " " + first.message()).strip(), text(read));
         } catch (RuntimeException e) {
-            return refused(String.valueOf(e.getMessage()));
+            return postponed(String.valueOf(e.getMessage()), String.valueOf(e.getMessage()));
         }
+    }
+
+    private Outcome postponed(String summary, String why) {
+        Outcome outcome = refused(why);
+        refusal = "the previous configuration stays in effect until the file is valid: " + summary;
+        corrected = List.of();
+        report();
+        return outcome;
     }
 
     private Outcome refused(String why) {
@@ -144,6 +204,7 @@ public final class Reload implements Orders {
     private Outcome apply(NodeConfig next) {
         LogSetup.apply(next.log());
         List<String> lines = new ArrayList<>();
+        List<String> postponed = new ArrayList<>();
         for (Setting setting : next.settings()) {
             Setting before = running.get(setting.path());
             if (before != null && before.value().equals(setting.value())) {
@@ -156,9 +217,12 @@ public final class Reload implements Orders {
                 log.info(lines.get(lines.size() - 1));
             } else {
                 lines.add(setting.path() + " stays '" + was + "': '" + setting.value() + "' needs a restart");
-                log.warn(lines.get(lines.size() - 1));
+                postponed.add(lines.get(lines.size() - 1));
             }
         }
+        refusal = "";
+        awaitingRestart = postponed;
+        report();
         boolean hadClosedPorts = !closedPorts.isEmpty();
         accepted = next;
         applyRules()

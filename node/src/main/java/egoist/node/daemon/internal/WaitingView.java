@@ -3,6 +3,8 @@ package egoist.node.daemon.internal;
 import egoist.node.LinkRules;
 import egoist.node.NodeSettings;
 import egoist.node.config.NodeConfig;
+import egoist.node.http.Orders;
+import egoist.node.stream.rule.TopicRules;
 import egoist.node.view.Announced;
 import egoist.node.view.Link;
 import egoist.node.view.LinkHealth;
@@ -17,13 +19,14 @@ import egoist.node.view.internal.Problems;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.PeerStatus;
 import egoist.protocol.overlay.Wiring;
+import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 
 /** What the API shows while a node cannot run: its problems, and no overlay. Its id is unknown, and shown as zeros. */
 record WaitingView(
         NodeConfig config, NodeSettings.Role role, Problems current, long sinceMillis, Consumer<Boolean> onLeave)
-        implements NodeView {
+        implements NodeView, Orders {
     private static final String ID = "0".repeat(32);
 
     @Override
@@ -81,6 +84,31 @@ record WaitingView(
     @Override
     public LinkRules rules() {
         return config.links();
+    }
+
+    /** Subscribers are asked to return if a rule lists their topic. Without one, they would be refused for good. */
+    @Override
+    public TopicRules topicRules() {
+        return config.topics();
+    }
+
+    @Override
+    public boolean forgetName(String name) throws IOException {
+        throw new IOException(later());
+    }
+
+    @Override
+    public Outcome reload() {
+        return new Outcome(false, List.of(later(), "it reads its configuration at every attempt to start"));
+    }
+
+    @Override
+    public Outcome logLevel(String level) {
+        return new Outcome(false, List.of(later()));
+    }
+
+    private String later() {
+        return "the node is waiting to start: " + current.notReady();
     }
 
     @Override

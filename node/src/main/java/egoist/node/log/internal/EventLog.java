@@ -161,12 +161,9 @@ public final class EventLog implements NodeListener {
      */
     private static String about(NodeEvent event) {
         if (event.peer().isEmpty()) {
-            // Each problem and each warning about a rule is reported only once, so two different ones must not be
-            // treated
-            // as duplicates.
-            return event.reason().equals("rule")
-                            || Stream.of(NodeProblem.Cause.values())
-                                    .anyMatch(cause -> cause.label().equals(event.reason()))
+            // Each problem is reported only once, so two different ones must not be treated as duplicates.
+            return Stream.of(NodeProblem.Cause.values())
+                            .anyMatch(cause -> cause.label().equals(event.reason()))
                     ? event.detail()
                     : event.detail().split(" ", 2)[0];
         }

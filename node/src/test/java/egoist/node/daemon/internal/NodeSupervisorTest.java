@@ -12,6 +12,7 @@ import egoist.node.Loopback;
 import egoist.node.NodeSettings;
 import egoist.node.client.internal.NodePresence;
 import egoist.node.config.NodeConfigReader;
+import egoist.node.http.Token;
 import egoist.node.mqtt.internal.RawClient;
 import egoist.node.state.internal.StoredTime;
 import egoist.protocol.overlay.Wiring;
@@ -22,6 +23,7 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -172,7 +174,7 @@ class NodeSupervisorTest {
             assertTrue(get("/metrics").contains("egoist_problems{cause=\"port\"} 2.0"), status()::toString);
         }
         retry(node);
-        assertEquals(List.of(), causes());
+        assertEquals(List.of("rule"), causes(), "n2 has not joined");
         assertEquals(api, api());
         assertThrows(IOException.class, () -> occupy(forward));
     }
@@ -234,5 +236,39 @@ class NodeSupervisorTest {
                 this::status);
         assertEquals(List.of(), causes());
         assertTrue(StoredTime.in(data).isBefore(ahead.minus(Duration.ofDays(2))));
+    }
+
+    @Test
+    void aRefusedReloadIsAProblemUntilTheFileIsValidAndThenTakesEffect() throws Exception {
+        writeKey();
+        NodeSupervisor node = start("n1");
+        Path file = directory.resolve("n1.yaml");
+        reloadWith(node, "expose: 22 too all");
+        retry(node);
+        assertTrue(get("/metrics").contains("egoist_problems{cause=\"configuration\"} 1.0"), status()::toString);
+
+        Files.writeString(file, Files.readString(file).replace(" too ", " to "));
+        retry(node);
+        assertEquals(List.of("configuration"), causes(), "one read may meet half a file");
+        retry(node);
+        assertEquals(List.of(), causes());
+        assertTrue(get("/v1/config").contains("22 to all"));
+
+        reloadWith(node, "k: 2\ntopics: news from n9");
+        assertEquals(List.of("configuration", "rule"), causes(), status()::toString);
+    }
+
+    @Test
+    void aWaitingNodeAsksSubscribersToReturn() throws Exception {
+        start("n1", "topics=news from all");
+        HttpURLConnection request = (HttpURLConnection) URI.create("http://" + api() + "/v1/subscribe?topic=news")
+                .toURL()
+                .openConnection();
+        request.setRequestProperty(
+                "Authorization", Token.read(directory.resolve("n1/api.token")).header());
+        request.setRequestProperty("Last-Event-ID", "earlier");
+        try (InputStream in = request.getInputStream()) {
+            assertTrue(new String(in.readAllBytes(), StandardCharsets.UTF_8).contains("id: earlier"));
+        }
     }
 }
