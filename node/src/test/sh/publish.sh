@@ -9,7 +9,7 @@ set -u
 egoist=$(realpath "${EGOIST:-./egoist}")
 lines=${1:-300000}
 address=${ADDRESS:-127.0.0.1}
-packaged_heap=$(grep -o -- '-Xm[snx][0-9]*m' "$(dirname "$0")/../../../packaging/egoist-node.service" | xargs)
+packaged_heap=$(grep -oh -- '-Xm[snx][0-9]*m' "$(dirname "$0")/../../../packaging/egoist-node.options" "$(dirname "$0")/../../../packaging/egoist-node.service" | xargs)
 "$egoist" node --version >/dev/null || exit 2 # builds once, before the nodes start
 work=$(mktemp -d) && cd "$work" || exit 2
 started=

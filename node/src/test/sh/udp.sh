@@ -17,7 +17,7 @@ set -u
 egoist=$(realpath "${EGOIST:-./egoist}")
 here=$(dirname "$(realpath "$0")")
 case=${1:-}
-packaged_heap=$(grep -o -- '-Xm[snx][0-9]*m' "$here/../../../packaging/egoist-node.service" | xargs)
+packaged_heap=$(grep -oh -- '-Xm[snx][0-9]*m' "$here"/../../../packaging/egoist-node.options "$here/../../../packaging/egoist-node.service" | xargs)
 # shellcheck source=node/src/test/sh/network.sh
 . "$here/network.sh"
 

@@ -232,6 +232,7 @@ class HangUpTest {
                 case "/usr/bin/java" ->
                     words.add(Path.of(System.getProperty("java.home"), "bin", "java")
                             .toString());
+                case "@/usr/lib/egoist/egoist-node.options" -> words.add("@packaging/egoist-node.options");
                 case "-jar" -> words.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp"));
                 case "/usr/lib/egoist/egoist-node.jar" ->
                     words.addAll(List.of(ClassPath.text(), NodeCli.class.getName()));

@@ -23,6 +23,8 @@ public record NodeLaunch(Path java, List<String> options, List<Path> classPath) 
     /** By name, because the entry point depends on this package. */
     private static final String MAIN_CLASS = "egoist.node.NodeCli";
 
+    private static final String HOME = "-Degoist.home=";
+
     /** The options that refer to Egoist's folder or the terminal, or that a file readable by all must not hold. */
     private static final Pattern TRANSIENT = Pattern.compile(
             "-Degoist\\.(home|terminal)=|-XX:SharedArchiveFile=|-Xlog:cds|-D[^=]*(?i:password|secret|token)");
@@ -57,6 +59,28 @@ public record NodeLaunch(Path java, List<String> options, List<Path> classPath) 
                 .filter(option -> !TRANSIENT.matcher(option).lookingAt())
                 .toList();
         return new NodeLaunch(find("java", searchPath).filter(this::isThisJava).orElse(java), kept, classPath);
+    }
+
+    /** Returns the script of this installation that makes a class archive. The node's package needs none, and has none. */
+    Optional<Path> archiveScript() {
+        return options.stream()
+                .filter(option -> option.startsWith(HOME))
+                .map(option -> Path.of(option.substring(HOME.length()), "node/packaging/archive"))
+                .filter(Files::isExecutable)
+                .findAny();
+    }
+
+    /** Returns a launch without the user's options, which may name a port or a heap that only one process can have. */
+    NodeLaunch brief() {
+        return new NodeLaunch(
+                java, options.stream().filter("-XX:+UseSerialGC"::equals).toList(), classPath);
+    }
+
+    /** Returns a launch with a class archive, which Java ignores if it no longer fits. */
+    NodeLaunch withArchive(Path archive) {
+        List<String> all = new ArrayList<>(options);
+        all.addAll(List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds=off", "-Xlog:cds+dynamic=off"));
+        return new NodeLaunch(java, all, classPath);
     }
 
     private boolean isThisJava(Path other) {

@@ -13,12 +13,14 @@ import org.jspecify.annotations.Nullable;
  * @param name the service's name, such as {@code egoist-node-laptop}
  * @param configuration the absolute path of the node's configuration file
  * @param node the command line that runs the node
+ * @param reload the command line that reloads its configuration, and fails if the node refuses it
  * @param user the account as which a service of root runs; null if it is the installing account
  */
 record ServiceDefinition(
         String name,
         Path configuration,
         List<String> node,
+        List<String> reload,
         SortedMap<String, String> environment,
         @Nullable String user) {
     Path folder() {

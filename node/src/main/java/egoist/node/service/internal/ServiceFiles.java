@@ -95,6 +95,11 @@ public final class ServiceFiles {
         return folder.resolve(name + ".jar");
     }
 
+    /** Returns where a service keeps the class archive of its program. */
+    Path archive(String name) {
+        return program(name).resolveSibling(name + ".jsa");
+    }
+
     /**
      * Returns the text of a service's file.
      *
@@ -121,21 +126,31 @@ public final class ServiceFiles {
             return false;
         }
         // Whatever root's umask, the account that runs the service must be able to read the program.
-        Path folder = file.resolveSibling("");
-        if (Files.notExists(folder)) {
-            Files.setPosixFilePermissions(
-                    Files.createDirectories(folder), PosixFilePermissions.fromString("rwxr-xr-x"));
-        }
+        createFolderOf(file);
         DurableFiles.write(file, contents, DurableFiles.Readers.EVERYONE);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
         return true;
     }
 
+    static void createFolderOf(Path file) throws IOException {
+        Path folder = file.resolveSibling("");
+        if (Files.notExists(folder)) {
+            Files.setPosixFilePermissions(
+                    Files.createDirectories(folder), PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+    }
+
+    /** Deletes a service's files without telling the init system. */
+    void delete(String name) throws IOException {
+        for (Path file : List.of(system.file(name), program(name), archive(name))) {
+            Files.deleteIfExists(file);
+        }
+    }
+
     /** Stops a service and deletes its files. The node's own files stay. */
     public void remove(String name) throws IOException, InterruptedException {
         system.disable(name);
-        Files.deleteIfExists(system.file(name));
-        Files.deleteIfExists(program(name));
+        delete(name);
         system.forget(name);
     }
 

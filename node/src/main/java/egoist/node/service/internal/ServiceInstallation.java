@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +40,8 @@ public final class ServiceInstallation {
     private final NodeConfig config;
     private final List<String> arguments;
     private final ServiceDefinition service;
+    /** The command that makes the service's class archive; empty if it needs none. */
+    private final List<String> archiveCommand = new ArrayList<>();
     /** The jar to copy for the service; null if the service runs the program where it is. */
     private final @Nullable Path jar;
 
@@ -60,11 +63,21 @@ public final class ServiceInstallation {
         if (jar != null) {
             launch = new NodeLaunch(launch.java(), launch.options(), List.of(files.program(name)));
         }
+        NodeLaunch brief = launch.brief();
+        Optional<Path> script = current.archiveScript();
+        if (script.isPresent()) {
+            archiveCommand.addAll(
+                    List.of(script.get().toString(), files.archive(name).toString()));
+            archiveCommand.addAll(brief.command(List.of()));
+            launch = launch.withArchive(files.archive(name));
+            brief = brief.withArchive(files.archive(name));
+        }
+        List<String> reload = brief.command(List.of("reload", "--config=" + file, "--timeout=60"));
         List<String> command = new ArrayList<>(launch.command(arguments));
         command.add(NodeLog.ROTATE_OPTION + "=" + NodeLog.beside(file));
         SortedMap<String, String> environment = new TreeMap<>(account.environment());
         environment.keySet().retainAll(INHERITED);
-        this.service = new ServiceDefinition(name, file, command, environment, otherOwner(file));
+        this.service = new ServiceDefinition(name, file, command, reload, environment, otherOwner(file));
     }
 
     private static boolean isPackaged(Path jar) {
@@ -95,6 +108,9 @@ public final class ServiceInstallation {
         boolean changed = jar != null && files.write(files.program(name), Files.readAllBytes(jar));
         changed |= files.write(system.file(name), text);
         List<String> report = new ArrayList<>();
+        if (!archiveCommand.isEmpty() && !makeArchive()) {
+            report.add("note: no class archive could be made, so the service starts more slowly");
+        }
         boolean stopped = false;
         try {
             system.enable(name);
@@ -156,8 +172,7 @@ public final class ServiceInstallation {
             try {
                 files.remove(service.name());
             } catch (UserError e) {
-                Files.deleteIfExists(system.file(service.name()));
-                Files.deleteIfExists(files.program(service.name()));
+                files.delete(service.name());
             }
             if (stopped && service.user() == null) {
                 BackgroundNode.start(arguments, NodeLog.beside(service.configuration()))
@@ -168,5 +183,16 @@ public final class ServiceInstallation {
             result += " (" + e.getMessage() + ")";
         }
         return stopped ? result + ", and the node is stopped" : result;
+    }
+
+    /** Makes the class archive anew, because Java may have been updated, and returns whether that has succeeded. */
+    private boolean makeArchive() throws IOException, InterruptedException {
+        Path archive = files.archive(service.name());
+        ServiceFiles.createFolderOf(archive);
+        if (!account.run(archiveCommand.toArray(String[]::new)).succeeded()) {
+            return false;
+        }
+        Files.setPosixFilePermissions(archive, PosixFilePermissions.fromString("rw-r--r--"));
+        return true;
     }
 }

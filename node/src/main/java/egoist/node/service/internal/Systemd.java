@@ -49,16 +49,13 @@ public final class Systemd implements InitSystem {
         // This setting takes no quotes. The slash protects a space or a backslash at the end of the name.
         lines.add("WorkingDirectory=" + literal(service.folder() + "/"));
         service.environment().forEach((name, value) -> lines.add("Environment=" + quoted(name + "=" + value)));
-        lines.add("ExecStart="
-                + service.command().stream()
-                        .map(word -> quoted(word).replace("$", "$$"))
-                        .collect(Collectors.joining(" ")));
+        lines.add("ExecStart=" + commandLine(service.command()));
+        lines.add("ExecReload=" + commandLine(service.reload()));
         lines.add("""
-            # A reload waits for the notification, because SIGHUP would end a Java that has only just begun.
+            # A reload waits for the notification, before which the node could not take it.
             Type=notify
             NotifyAccess=all
             TimeoutStartSec=300
-            ExecReload=/bin/sh -c 'kill -HUP ${MAINPID}'
             Restart=always
             RestartSec=5
             # Only 'egoist node leave' gives exit code 0. 143 is Java's answer to SIGTERM.
@@ -71,6 +68,10 @@ public final class Systemd implements InitSystem {
             [Install]""");
         lines.add("WantedBy=" + (account.isRoot() ? "multi-user.target" : "default.target"));
         return String.join("\n", lines) + "\n";
+    }
+
+    private static String commandLine(List<String> words) {
+        return words.stream().map(word -> quoted(word).replace("$", "$$")).collect(Collectors.joining(" "));
     }
 
     /** Escapes specifiers, as in systemd.unit(5). */

@@ -112,6 +112,7 @@ class ServiceInstallationTest {
                 "\nEnvironment=\"PATH=/a b/%%/$x\"\n",
                 " start \"--config=" + root + "/a b--%%h $$HOME \\\"<&>\\\"\\\\/node.yaml\" ",
                 " /jdk/bin/java -Xmx64m -cp ",
+                "\nExecReload=/jdk/bin/java -cp ",
                 "\nWantedBy=default.target\n")) {
             assertTrue(text.contains(part), part + " is not in\n" + text);
         }

@@ -1,0 +1,64 @@
+#!/bin/sh
+# Takes a running node from an earlier Debian package to this one, back and forth again, and then removes and purges it. It runs under
+# systemd, with dpkg's default options and without a terminal.
+# Usage, as root: upgrade.sh NEW.deb OLD.deb [OTHER-OLD.deb]. The downgrade goes to the last one. Needs what machines.sh needs.
+set -eu
+here=$(realpath "$(dirname "$0")")
+if [ -z "${OWN_MOUNTS:-}" ]; then OWN_MOUNTS=private exec unshare --mount sh "$0" "$@"; fi
+# shellcheck source=SCRIPTDIR/machines.sh
+. "$here/machines.sh"
+
+network box
+disk box
+cp "$1" "$work/box/root/new.deb"
+cp "$2" "$work/box/root/old.deb"
+cp "${3:-$2}" "$work/box/root/other.deb"
+# A machine's own force-confold would hide a question, and its policy-rc.d the package's restart.
+rm -f "$work"/box/root/etc/dpkg/dpkg.cfg.d/* "$work/box/root/usr/sbin/policy-rc.d"
+boot box
+as() { run box root "$1" </dev/null; }
+step() { printf '\n== %s\n' "$1"; }
+config='-c /etc/egoist/node.yaml'
+# change PACKAGE: installs it, after which the same node must run in a new process, with the same file and that package's version.
+change() {
+  as "before=\$(systemctl show -P MainPID egoist-node); dpkg -i /$1.deb; cmp /saved.yaml /etc/egoist/node.yaml
+    systemctl is-active egoist-node; [ \$before != \$(systemctl show -P MainPID egoist-node) ]
+    egoist node members $config | grep \"\$(cat /id).* \$(dpkg-deb -f /$1.deb Version | cut -d+ -f1)\""
+}
+found() {
+  as "egoist node invite $config --name server --for laptop --listen 127.0.0.1:7000 --expose '22 to all' >/dev/null
+    cp /etc/egoist/node.yaml /saved.yaml; egoist node identity show $config | grep -Eom 1 '\b[0-9a-f]{32}\b' >/id"
+}
+
+step 'an upgrade'
+as 'dpkg -i /old.deb'
+found
+change new
+# shellcheck disable=SC2016 # expanded on the machine
+as 'grep -q /usr/lib/egoist/runtime/lib/server/classes.jsa /proc/$(systemctl show -P MainPID egoist-node)/maps'
+
+step 'a refused reload fails, and is a problem until the file is valid'
+as "echo 'topics: [' >>/etc/egoist/node.yaml; if systemctl reload egoist-node; then exit 1; fi
+  egoist node status $config | grep 'until the file is valid'; egoist node doctor $config 2>&1 | grep 'until the file is valid'
+  cp /saved.yaml /etc/egoist/node.yaml; systemctl reload egoist-node; ! egoist node status $config | grep 'until the file is valid'"
+
+step 'a downgrade, and the upgrade again'
+change other
+change new
+
+step 'a node without an API is reloaded too'
+as "printf 'api:\\n  listen: \"\"\\n' >>/etc/egoist/node.yaml; systemctl restart egoist-node; systemctl reload egoist-node
+  echo 'topics: [' >>/etc/egoist/node.yaml; if systemctl reload egoist-node; then exit 1; fi"
+eventually as 'journalctl -u egoist-node | grep "was reloaded and is unchanged"'
+
+step 'a removal keeps the files, and a purge the keys'
+as 'cp /saved.yaml /etc/egoist/node.yaml; dpkg -r egoist-node; if systemctl is-active egoist-node; then exit 1; fi
+  [ ! -e /usr/lib/egoist ]; [ -f /var/lib/egoist/api.token ]; cmp /saved.yaml /etc/egoist/node.yaml; dpkg -P egoist-node
+  [ ! -e /var/lib/egoist ]; [ ! -e /etc/egoist/node.yaml ]; [ -f /etc/egoist/server.p12 ]; [ -f /etc/egoist/ca/ca.p12 ]
+  ! dpkg-divert --list | grep egoist'
+
+step 'a first installation, and a downgrade from it'
+as 'rm -r /etc/egoist; dpkg -i /new.deb; cmp /usr/lib/egoist/node.yaml /etc/egoist/node.yaml'
+found
+change other
+echo 'all steps passed'
