@@ -63,6 +63,11 @@
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>
+    <dependency><!-- the store of durable messages: SQLite's recovery after a power cut is proven, unlike that of a format of our own -->
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+      <version>3.53.4.0</version>
+    </dependency>
     <dependency><!-- MQTT's packets: a maintained parser instead of our own. The node uses neither Netty's sockets nor its threads. -->
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-mqtt</artifactId>
@@ -147,6 +152,14 @@
             <configuration>
               <finalName>egoist-node</finalName>
               <filters combine.children="append">
+                <filter><!-- Each native library adds 0.6 MB. Those for Linux and macOS stay, except for rare processors. -->
+                  <artifact>org.xerial:sqlite-jdbc</artifact>
+                  <excludes>
+                    <exclude>%regex[org/sqlite/native/(Windows|FreeBSD|[^/]+/(x86|ppc64|arm))/.*]</exclude>
+                    <exclude>META-INF/native-image/**</exclude>
+                    <exclude>META-INF/versions/9/org/sqlite/nativeimage/**</exclude>
+                  </excludes>
+                </filter>
                 <filter><!-- what MQTT's codec never refers to -->
                   <artifact>io.netty:*</artifact>
                   <excludes>

@@ -106,11 +106,11 @@ class RetainedMessagesTest {
 
             overlay.crash(source);
             Node restarted = start(overlay, 1, "").node();
-            await(again, "");
             retain(restarted, "d", "3");
-            await(again, "d=3");
+            await(again, "a=2, d=3");
             restarted.leave(Await.DEADLINE);
-            await(again, "");
+            overlay.crash(again);
+            await(start(overlay, 2, "+/# from all").node(), "a=2, d=3");
         }
     }
 

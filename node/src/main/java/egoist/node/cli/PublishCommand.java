@@ -12,6 +12,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  egoist node publish news hello",
             "  egoist node publish sensors/door open --retain --confirm",
+            "  egoist node publish meter/energy 1742 --durable",
             "  egoist node publish builds < build.tar",
             "  tail -F app.log | egoist node publish logs --lines"
         })
@@ -63,6 +65,19 @@ final class PublishCommand implements Callable<Integer> {
     private boolean retain;
 
     @Option(
+            names = "--durable",
+            description =
+                    "Wait until the input is on the node's disk, from where members get it after any outage or restart.")
+    private boolean durable;
+
+    @Option(
+            names = "--key",
+            paramLabel = "KEY",
+            description =
+                    "Like --durable, but publish nothing that an earlier command with this key and topic has published.")
+    private @Nullable String key;
+
+    @Option(
             names = "--confirm",
             description = "Wait until another member has the input, so that it spreads even if this node fails.")
     private boolean confirm;
@@ -87,6 +102,9 @@ final class PublishCommand implements Callable<Integer> {
         InputStream input = text == null ? in : new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
         TopicPublisher publisher =
                 new TopicPublisher(topic.node(), query(), TopicOptions.reconnection(topic::note), topic::note);
+        if (durable || key != null) {
+            publisher.durably(key != null ? key : Long.toHexString(new SecureRandom().nextLong()));
+        }
         publisher.publish(new byte[0], true); // publishes nothing, but finds errors before any input is consumed
         try {
             if (lines) {

@@ -8,6 +8,7 @@ import egoist.node.client.internal.Reconnection;
 import egoist.node.client.internal.TopicFollower;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.CatchUp;
+import egoist.node.topic.internal.NodeTopics;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +41,7 @@ import picocli.CommandLine.Parameters;
             "  egoist node subscribe news",
             "  egoist node subscribe 'sensors/+/temperature' 'alarms/#' --show-topic",
             "  egoist node subscribe news --format json --for 60",
+            "  egoist node subscribe 'meter/#' --session recorder >> readings.txt",
             "  egoist node subscribe builds --count 1 --format raw > build.tar"
         })
 @SuppressWarnings("NullAway.Init") // picocli injects the fields
@@ -66,6 +68,14 @@ final class SubscribeCommand implements Callable<Integer> {
                     "What to print first: nothing, the retained messages, or also the recent ones that the node still holds"
                             + " (default: ${DEFAULT-VALUE}).")
     private CatchUp catchUp;
+
+    @Option(
+            names = "--session",
+            paramLabel = "NAME",
+            description =
+                    "Let the node collect messages for a day after the command has ended, and print them at the next"
+                            + " command with this name. Durable messages also outlast a restart of the node.")
+    private @Nullable String session;
 
     @Option(names = "--show-topic", description = "In the format text, start each line with the topic and a tab.")
     private boolean showTopic;
@@ -108,14 +118,20 @@ final class SubscribeCommand implements Callable<Integer> {
                 .map(name -> TopicOptions.checked(name, TopicRules::checkFilter))
                 .distinct()
                 .toList();
+        if (session != null) {
+            TopicOptions.checked(session, NodeTopics::apiSession);
+        }
         if (showTopic && format == MessagePrinter.Format.RAW) {
             throw new UserError("--show-topic needs --format text, because raw has no separators");
         }
         Consumer<String> notes = quiet ? text -> {} : topic::note;
         MessagePrinter printer = new MessagePrinter(out, format, showTopic, limit, notes, topic::note);
         Reconnection reconnection = TopicOptions.reconnection(notes);
-        TopicFollower follower = new TopicFollower(topic.node(), filters, catchUp, reconnection);
+        TopicFollower follower = new TopicFollower(topic.node(), filters, catchUp, session, reconnection);
         follow(follower, printer, duration);
+        if (!follower.acknowledge(printer.doneId())) {
+            topic.note("the node did not hear what was printed, so the session may repeat the last messages");
+        }
         if (printer.isPipeClosed()) {
             return ExitCodes.OK;
         }

@@ -59,6 +59,20 @@ final class MessageKeys {
                                 "retained-memory",
                                 usual.retainedBytes(),
                                 "memory for the retained messages that this node delivers, and again for its own"),
+                        Key.of(Parameter.flag(
+                                "store",
+                                true,
+                                "keep durable and retained messages, sessions and wills in the data directory")),
+                        memory(
+                                "store-size",
+                                usual.storeBytes(),
+                                "disk space for this node's durable messages, and again for the queues of its sessions"),
+                        Key.of(Parameter.duration(
+                                "store-age",
+                                usual.storeAge().toHours() + "h",
+                                "1s",
+                                "8760h",
+                                "how long a durable message is kept for members and sessions that have missed it")),
                         rate(
                                 "source-rate",
                                 usual.sourceBitsPerSecond(),
@@ -125,6 +139,9 @@ final class MessageKeys {
                 .withMemory(given.integer("source-memory") * MEBIBYTE, given.integer("memory") * MEBIBYTE)
                 .withSubscriberBytes(given.integer("subscriber-memory") * MEBIBYTE)
                 .withRetainedBytes(given.integer("retained-memory") * MEBIBYTE)
+                .withStore(
+                        given.flag("store") ? given.integer("store-size") * MEBIBYTE : 0,
+                        Duration.of(given.micros("store-age"), ChronoUnit.MICROS))
                 .withRates(given.integer("source-rate") * KILOBIT, given.integer("rate") * KILOBIT)
                 .withUplink(given.integer("uplink") * KILOBIT);
     }

@@ -1,9 +1,12 @@
 package egoist.node.http;
 
+import com.google.protobuf.UnsafeByteOperations;
 import egoist.node.http.internal.Lines;
 import egoist.node.topic.Connectivity;
 import egoist.node.topic.Topics;
+import egoist.node.topic.internal.Draft;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -14,7 +17,11 @@ import tools.jackson.databind.node.ObjectNode;
 final class Publication {
     private final Topics topics;
     private final Publications.Request request;
+    /** The durable messages that are accepted, and not known to be stored. */
+    private final ArrayDeque<CompletableFuture<Void>> storing = new ArrayDeque<>();
+
     private long position;
+    private int offered;
     private int published;
     private int status = 200;
     private String error = "";
@@ -30,13 +37,28 @@ final class Publication {
         position = topics.position();
         Lines lines = new Lines(body);
         try {
-            while (error.isEmpty() && (request.lines() ? lines.hasNext() : published == 0)) {
+            while (error.isEmpty() && (request.lines() ? lines.hasNext() : offered == 0)) {
                 add(request.lines() ? lines.next() : body, Duration.ofNanos(deadline - System.nanoTime()));
             }
         } catch (IllegalArgumentException e) {
             fail(400, String.valueOf(e.getMessage()));
         } catch (IllegalStateException e) {
             fail(503, String.valueOf(e.getMessage()));
+        }
+        collect(true);
+    }
+
+    /** Counts the durable messages that are stored, up to the first that has failed. */
+    private void collect(boolean all) throws InterruptedException {
+        try {
+            while (!storing.isEmpty() && (all || storing.element().isDone())) {
+                storing.remove().get();
+                published++;
+            }
+        } catch (ExecutionException e) {
+            String later = storing.isEmpty() ? "" : "; some of the later lines may have been published";
+            fail(507, String.valueOf(e.getCause() == null ? e : e.getCause().getMessage()) + later);
+            storing.clear();
         }
     }
 
@@ -46,11 +68,26 @@ final class Publication {
         } else if (left.isNegative() || !offer(message, left)) {
             fail(429, "the node cannot publish this fast; send the remaining messages again");
         } else {
-            published++;
+            offered++;
+            published += request.durability() == null ? 1 : 0;
+            collect(false);
         }
     }
 
     private boolean offer(byte[] message, Duration timeout) throws InterruptedException {
+        Publications.Durability durability = request.durability();
+        if (durability != null) {
+            Draft draft = new Draft(request.topic(), UnsafeByteOperations.unsafeWrap(message))
+                    .durable(true)
+                    .retained(request.retain())
+                    .confirmed(request.confirmSeconds() > 0)
+                    .attempt(
+                            durability.key() == null
+                                    ? null
+                                    : Draft.attemptOf(durability.key(), durability.offset() + offered));
+            CompletableFuture<Void> stored = durability.topics().submit(draft, timeout);
+            return stored != null && storing.add(stored);
+        }
         return request.retain()
                 ? topics.retain(request.topic(), message, timeout)
                 : topics.publish(request.topic(), message, timeout);

@@ -4,11 +4,13 @@ import com.sun.net.httpserver.HttpExchange;
 import egoist.node.http.internal.Lines;
 import egoist.node.http.internal.SlowClientLimits;
 import egoist.node.topic.Topics;
+import egoist.node.topic.internal.NodeTopics;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Publishes the bodies of requests. A publisher that is too fast waits for its response. Every
@@ -22,6 +24,7 @@ final class Publications implements AutoCloseable {
     private static final long MEMORY_WAIT_MILLIS = SlowClientLimits.REQUEST_SECONDS * 1000L / 2;
 
     private static final long CLOSING_MILLIS = 1000;
+    static final String RETRY_SECONDS = "3";
     private static final String BUSY = "too many publishers are waiting; try again";
     static final String TOO_LARGE = "a message or request has at most " + Topics.MAX_MESSAGE_BYTES + " bytes (4 MiB)";
 
@@ -35,8 +38,21 @@ final class Publications implements AutoCloseable {
      * The parameters of a request.
      *
      * @param confirmSeconds how long to wait for a partner's confirmation, or 0 for no confirmation
+     * @param durability null for plain messages
      */
-    record Request(String topic, boolean lines, boolean retain, int confirmSeconds) {}
+    record Request(
+            String topic,
+            boolean lines,
+            boolean retain,
+            int confirmSeconds,
+            @Nullable Durability durability) {}
+
+    /**
+     * How durable messages are published.
+     *
+     * @param key identifies the messages together with their places, which start at {@code offset}; null for none
+     */
+    record Durability(NodeTopics topics, @Nullable String key, long offset) {}
 
     /**
      * Creates the handler.
@@ -73,7 +89,11 @@ final class Publications implements AutoCloseable {
             }
             if (complete) {
                 workers.restartDeadline();
-                publication.awaitReply().sendTo(exchange);
+                Reply reply = publication.awaitReply();
+                if (reply.status() == 503) {
+                    exchange.getResponseHeaders().set("Retry-After", RETRY_SECONDS);
+                }
+                reply.sendTo(exchange);
             } else {
                 refuse(exchange, 413, TOO_LARGE);
             }

@@ -30,8 +30,14 @@ final class Router {
     /**
      * The API paths that change the node's state. A request for one of them must use POST and present the API token.
      */
-    private static final Set<String> POST_PATHS =
-            Set.of("/v1/leave", "/v1/reload", "/v1/loglevel", "/v1/forget", "/v1/test", TopicRoutes.PUBLISH);
+    private static final Set<String> POST_PATHS = Set.of(
+            "/v1/leave",
+            "/v1/reload",
+            "/v1/loglevel",
+            "/v1/forget",
+            "/v1/test",
+            TopicRoutes.PUBLISH,
+            TopicRoutes.ACKNOWLEDGE);
 
     /** The parameters of the paths that have any. */
     private static final Map<String, List<String>> PARAMETERS = Map.ofEntries(
@@ -45,8 +51,11 @@ final class Router {
             Map.entry("/v1/leave", List.of("restart")),
             Map.entry("/v1/forget", List.of("name")),
             Map.entry("/v1/loglevel", List.of("level")),
-            Map.entry(TopicRoutes.PUBLISH, List.of("topic", "lines", "retain", "confirm", "timeout")),
-            Map.entry(TopicRoutes.SUBSCRIBE, List.of("topic", "catch-up")));
+            Map.entry(
+                    TopicRoutes.PUBLISH,
+                    List.of("topic", "lines", "retain", "confirm", "timeout", "durable", "key", "offset")),
+            Map.entry(TopicRoutes.ACKNOWLEDGE, List.of("session", "id", "end")),
+            Map.entry(TopicRoutes.SUBSCRIBE, List.of("topic", "catch-up", "session")));
 
     private final NodeView view;
     private final Feed feed;
@@ -108,6 +117,7 @@ final class Router {
         pages.put("/v1/why", this::why);
         pages.put("/v1/streams", query -> Reply.json(streamed.streams(documents.snapshot())));
         pages.put("/v1/topics", query -> Reply.json(messages.topics(documents.snapshot())));
+        pages.put(TopicRoutes.ACKNOWLEDGE, topics::acknowledge);
         takeovers.put(TopicRoutes.PUBLISH, topics::publish);
         takeovers.put(TopicRoutes.SUBSCRIBE, topics::subscribe);
         RouteTestPages tests = new RouteTestPages(view);

@@ -5,22 +5,26 @@ import egoist.node.NodeSettings;
 import egoist.node.http.internal.SlowClientLimits;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.CatchUp;
+import egoist.node.topic.internal.NodeTopics;
 import egoist.node.view.NodeView;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The routes that publish and subscribe. They check a request's parameters, and pass it on. */
 final class TopicRoutes implements AutoCloseable {
     static final String PUBLISH = "/v1/publish";
     static final String SUBSCRIBE = "/v1/subscribe";
+    static final String ACKNOWLEDGE = "/v1/acknowledge";
 
     /** Short enough for a response to end cleanly before the server cuts it off. */
     private static final int MAX_WAIT_SECONDS = SlowClientLimits.RESPONSE_SECONDS - 20;
 
     private static final int CONFIRM_SECONDS = 30;
+    private static final int MAX_KEY_LENGTH = 100;
     /** A {@code +} that is a whole level of an encoded filter. It is the wildcard, and not the encoding of a space. */
     private static final Pattern WILDCARD = Pattern.compile("(?<=^|/|%2[Ff])\\+(?=$|/|%2[Ff])");
 
@@ -58,9 +62,61 @@ final class TopicRoutes implements AutoCloseable {
         if (exchange.getRequestHeaders().containsKey("Content-Encoding")) {
             throw new RequestException(415, "a body is published as it is: omit Content-Encoding");
         }
+        Publications.Durability durability = durability(query);
         publications.accept(
                 exchange,
-                new Publications.Request(topic, query.flag("lines"), query.flag("retain"), confirmSeconds(query)));
+                new Publications.Request(
+                        topic, query.flag("lines"), query.flag("retain"), confirmSeconds(query), durability));
+    }
+
+    private Publications.@Nullable Durability durability(Query query) {
+        String key = query.get("key");
+        String offset = query.getOrDefault("offset", "0");
+        if (key != null && (!query.flag("durable") || key.isEmpty() || key.length() > MAX_KEY_LENGTH)) {
+            throw new RequestException(400, "'key=' needs 'durable=true', and 1 to " + MAX_KEY_LENGTH + " characters");
+        }
+        if (!offset.matches("[0-9]{1,18}") || (key == null && query.get("offset") != null)) {
+            throw new RequestException(400, "'offset=' needs 'key=', and is the number of that key's earlier lines");
+        }
+        return query.flag("durable") ? new Publications.Durability(storing(), key, Long.parseLong(offset)) : null;
+    }
+
+    private NodeTopics storing() {
+        if (!(view.topics() instanceof NodeTopics topics)) {
+            throw new RequestException(503, "this node carries no messages yet");
+        }
+        if (!topics.stores()) {
+            throw new RequestException(409, "durable messages and sessions need the setting messages.store");
+        }
+        return topics;
+    }
+
+    /** Lets a session delete its items up to an event, or ends it. */
+    Reply acknowledge(Query query) {
+        String name = session(query.getOrDefault("session", ""));
+        long storedId = TopicStreams.storedId(query.getOrDefault("id", ""));
+        if (query.flag("end") == (storedId >= 0)) {
+            throw new RequestException(400, "either 'id=' with the id of a session's event, or 'end=true' is needed");
+        }
+        try {
+            if (storedId < 0) {
+                storing().endSession(name);
+            } else if (!storing().acknowledge(name, storedId)) {
+                throw new RequestException(404, "there is no such session");
+            }
+        } catch (IllegalStateException e) {
+            throw new RequestException(409, String.valueOf(e.getMessage()));
+        }
+        return Reply.json(Documents.document().put("session", name));
+    }
+
+    private static String session(String name) {
+        try {
+            NodeTopics.apiSession(name);
+            return name;
+        } catch (IllegalArgumentException e) {
+            throw new RequestException(400, String.valueOf(e.getMessage()));
+        }
     }
 
     private static int confirmSeconds(Query query) {
@@ -84,7 +140,10 @@ final class TopicRoutes implements AutoCloseable {
             case "recent" -> CatchUp.RECENT;
             default -> throw new RequestException(400, "'catch-up=' must be none, retained or recent");
         };
-        streams.accept(exchange, topics(query, TopicRules::checkFilter), catchUp);
+        List<String> filters = topics(query, TopicRules::checkFilter);
+        String name = query.get("session");
+        streams.accept(
+                exchange, filters, catchUp, name == null ? null : new TopicStreams.Session(storing(), session(name)));
     }
 
     private List<String> topics(Query query, Consumer<String> check) {

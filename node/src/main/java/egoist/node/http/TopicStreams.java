@@ -4,12 +4,16 @@ import com.sun.net.httpserver.HttpExchange;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.CatchUp;
 import egoist.node.topic.TopicItem;
+import egoist.node.topic.Topics;
+import egoist.node.topic.internal.NodeTopics;
+import egoist.node.topic.internal.StoredSession;
 import egoist.node.view.NodeView;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -17,10 +21,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Serves subscriptions as server-sent events. A response lasts as long as its connection, however slowly the client reads.
  * A client that reconnects with the id of its last event either continues exactly there or gets a gap.
- * An id is {@code RUN-SUBSCRIPTION-ITEM}.
+ * An id is {@code RUN-SUBSCRIPTION-ITEM}, and for a session {@code RUN-sSTORED-ITEM} with the last stored item.
  */
 final class TopicStreams implements AutoCloseable {
     private static final Pattern ID = Pattern.compile("([0-9a-f]{8})-([0-9]{1,18})-([0-9]{1,18})");
+    private static final Pattern SESSION_ID = Pattern.compile("([0-9a-f]{8})-s([0-9]{1,18})-([0-9]{1,18})");
+
     /** The period of keep-alives. Only a failed write reveals that a client is gone. */
     private static final Duration KEEP_ALIVE = Duration.ofSeconds(3);
 
@@ -37,25 +43,39 @@ final class TopicStreams implements AutoCloseable {
     private final Workers workers;
     private final Runnable unwatch;
     private final HeldSubscriptions subscriptions;
+    private final HttpSessions sessions = new HttpSessions();
     /** Has spare room, because a client may reconnect before its previous request has ended. */
     private final LongRequests requests;
 
     /** A subscription at the position where a response starts, with a gap unless its reason is empty. */
-    private record Start(HeldSubscription held, String gap) {}
+    private record Start(HeldSubscription held, String gap, Supplier<String> id) {}
+
+    /** The persistent session that a request names. */
+    record Session(NodeTopics topics, String name) {}
 
     TopicStreams(NodeView view, int limit, Workers workers) {
         this.requests = new LongRequests(workers, limit + 4);
         this.view = view;
         this.workers = workers;
         this.subscriptions = new HeldSubscriptions(view.topics(), limit, memory, System::nanoTime);
-        this.unwatch = view.topics().watchConnectivity(state -> subscriptions.wake());
+        this.unwatch = view.topics().watchConnectivity(state -> {
+            subscriptions.wake();
+            sessions.wake();
+        });
     }
 
-    void accept(HttpExchange exchange, List<String> filters, CatchUp catchUp) throws IOException {
+    /** Returns the last stored item in the id of a session's event, or -1 for another text. */
+    static long storedId(String eventId) {
+        Matcher id = SESSION_ID.matcher(eventId);
+        return id.matches() ? Long.parseLong(id.group(2)) : -1;
+    }
+
+    void accept(HttpExchange exchange, List<String> filters, CatchUp catchUp, @Nullable Session session)
+            throws IOException {
         if (exchange.getRequestMethod().equals("HEAD")) {
             checkListed(filters);
             Reply.text(200, "text/event-stream", "").sendTo(exchange);
-        } else if (!requests.run(() -> serve(exchange, filters, catchUp))) {
+        } else if (!requests.run(() -> serve(exchange, filters, catchUp, session))) {
             postpone(exchange, filters, "the HTTP API has too many subscribers");
         }
     }
@@ -69,11 +89,12 @@ final class TopicStreams implements AutoCloseable {
         }
     }
 
-    private void serve(HttpExchange exchange, List<String> filters, CatchUp catchUp)
+    private void serve(HttpExchange exchange, List<String> filters, CatchUp catchUp, @Nullable Session session)
             throws IOException, InterruptedException {
         Start start;
         try {
-            start = start(filters, catchUp, exchange.getRequestHeaders().getFirst("Last-Event-ID"));
+            String lastId = exchange.getRequestHeaders().getFirst("Last-Event-ID");
+            start = session == null ? start(filters, catchUp, lastId) : start(session, filters, catchUp, lastId);
         } catch (IllegalArgumentException e) { // a reload has just withdrawn a topic
             throw new RequestException(403, String.valueOf(e.getMessage()));
         } catch (IllegalStateException e) {
@@ -89,7 +110,26 @@ final class TopicStreams implements AutoCloseable {
             throw e;
         } finally {
             subscriptions.release(start.held(), keepSeconds);
+            if (session != null) {
+                sessions.release(session.name());
+            }
         }
+    }
+
+    /** The client's last id acknowledges the stored items. Those that were only in memory cannot be sent again. */
+    private Start start(Session named, List<String> filters, CatchUp catchUp, @Nullable String lastId)
+            throws InterruptedException {
+        StoredSession session = sessions.open(named.topics(), named.name(), filters, catchUp);
+        Matcher id = SESSION_ID.matcher(lastId == null ? "" : lastId);
+        boolean lost = false;
+        if (id.matches()) {
+            session.resumeAfter(Long.parseLong(id.group(2)));
+            lost = id.group(1).equals(run) && session.hasReadUnstoredAfter(Long.parseLong(id.group(3)));
+        }
+        return new Start(
+                new HeldSubscription(0, session.feed(), memory),
+                lost ? "disconnected" : "",
+                () -> run + "-s" + session.readId() + "-" + session.feed().position());
     }
 
     private Start start(List<String> filters, CatchUp catchUp, @Nullable String lastId) throws InterruptedException {
@@ -105,22 +145,28 @@ final class TopicStreams implements AutoCloseable {
             // The client may have seen some of the recent messages.
             return open(filters, catchUp == CatchUp.RECENT ? CatchUp.RETAINED : catchUp, "disconnected");
         }
-        return new Start(held, held.feed().rewind(Long.parseLong(id.group(3))) ? "" : "disconnected");
+        return new Start(held, held.feed().rewind(Long.parseLong(id.group(3))) ? "" : "disconnected", () -> id(held));
     }
 
     private Start open(List<String> filters, CatchUp catchUp, String gap) {
         checkListed(filters);
-        return new Start(subscriptions.open(filters, catchUp), gap);
+        HeldSubscription held = subscriptions.open(filters, catchUp);
+        return new Start(held, gap, () -> id(held));
     }
 
-    /** An {@code EventSource} gives up after any status but 200, so a client that reconnects gets an empty stream. */
+    /** An {@code EventSource} gives up after any status but 200, so it gets an empty stream if it reconnects, or if the node is still waiting to run. */
     private void postpone(HttpExchange exchange, List<String> filters, String reason) throws IOException {
         String lastId = exchange.getRequestHeaders().getFirst("Last-Event-ID");
-        if (lastId == null) {
+        String accepted = exchange.getRequestHeaders().getFirst("Accept");
+        boolean waits = Topics.NONE.equals(view.topics()) && accepted != null && accepted.contains("text/event-stream");
+        if (lastId == null && !waits) {
+            exchange.getResponseHeaders().set("Retry-After", Publications.RETRY_SECONDS);
             Reply.error(503, reason).sendTo(exchange);
         } else {
             TopicEvents events = begin(exchange, filters);
-            events.id(lastId); // a first event without an id would clear it
+            if (lastId != null) {
+                events.id(lastId); // a first event without an id would clear it
+            }
             events.end(reason);
             events.finish();
         }
@@ -135,7 +181,7 @@ final class TopicStreams implements AutoCloseable {
     private void stream(TopicEvents events, Start start) throws IOException, InterruptedException {
         HeldSubscription held = start.held();
         // The id must arrive together with the gap, or a client could resume after a gap that it has not seen.
-        events.id(id(held));
+        events.id(start.id().get());
         if (!start.gap().isEmpty()) {
             events.gap(start.gap());
         }
@@ -150,7 +196,7 @@ final class TopicStreams implements AutoCloseable {
             if (item == null) {
                 events.keepAlive();
             } else {
-                events.id(id(held));
+                events.id(start.id().get());
                 events.item(item);
             }
         }

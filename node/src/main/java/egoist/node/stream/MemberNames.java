@@ -60,7 +60,13 @@ final class MemberNames {
      * Returns the member that a name or id prefix refers to, which may be this node, and remembers (pins) that choice
      * for later uses.
      */
-    synchronized GlobalId find(String word) throws StreamFailure {
+    GlobalId find(String word) throws StreamFailure {
+        GlobalId found = resolveAndPin(word);
+        pins.trySave();
+        return found;
+    }
+
+    private synchronized GlobalId resolveAndPin(String word) throws StreamFailure {
         GlobalId found = resolve(word);
         pin(word, found);
         return found;
@@ -68,7 +74,9 @@ final class MemberNames {
 
     /** Returns whether a name or id prefix in a rule refers to that member. */
     boolean isCalled(GlobalId id, String word) {
-        return isCalled(id, word, members);
+        boolean called = isCalled(id, word, members);
+        pins.trySave();
+        return called;
     }
 
     private synchronized boolean isCalled(GlobalId id, String word, Supplier<List<Member>> among) {
@@ -92,7 +100,7 @@ final class MemberNames {
      * Pins each word of the rules that refers to a live member and is not pinned yet. Waiting for a word's first use
      * would leave it to whichever member of that name connects first.
      */
-    synchronized void bind(StreamRules rules) {
+    void bind(StreamRules rules) {
         Set<String> words = new LinkedHashSet<>(rules.relay().members());
         rules.expose().forEach(one -> words.addAll(one.to().members()));
         rules.forward().forEach(one -> one.targets().forEach(target -> words.add(target.member())));
@@ -102,11 +110,16 @@ final class MemberNames {
     }
 
     /** Pins each of the words that refers to a live member and is not pinned yet. */
-    synchronized void bind(Set<String> words) {
+    void bind(Set<String> words) {
+        pinLive(words);
+        pins.trySave();
+    }
+
+    private synchronized void pinLive(Set<String> words) {
         for (String word : words) {
             try {
                 if (!isWholeId(word) && pinned(word) == null && isAlive(resolve(word))) {
-                    find(word);
+                    resolveAndPin(word);
                 }
             } catch (StreamFailure e) {
                 // The word refers to no member yet, which the check of the rules reports.
@@ -153,12 +166,18 @@ final class MemberNames {
 
     /**
      * Returns whether the source of a message is among those that a rule applies to. A message can arrive before its
-     * source is listed as a member, or after the source has left.
+     * source is listed as a member, or after the source has left. A new pin is saved later, so that no message waits
+     * for the disk.
      *
      * @param claimed the name in the source's record
      */
     boolean admitsSource(Audience audience, GlobalId source, String claimed) {
         return audience.admits(word -> isCalled(source, word, () -> membersWith(source, claimed)));
+    }
+
+    /** Writes the pins that are not on the disk yet. */
+    void save() {
+        pins.trySave();
     }
 
     /** Returns the same as {@link #verifiedName} for the source of a message, like {@link #admitsSource}. */
@@ -230,7 +249,13 @@ final class MemberNames {
     /**
      * Forgets which member a name or id prefix referred to at its first use. Returns false if nothing was remembered.
      */
-    synchronized boolean forget(String word) throws IOException {
+    boolean forget(String word) throws IOException {
+        boolean known = release(word);
+        pins.save();
+        return known;
+    }
+
+    private synchronized boolean release(String word) throws IOException {
         GlobalId owner = pins.get(word);
         if (owner != null) {
             released.add(owner);
@@ -332,7 +357,7 @@ final class MemberNames {
                 pinSpellings(word, id);
             }
         } catch (IOException e) {
-            // The name's member could not be saved to disk, but is remembered in memory until the node stops.
+            // The file of pins cannot be read, which resolving the word reports.
         }
     }
 

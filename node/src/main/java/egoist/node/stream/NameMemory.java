@@ -22,7 +22,8 @@ final class NameMemory {
     private final Path file;
     private @Nullable Map<String, GlobalId> names;
 
-    private boolean unsaved;
+    private final Object saving = new Object();
+    private volatile boolean unsaved;
 
     NameMemory(Path file) {
         this.file = file;
@@ -74,37 +75,46 @@ final class NameMemory {
         return names().containsKey(name);
     }
 
-    /** Remembers that a name refers to a member. */
+    /** Remembers that a name refers to a member. The next {@link #save} writes that. */
     synchronized void remember(String name, GlobalId id) throws IOException {
         names().put(name, id);
-        save();
+        unsaved = true;
     }
 
     /** Forgets the members of all spellings of a name. Returns false if none was remembered. */
     synchronized boolean forget(String name) throws IOException {
         boolean known = names().keySet().removeIf(other -> NameMatching.same(other, name));
-        if (known) {
-            save();
-        }
+        unsaved |= known;
         return known;
     }
 
-    /** Repeats a save that has failed, so that a pin made on a full disk outlasts the next restart. */
-    synchronized void retrySave() {
+    /** Saves if it can. A later call repeats a failed write, so that a pin made on a full disk outlasts the next restart. */
+    void trySave() {
         try {
-            if (unsaved) {
-                save();
-            }
+            save();
         } catch (IOException e) {
-            // The first failure was reported.
+            // The pins hold until the node stops, and the node reports a failing disk elsewhere.
         }
     }
 
-    private void save() throws IOException {
-        unsaved = true;
-        StringBuilder text = new StringBuilder();
-        names().forEach((name, id) -> text.append(id).append(' ').append(name).append('\n'));
-        DurableFiles.write(file, text.toString().getBytes(StandardCharsets.UTF_8), DurableFiles.Readers.OWNER);
-        unsaved = false;
+    /** Writes what has changed. Lookups do not wait for that, because the forwarding of messages depends on them. */
+    void save() throws IOException {
+        if (!unsaved) {
+            return;
+        }
+        synchronized (saving) {
+            StringBuilder text = new StringBuilder();
+            synchronized (this) {
+                unsaved = false;
+                names().forEach((name, id) ->
+                        text.append(id).append(' ').append(name).append('\n'));
+            }
+            try {
+                DurableFiles.write(file, text.toString().getBytes(StandardCharsets.UTF_8), DurableFiles.Readers.OWNER);
+            } catch (IOException e) {
+                unsaved = true;
+                throw e;
+            }
+        }
     }
 }

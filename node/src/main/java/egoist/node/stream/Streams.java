@@ -52,7 +52,6 @@ public final class Streams implements AutoCloseable {
     private final StreamMemory memory = new StreamMemory(Runtime.getRuntime().maxMemory());
     private final WriterPool writers;
     private final StreamRegistry registry;
-    private final NameMemory pinned;
     private final MemberNames names;
     private final NodeOverlay overlay;
     private final EntryStreams entries;
@@ -88,7 +87,7 @@ public final class Streams implements AutoCloseable {
         this.ground = ground;
         this.writers = new WriterPool(ground.selfName());
         this.registry = new StreamRegistry(ground, memory.capacity());
-        this.pinned = new NameMemory(ground.settings().dataDirectory().resolve(NAMES));
+        NameMemory pinned = new NameMemory(ground.settings().dataDirectory().resolve(NAMES));
         this.names = new MemberNames(ground.members(), ground.legs()::certifiedName, pinned);
         this.overlay = new NodeOverlay(ground, registry, core, writers, excluded);
         this.entries = new EntryStreams(overlay, memory);
@@ -194,6 +193,11 @@ public final class Streams implements AutoCloseable {
      */
     public boolean admitsSource(Audience audience, GlobalId source, String claimed) {
         return names.admitsSource(audience, source, claimed);
+    }
+
+    /** Writes the pins that {@link #admitsSource} and {@link #sourceName} have made. */
+    public void saveSourceNames() {
+        names.save();
     }
 
     /** Returns the name of a message's source if that name refers to it, otherwise its id. */
@@ -302,8 +306,8 @@ public final class Streams implements AutoCloseable {
         if (ground.settings().credentials().admission() != Credentials.Admission.CERTIFICATE) {
             names.bind(registry.rules());
             names.bind(sourceNames);
-            pinned.retrySave();
         }
+        names.save();
     }
 
     /** Returns the rules in force. */

@@ -41,6 +41,9 @@ public interface Subscription extends AutoCloseable {
     @Nullable
     TopicItem poll(Duration timeout) throws InterruptedException;
 
+    /** Lets a session delete all that this subscription has yielded so far. Without a session, it has no effect. */
+    default void acknowledge() {}
+
     /** Returns why the subscription has ended, or an empty string while it can still yield something. */
     String endReason();
 

@@ -14,7 +14,7 @@ public record TopicGap(String topic, String source, String sourceName, long miss
 
     /** Where the messages were lost. */
     public enum Reason {
-        /** They did not reach this node while its partners retained them. */
+        /** They did not reach this node in time: while others kept them, or before a newer retained message of their topic. */
         LOST,
         /** The subscriber read too slowly, so this node discarded them. */
         SLOW_SUBSCRIBER

@@ -7,7 +7,8 @@ import java.nio.charset.StandardCharsets;
  *
  * @param incarnation identifies the run of the source; it increases when the source restarts
  * @param number counts the messages of this source, incarnation and topic from 1. It always increases, but jumps if the
- *     source has used so many other topics in between that it has forgotten this one.
+ *     source has used so many other topics in between that it has forgotten this one. It is 0 for a will that this node
+ *     delivers for its failed source.
  * @param payload the published bytes, in an array that belongs to the subscriber
  * @param retained whether this is the topic's retained message, published earlier. False for a message that arrives
  *     or is replayed in its source's order, even if it was published with {@link Topics#retain}.

@@ -4,12 +4,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Publishes messages to the members of the overlay, and subscribes to theirs. Thread-safe.
  *
  * <p>A subscription yields each message once and in its source's order, or a {@link TopicGap} in its place. Messages of
- * different sources have no common order. Messages are held only in memory, for {@link MessageSettings#retention}.
+ * different sources have no common order. Messages are held in memory, for {@link MessageSettings#retention}.
+ * {@linkplain #publishDurably Durable} ones also outlast outages and restarts.
  */
 public interface Topics {
     /** The maximum size of a message. */
@@ -41,7 +43,7 @@ public interface Topics {
 
     /**
      * Publishes a message like {@link #publish(String, byte[])}, and makes it the topic's <em>retained</em> message, which
-     * later subscribers get first. It lasts until another replaces it, or this node restarts or stops being a member. An
+     * later subscribers get first. It lasts until another replaces it, or this node is removed from the overlay. An
      * empty payload is delivered too, and deletes the retained message.
      *
      * @throws IllegalArgumentException also if this node's retained messages fill {@link MessageSettings#retainedBytes}
@@ -53,6 +55,26 @@ public interface Topics {
     /** Retains a message like {@link #retain(String, byte[])}. Returns false, without publishing, on a timeout. */
     default boolean retain(String topic, byte[] payload, Duration timeout) throws InterruptedException {
         throw new IllegalStateException("this node retains no messages");
+    }
+
+    /** Publishes a durable message that is not retained and has no key; see the other method of this name. */
+    default CompletableFuture<Void> publishDurably(String topic, byte[] payload) throws InterruptedException {
+        return publishDurably(topic, payload, false, null);
+    }
+
+    /**
+     * Publishes a <em>durable</em> message, which members get after any outage or restart within {@link
+     * MessageSettings#storeAge} and {@link MessageSettings#storeBytes}. Blocks like {@link #publish(String, byte[])}, but
+     * not for the disk: messages that are under way together share one sync.
+     *
+     * @param key identifies the message among those of its topic, so that a repeated attempt publishes nothing; or null
+     * @return completes when the message is on this node's disk. If it fails with an {@link java.io.IOException}, nobody
+     *     gets the message. Dependent actions run on the node's threads and must not block.
+     * @throws IllegalArgumentException also if the store is off
+     */
+    default CompletableFuture<Void> publishDurably(String topic, byte[] payload, boolean retain, @Nullable String key)
+            throws InterruptedException {
+        throw new IllegalStateException("this node stores no messages");
     }
 
     /**
@@ -107,6 +129,26 @@ public interface Topics {
         }
         return subscribe(filters.get(0));
     }
+
+    /**
+     * Subscribes through a <em>session</em>, which goes on collecting messages for a day after the subscription is closed,
+     * also across restarts of the node. The subscription starts with the durable messages and the gaps that an earlier one
+     * has not {@linkplain Subscription#acknowledge acknowledged}. The filters replace the session's earlier ones.
+     *
+     * @param catchUp applies to the filters that are new to the session
+     * @throws IllegalArgumentException also if the name is invalid or the store is off
+     * @throws IllegalStateException also if the session is in use
+     */
+    default Subscription subscribe(String session, List<String> filters, CatchUp catchUp) {
+        throw new IllegalStateException("this node has no sessions");
+    }
+
+    /**
+     * Deletes a session with its messages, if it exists.
+     *
+     * @throws IllegalStateException if it is in use
+     */
+    default void endSession(String name) {}
 
     /** Returns the current counters. */
     MessageTraffic traffic();

@@ -128,6 +128,16 @@ public final class MessageLinks {
         return membership.admits(id);
     }
 
+    /** Returns whether a node is known to be no longer admitted, even if its record was forgotten long before. */
+    public boolean isRemoved(GlobalId id) {
+        return !admits(id)
+                && (context.settings().credentials().denyList().denies(id)
+                        || context.directory().wasDropped(id)
+                        || context.verifier().revocations().lists().stream()
+                                .flatMap(list -> list.revocations().stream())
+                                .anyMatch(revocation -> revocation.ids().contains(id)));
+    }
+
     /** Returns whether a node's record states that it forwards messages. Versions before 0.4 do not. */
     public boolean carriesMessages(GlobalId id) {
         KnownNode node = context.directory().record(id);
@@ -161,9 +171,9 @@ public final class MessageLinks {
         return node == null ? "" : node.name();
     }
 
-    /** States in this node's record that its current run retains messages. */
-    public void announceRetained() {
-        context.verifier().retainingRun(clock.startMicros());
+    /** States in this node's record that its current run retains messages, or has a log or wills. */
+    public void announceRetained(long run) {
+        context.verifier().retainingRun(run);
         own.renew();
     }
 
@@ -252,6 +262,15 @@ public final class MessageLinks {
     /** Returns the later of the machine's clock and the steady clock, either of which may be wrong. */
     public long latestMillis() {
         return Math.max(clock().wallMillis(), clock().steadyMillis());
+    }
+
+    /** Returns the latest of the machine's clock and the clocks of the members that this node has connected to. */
+    public long membersMillis() {
+        long wall = clock.wallMillis();
+        long members = clock.steadyMillis() + clock.evidence().aheadMillis();
+        return Math.max(
+                wall,
+                Math.min(members, wall + context.settings().limits().clockSkew().toMillis()));
     }
 
     /** Returns a lower bound on the time that has passed since another member's {@link #latestMillis} had this value. */

@@ -90,6 +90,19 @@ class PublishSubscribeTest {
     }
 
     @Test
+    void aSessionContinuesWhereItEndedAndAKeyPublishesOnce() throws Exception {
+        lone = new LoneNode(folder);
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        Run first = subscribe(out, "--session s -n 1");
+        publish("1\n2\n3\n".getBytes(UTF_8), "news --lines --key k").assertEnds(0, "");
+        first.assertEnds(0, "");
+        publish("1\n2\n3\n4\n".getBytes(UTF_8), "news --lines --key k").assertEnds(0, "");
+        publish(new byte[0], "news 5 --durable").assertEnds(0, "");
+        subscribe(out, "--session s -n 4").assertEnds(0, "");
+        assertEquals("1\n2\n3\n4\n5\n", out.toString(UTF_8));
+    }
+
+    @Test
     void anArgumentIsRetainedAndSeveralFiltersShowTheirTopics() throws Exception {
         lone = new LoneNode(folder);
         lone.node().follow(TopicRules.parse("news from n1, home/# from all"));

@@ -67,7 +67,9 @@ class MemberNamesTest {
     @Test
     void aSourceKeepsItsNameBeforeItIsListedAndAfterItHasLeft() {
         Audience rule = Audience.parse("db1");
-        assertTrue(names().admitsSource(rule, FIRST, "db1"));
+        MemberNames first = names();
+        assertTrue(first.admitsSource(rule, FIRST, "db1"));
+        first.save();
         member(FIRST, "db1", Member.State.LEFT);
         assertTrue(names().admitsSource(rule, FIRST, "db1"));
         assertEquals("db1", names().sourceName(FIRST, "db1"));

@@ -46,6 +46,8 @@ public final class MessagePrinter implements TopicFollower.Reader {
     private boolean disconnected;
 
     private boolean stopped;
+    private String handledId = "";
+    private String flushedId = "";
     private @Nullable IOException failure;
 
     /**
@@ -72,10 +74,11 @@ public final class MessagePrinter implements TopicFollower.Reader {
     }
 
     @Override
-    public synchronized boolean event(JsonNode event) {
+    public synchronized boolean event(JsonNode event, String id) {
         if (stopped) {
             return false;
         }
+        handledId = id;
         try {
             switch (event.path("type").asString("")) {
                 case "message" -> message(event);
@@ -96,11 +99,17 @@ public final class MessagePrinter implements TopicFollower.Reader {
         try {
             if (!stopped) {
                 out.flush();
+                flushedId = handledId;
             }
         } catch (IOException e) {
             failed(e);
         }
         return !stopped;
+    }
+
+    @Override
+    public synchronized String doneId() {
+        return flushedId;
     }
 
     /** Writes what is buffered, and ignores later events. */

@@ -54,8 +54,9 @@ public final class ApiAccess {
     /** Returns the error in a document about topics. Commands check their input, so only an older node refuses its syntax. */
     static String error(JsonNode document, String otherwise) {
         String error = document.path("error").asString(otherwise);
+        String version = error.contains("'durable'") || error.contains("'session'") ? "0.6" : "0.5";
         return error.contains("has no parameter") || error.contains("no wildcards")
-                ? error + " (this needs a node of version 0.5 or later)"
+                ? error + " (this needs a node of version " + version + " or later)"
                 : error;
     }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** Follows a subscription across connections and restarts of the node, which reports what was missed in between. */
@@ -20,7 +21,10 @@ public final class TopicFollower {
 
     /** Receives the events. Both methods return false to end the subscription. */
     public interface Reader {
-        boolean event(JsonNode event);
+        boolean event(JsonNode event, String id);
+
+        /** Returns the id of the last event that the reader is done with, or an empty string. */
+        String doneId();
 
         /** Called before the follower waits for the node. */
         boolean idle();
@@ -30,9 +34,17 @@ public final class TopicFollower {
     private final String path;
     private final int filterCount;
     private final Reconnection reconnection;
+    private final @Nullable String session;
     private String lastId = "";
+    private volatile String acknowledgedId = "";
 
-    public TopicFollower(Supplier<ApiAccess> node, List<String> filters, CatchUp catchUp, Reconnection reconnection) {
+    public TopicFollower(
+            Supplier<ApiAccess> node,
+            List<String> filters,
+            CatchUp catchUp,
+            @Nullable String session,
+            Reconnection reconnection) {
+        this.session = session;
         this.node = node;
         this.filterCount = filters.size();
         // A node of version 0.4 would refuse the default.
@@ -41,7 +53,8 @@ public final class TopicFollower {
                         .collect(Collectors.joining("&topic=", "/v1/subscribe?topic=", ""))
                 + (catchUp == CatchUp.RETAINED
                         ? ""
-                        : "&catch-up=" + catchUp.name().toLowerCase(Locale.ROOT));
+                        : "&catch-up=" + catchUp.name().toLowerCase(Locale.ROOT))
+                + (session == null ? "" : "&session=" + ApiClient.encoded(session));
         this.reconnection = reconnection;
     }
 
@@ -77,13 +90,37 @@ public final class TopicFollower {
                 throw refusal(access, response);
             }
             try {
-                return read(access, new ServerEvents(response.events(), reader::idle), reader);
+                return read(access, new ServerEvents(response.events(), () -> idle(reader)), reader);
             } finally {
                 request.disconnect();
             }
         } catch (IOException e) {
             throw ApiClient.unreachable(access.address(), e);
         }
+    }
+
+    private boolean idle(Reader reader) {
+        boolean goesOn = reader.idle();
+        acknowledge(reader.doneId());
+        return goesOn;
+    }
+
+    /** Lets the session delete its messages up to an event. Returns false if the node may not have heard that. */
+    public boolean acknowledge(String id) {
+        if (session == null || id.equals(acknowledgedId)) {
+            return true;
+        }
+        try {
+            String query = "?session=" + ApiClient.encoded(session) + "&id=" + ApiClient.encoded(id);
+            ApiRequest request = node.get().request("/v1/acknowledge" + query);
+            if (request.post(new byte[0], Duration.ZERO).status() == HttpURLConnection.HTTP_OK) {
+                acknowledgedId = id;
+                return true;
+            }
+        } catch (IOException | UserError e) {
+            // The next request of this follower acknowledges the same.
+        }
+        return false;
     }
 
     private UserError refusal(ApiAccess access, ApiRequest.Response response) {
@@ -116,7 +153,7 @@ public final class TopicFollower {
                     reconnection.succeeded();
                 }
                 lastId = event.id().isEmpty() ? lastId : event.id();
-                if (!reader.event(data)) {
+                if (!reader.event(data, lastId)) {
                     return false;
                 }
             } else if (!reader.idle()) {

@@ -10,9 +10,10 @@ import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Publishes through a node's API. It repeats only what the node has certainly not published, so nothing arrives twice. */
+/** Publishes through a node's API. It repeats only what the node has certainly not published or can recognize, so nothing arrives twice. */
 public final class TopicPublisher {
     private static final int TOO_MANY_REQUESTS = 429;
     private static final long BUSY_MILLIS = 100;
@@ -23,6 +24,7 @@ public final class TopicPublisher {
     private final String query;
     private final Consumer<String> warnings;
     private final Reconnection reconnection;
+    private @Nullable String key;
     private long published;
     private String state = "connected";
 
@@ -43,6 +45,11 @@ public final class TopicPublisher {
         this.query = query;
         this.warnings = warnings;
         this.reconnection = reconnection;
+    }
+
+    /** Makes the messages durable. The node recognizes each by this key and its place, so any request can be repeated. */
+    public void durably(String messageKey) {
+        key = messageKey;
     }
 
     /** Returns the number of messages that the node has accepted. */
@@ -91,12 +98,13 @@ public final class TopicPublisher {
         return lines.rest();
     }
 
-    /** Sends one request. Throws only if nothing can have been published. */
+    /** Sends one request. Throws only if repeating it cannot publish anything twice. */
     private Response post(ApiAccess access, byte[] body, boolean lines) {
         boolean empty = lines && body.length == 0;
         ApiRequest request = null;
         try {
-            request = access.request("/v1/publish?" + query + "&lines=" + lines);
+            String durable = key == null ? "" : "&durable=true&key=" + ApiClient.encoded(key) + "&offset=" + published;
+            request = access.request("/v1/publish?" + query + "&lines=" + lines + durable);
             ApiRequest.Response response = request.post(body, Duration.ofSeconds(empty ? 0 : WAIT_SECONDS));
             JsonNode document = access.document(response);
             if (!document.has(response.status() == HttpURLConnection.HTTP_OK ? "published" : "error")) {
@@ -107,7 +115,7 @@ public final class TopicPublisher {
             }
             return new Response(response.status(), document.path("published").asInt(0), ApiAccess.error(document, ""));
         } catch (IOException e) {
-            if (empty || request == null || !request.mayHaveArrived()) {
+            if (empty || key != null || request == null || !request.mayHaveArrived()) {
                 throw ApiClient.unreachable(access.address(), e);
             }
             return new Response(

@@ -50,7 +50,8 @@ final class MqttPort {
             throw new IOException("mqtt.listen: a bootstrap node carries no messages; use a member");
         } else if (open == null) {
             server = MqttServer.start(
-node.id().toString(),                    settings.listen().resolve(),
+                    node.id().toString(),
+                    settings.listen().resolve(),
                     settings,
                     next::matches,
                     (NodeTopics) node.topics(),

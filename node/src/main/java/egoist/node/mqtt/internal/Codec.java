@@ -1,6 +1,5 @@
 package egoist.node.mqtt.internal;
 
-import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import egoist.node.mqtt.internal.Rejection.Reason;
 import io.netty.buffer.ByteBuf;
@@ -22,12 +21,8 @@ import io.netty.handler.codec.mqtt.MqttMessageType;
 import io.netty.handler.codec.mqtt.MqttPublishMessage;
 import io.netty.handler.codec.mqtt.MqttPublishVariableHeader;
 import io.netty.handler.codec.mqtt.MqttQoS;
-import io.netty.handler.codec.mqtt.MqttSubscribeMessage;
-import io.netty.handler.codec.mqtt.MqttTopicSubscription;
 import io.netty.handler.codec.mqtt.MqttUnacceptableProtocolVersionException;
 import io.netty.handler.codec.mqtt.MqttVersion;
-import java.io.IOException;
-import java.util.List;
 
 /**
  * Translates the packets of one connection with Netty's codec, which runs on the caller's thread and never sees the
@@ -76,7 +71,8 @@ final class Codec {
     synchronized MqttConnectMessage decodeConnect(byte[] bytes) throws Rejection {
         int name = headerBytes(bytes) + Short.BYTES;
         int level = name < bytes.length ? name + Byte.toUnsignedInt(bytes[name - 1]) : bytes.length;
-        bridge = level < bytes.length && (bytes[level] == (byte) (BRIDGE_BIT | 3) || bytes[level] == (byte) (BRIDGE_BIT | 4));
+        bridge = level < bytes.length
+                && (bytes[level] == (byte) (BRIDGE_BIT | 3) || bytes[level] == (byte) (BRIDGE_BIT | 4));
         if (bridge) {
             bytes[level] &= (byte) ~BRIDGE_BIT;
         }

@@ -1,7 +1,6 @@
 package egoist.node.mqtt.internal;
 
 import egoist.node.mqtt.internal.Rejection.Reason;
-import io.netty.handler.codec.mqtt.MqttConnectMessage;
 import io.netty.handler.codec.mqtt.MqttMessage;
 import io.netty.handler.codec.mqtt.MqttMessageType;
 import io.netty.handler.codec.mqtt.MqttProperties;

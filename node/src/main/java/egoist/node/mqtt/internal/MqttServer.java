@@ -72,7 +72,8 @@ public final class MqttServer implements AutoCloseable {
                 address,
                 password,
                 new ServerContext(
-nodeId,                        settings,
+                        nodeId,
+                        settings,
                         topics,
                         reporter,
                         System::nanoTime,

@@ -1,8 +1,5 @@
 package egoist.node.mqtt.internal;
 
-import static egoist.node.mqtt.internal.Rejection.require;
-
-import com.google.protobuf.UnsafeByteOperations;
 import egoist.node.mqtt.internal.Rejection.Reason;
 import egoist.node.mqtt.internal.SessionFilters.Options;
 import io.netty.handler.codec.mqtt.MqttMessage;
@@ -138,7 +135,11 @@ final class PacketHandler {
         try {
             session.subscribe(
                     filter,
-                    new Options(qos, option.isNoLocal() || request.bridge(), option.isRetainAsPublished() || request.bridge(), id),
+                    new Options(
+                            qos,
+                            option.isNoLocal() || request.bridge(),
+                            option.isRetainAsPublished() || request.bridge(),
+                            id),
                     option.retainHandling());
             return qos;
         } catch (Rejection e) {

@@ -2,6 +2,7 @@ package egoist.node.mqtt.internal;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.UnsafeByteOperations;
 import egoist.node.mqtt.internal.MqttWire.Attributes;
 import egoist.node.mqtt.internal.Rejection.Reason;
 import egoist.node.stream.rule.TopicRules;
@@ -12,10 +13,8 @@ import io.netty.handler.codec.mqtt.MqttProperties.IntegerProperty;
 import io.netty.handler.codec.mqtt.MqttProperties.StringProperty;
 import io.netty.handler.codec.mqtt.MqttProperties.UserProperties;
 import io.netty.handler.codec.mqtt.MqttProperties.UserProperty;
-import com.google.protobuf.UnsafeByteOperations;
 import io.netty.handler.codec.mqtt.MqttPublishMessage;
 import java.time.Duration;
-import java.util.List;
 
 /** A message or will of a client. Also translates between the properties of MQTT 5 and the attributes that nodes carry. */
 record Publication(String topic, ByteString payload, boolean retain, Attributes attributes) {
@@ -26,7 +25,9 @@ record Publication(String topic, ByteString payload, boolean retain, Attributes 
     static Publication of(MqttPublishMessage packet, long tag) throws Rejection {
         int qos = packet.fixedHeader().qosLevel().value();
         Rejection.require(
-                qos > 0 || !packet.fixedHeader().isDup(), Reason.MALFORMED, "a message with QoS 0 cannot be a duplicate");
+                qos > 0 || !packet.fixedHeader().isDup(),
+                Reason.MALFORMED,
+                "a message with QoS 0 cannot be a duplicate");
         return new Publication(
                 packet.variableHeader().topicName(),
                 UnsafeByteOperations.unsafeWrap(packet.payload().nioBuffer()),
@@ -36,7 +37,8 @@ record Publication(String topic, ByteString payload, boolean retain, Attributes 
 
     /** Returns this message as one of a session, which No Local keeps from it. */
     Publication from(long tag) {
-        return new Publication(topic, payload, retain, attributes.toBuilder().setSession(tag).build());
+        return new Publication(
+                topic, payload, retain, attributes.toBuilder().setSession(tag).build());
     }
 
     /** Returns false on a timeout. */

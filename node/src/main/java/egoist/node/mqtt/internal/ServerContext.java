@@ -38,7 +38,13 @@ final class ServerContext {
     private final Reporter reporter;
     private final Semaphore turn = new Semaphore(1, true);
 
-    ServerContext(String nodeId, MqttSettings settings, NodeTopics topics, Reporter reporter, LongSupplier nanoClock, long heapBytes) {
+    ServerContext(
+            String nodeId,
+            MqttSettings settings,
+            NodeTopics topics,
+            Reporter reporter,
+            LongSupplier nanoClock,
+            long heapBytes) {
         this.nodeId = nodeId;
         this.settings = settings;
         this.topics = topics;
@@ -71,7 +77,8 @@ final class ServerContext {
 
     /** Returns the number by which a client's sessions on this node recognize its messages, also after a restart. */
     long tag(String clientId) {
-        return UUID.nameUUIDFromBytes((nodeId + clientId).getBytes(StandardCharsets.UTF_8)).getMostSignificantBits();
+        return UUID.nameUUIDFromBytes((nodeId + clientId).getBytes(StandardCharsets.UTF_8))
+                .getMostSignificantBits();
     }
 
     void requireOpen() throws Rejection {

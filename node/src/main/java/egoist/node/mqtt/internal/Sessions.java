@@ -64,7 +64,8 @@ final class Sessions {
                     if (earlier == null) {
                         Entry taken = entry == null || request.cleanStart() ? create(id, due) : entry;
                         taken.owner = owner;
-                        taken.will = request.will() == null ? null : request.will().from(taken.session.tag());
+                        taken.will =
+                                request.will() == null ? null : request.will().from(taken.session.tag());
                         taken.willDelaySeconds = request.willDelaySeconds();
                         taken.expirySeconds = request.expirySeconds();
                         return new Claim(taken.session, taken.equals(entry));

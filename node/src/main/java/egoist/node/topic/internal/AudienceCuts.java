@@ -1,6 +1,8 @@
 package egoist.node.topic.internal;
 
+import egoist.protocol.forwarding.internal.MemberProfile;
 import egoist.protocol.forwarding.internal.Profiles;
+import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
@@ -25,6 +27,12 @@ final class AudienceCuts {
 
     void follow(Profiles next) {
         profiles = next;
+    }
+
+    /** Returns whether another member is known to want a topic. Any thread may ask. */
+    boolean isWanted(String topic) {
+        List<MemberProfile> members = profiles.members();
+        return members.stream().skip(1).anyMatch(member -> member.interest().wants(topic));
     }
 
     /** Returns whether a batch ends between two entries. */

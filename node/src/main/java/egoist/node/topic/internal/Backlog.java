@@ -14,6 +14,8 @@ import java.util.Map;
  * @param since the {@link Subscriptions#version} at which the oldest replayed message arrived
  */
 record Backlog(List<Delivery> items, long since) {
+    static final Backlog NONE = new Backlog(List.of(), Long.MAX_VALUE);
+
     /**
      * Merges retained and recent messages, so that each appears once, and none after a later one of its source and topic.
      *

@@ -2,6 +2,7 @@ package egoist.node.topic.internal;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
+import egoist.node.topic.internal.DurableWire.Mark;
 import egoist.protocol.forwarding.internal.TopicClasses;
 import java.io.IOException;
 import java.util.Arrays;
@@ -16,6 +17,13 @@ record Body(List<Entry> entries, int count) {
     static final int MAX_MESSAGES = 1024;
     static final int MAX_ATTRIBUTES = 8 << 10;
     static final long MAX_STAMP = (1L << 44) - 1;
+    static final Mark NO_MARK = Mark.getDefaultInstance();
+
+    /** The topic of an entry that is for all members that want any topic. */
+    static final String NO_TOPIC = "-";
+
+    /** An upper bound on the size of a mark, both encoded and in memory. */
+    private static final int MARK_BYTES = 96;
 
     /** An upper bound on the bytes that the encoding adds to a batch, and to a plain message apart from its topic. */
     static final int FRAMING = 16;
@@ -38,7 +46,11 @@ record Body(List<Entry> entries, int count) {
         /** Ends it: the source retains only what it has published or restated since the beginning. */
         END,
         /** Asks the sources whose ids form the payload for a restatement. */
-        REQUEST;
+        REQUEST,
+        /** A {@link DurableWire.Parcel} for all members. Since version 0.6. */
+        ASK,
+        /** A {@link DurableWire.Parcel} for the members that want the entry's topic. Since version 0.6. */
+        PARCEL;
 
         boolean isControl() {
             return compareTo(BEGIN) >= 0;
@@ -51,33 +63,80 @@ record Body(List<Entry> entries, int count) {
      * @param stamp orders the retained messages of different sources, in milliseconds since 1970; 0 if not retained
      * @param attributes bytes that a server of the node attaches, such as the properties of MQTT
      */
-    record Entry(Kind kind, String topic, long number, ByteString payload, long stamp, ByteString attributes) {
+    record Entry(
+            Kind kind, String topic, long number, ByteString payload, long stamp, ByteString attributes, Mark mark) {
+        Entry(Kind kind, String topic, long number, ByteString payload, long stamp, ByteString attributes) {
+            this(kind, topic, number, payload, stamp, attributes, NO_MARK);
+        }
+
         Entry(String topic, long number, ByteString payload) {
             this(Kind.MESSAGE, topic, number, payload, 0, ByteString.EMPTY);
         }
 
         static Entry control(Kind kind, ByteString payload) {
-            return new Entry(kind, "-", 1, payload, 0, ByteString.EMPTY);
+            return new Entry(kind, NO_TOPIC, 1, payload, 0, ByteString.EMPTY);
         }
 
         Entry as(Kind other) {
-            return new Entry(other, topic, number, payload, stamp, attributes);
+            return new Entry(other, topic, number, payload, stamp, attributes, mark);
         }
 
         Entry on(String name) {
-            return new Entry(kind, name, number, payload, stamp, attributes);
+            return new Entry(kind, name, number, payload, stamp, attributes, mark);
         }
 
+        Entry numbered(long other) {
+            return new Entry(kind, topic, other, payload, stamp, attributes, mark);
+        }
+
+        Entry stamped(long other) {
+            return new Entry(kind, topic, number, payload, other, attributes, mark);
+        }
+
+        Entry with(Mark other) {
+            return new Entry(kind, topic, number, payload, stamp, attributes, other);
+        }
+
+        /** Returns the entry with the time of its mark on another clock. */
+        Entry shifted(long millis) {
+            return isMarked()
+                    ? with(mark.toBuilder().setMillis(mark.getMillis() + millis).build())
+                    : this;
+        }
+
+        /** Returns the deletion that takes the place of a retained message. It does not expire. */
         Entry emptied() {
-            return new Entry(kind, topic, number, ByteString.EMPTY, stamp, ByteString.EMPTY);
+            Mark lasting = mark.hasLifetimeMillis()
+                    ? mark.toBuilder().clearLifetimeMillis().build()
+                    : mark;
+            return new Entry(kind, topic, number, ByteString.EMPTY, stamp, ByteString.EMPTY, lasting);
+        }
+
+        @SuppressWarnings("ReferenceEquality") // a mark whose fields are all 0 counts too
+        boolean isMarked() {
+            return mark != NO_MARK;
+        }
+
+        boolean isDurable() {
+            return mark.getSequence() != 0;
+        }
+
+        /** Returns whether this is an application's message that is lost if the stream loses it. */
+        boolean isPlain() {
+            return kind == Kind.MESSAGE && !isDurable();
+        }
+
+        /** Returns when the message expires by the clock of its mark. */
+        long expiryMillis() {
+            return mark.hasLifetimeMillis() ? mark.getMillis() + mark.getLifetimeMillis() : Long.MAX_VALUE;
         }
 
         /** Returns the class of topics that decides who gets the entry. A request must also reach sources without rules. */
         int key() {
-            if (kind == Kind.REQUEST) {
+            if (kind == Kind.REQUEST || kind == Kind.ASK) {
                 return TopicClasses.EVERYONE;
             }
-            return kind.isControl() ? TopicClasses.ANY_TOPIC : TopicClasses.key(topic);
+            return kind.isControl() && topic.equals(NO_TOPIC) ? TopicClasses.ANY_TOPIC : TopicClasses.key(topic);
         }
 
         boolean isRetained() {
@@ -85,14 +144,14 @@ record Body(List<Entry> entries, int count) {
         }
 
         long contentBytes() {
-            return (long) topicBytes(topic) + payload.size() + attributes.size();
+            return (long) topicBytes(topic) + payload.size() + attributes.size() + (isMarked() ? MARK_BYTES : 0);
         }
 
         int maxEncodedBytes() {
             return BodyCodec.maxBytes(this);
         }
 
-        /** Returns how many numbers the entry takes in its source's stream: 1, or rarely 2. */
+        /** Returns how many numbers the entry takes in its source's stream: 1 or 2. */
         int slots() {
             return BodyCodec.slots(this);
         }

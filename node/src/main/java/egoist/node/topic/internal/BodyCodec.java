@@ -6,6 +6,7 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.Topics;
+import egoist.node.topic.internal.DurableWire.Mark;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * <p>{@code kind | topic | number | stamp | attributes}
  *
  * <p>A wrapped entry is <em>split</em> if 0.4 should deliver it, or would find it too large. Its own payload then
- * follows in a second slot.
+ * follows in a second slot. An entry with a {@link Mark} is split too, and the mark ends the first slot, where version 0.5
+ * does not read.
  */
 final class BodyCodec {
     private static final String CARRIER = "egoist/0.5";
@@ -69,13 +71,12 @@ final class BodyCodec {
     }
 
     private static boolean isWrapped(Body.Entry entry) {
-        return entry.attributes().size() > INLINE_ATTRIBUTES || !isForOldNodes(entry);
+        return entry.attributes().size() > INLINE_ATTRIBUTES || entry.isMarked() || !isForOldNodes(entry);
     }
 
     static int slots(Body.Entry entry) {
-        return isWrapped(entry) && (isForOldNodes(entry) || entry.contentBytes() + WRAPPING > Topics.MAX_MESSAGE_BYTES)
-                ? 2
-                : 1;
+        boolean large = entry.contentBytes() + WRAPPING > Topics.MAX_MESSAGE_BYTES;
+        return isWrapped(entry) && (isForOldNodes(entry) || entry.isMarked() || large) ? 2 : 1;
     }
 
     static int maxBytes(Body.Entry entry) {
@@ -120,14 +121,23 @@ final class BodyCodec {
             slots.add(new Slot(entry.topic(), entry.number(), extension, entry.payload()));
             return;
         }
-        byte[] bytes =
-                new byte[WRAPPING + (int) entry.contentBytes() - entry.payload().size()];
+        int overflow = Math.max(0, entry.payload().size() - Topics.MAX_MESSAGE_BYTES);
+        ByteString payload = entry.payload().substring(overflow);
+        byte[] bytes = new byte[WRAPPING + (int) entry.contentBytes() - payload.size()];
         CodedOutputStream out = CodedOutputStream.newInstance(bytes);
         out.writeUInt32NoTag(KINDS.indexOf(entry.kind()));
         out.writeStringNoTag(entry.topic());
         out.writeUInt64NoTag(entry.number());
         out.writeUInt64NoTag(entry.stamp());
         out.writeBytesNoTag(entry.attributes());
+        if (entry.isMarked()) {
+            out.writeMessageNoTag(
+                    overflow == 0
+                            ? entry.mark()
+                            : entry.mark().toBuilder()
+                                    .setOverflow(entry.payload().substring(0, overflow))
+                                    .build());
+        }
         ByteString head = UnsafeByteOperations.unsafeWrap(bytes, 0, out.getTotalBytesWritten());
         long index = slots.size() + 1L; // consecutive numbers let a slot omit the carrier's name
         if (slots(entry) == 1) {
@@ -137,7 +147,7 @@ final class BodyCodec {
             slots.add(
                     isForOldNodes(entry)
                             ? new Slot(entry.topic(), entry.number(), 0, entry.payload())
-                            : new Slot(CARRIER, index + 1, 0, entry.payload()));
+                            : new Slot(CARRIER, index + 1, 0, payload));
         }
     }
 
@@ -232,7 +242,12 @@ final class BodyCodec {
                 ? split
                 : UnsafeByteOperations.unsafeWrap(
                         wrapped.substring(in.getTotalBytesRead()).toByteArray());
-        entries.add(new Body.Entry(kind, topic, number, payload, stamp, attributes));
+        Mark mark = split == null || in.isAtEnd() ? Body.NO_MARK : Mark.parseFrom(in.readBytes());
+        if (!mark.getOverflow().isEmpty()) {
+            require(kind == Body.Kind.PARCEL);
+            payload = mark.getOverflow().concat(payload);
+        }
+        entries.add(new Body.Entry(kind, topic, number, payload, stamp, attributes, Items.checked(mark)));
     }
 
     private static void require(boolean condition) throws IOException {

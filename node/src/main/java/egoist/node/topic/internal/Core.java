@@ -54,13 +54,19 @@ final class Core implements SpreadEnvironment {
      *
      * @param timer sets the time, by the node's clock in microseconds, for the next call of {@link #expire}
      */
-    Core(MessageSettings settings, MessageLinks links, Parts parts, LinkWatch.View view, LongConsumer timer) {
+    Core(
+            MessageSettings settings,
+            MessageLinks links,
+            Parts parts,
+            LinkWatch.View view,
+            long incarnation,
+            LongConsumer timer) {
         this.links = links;
         this.parts = parts;
         this.timer = timer;
         this.view = view;
         this.encoder = new FrameEncoder(this::source);
-        this.incarnation = links.incarnation();
+        this.incarnation = incarnation;
         this.nowMicros = links.clock().micros();
         SpreadLimits limits = new SpreadLimits(
                 settings.retention().toNanos() / 1000,
@@ -80,6 +86,7 @@ final class Core implements SpreadEnvironment {
                 limits,
                 this,
                 new SecureRandom().nextLong());
+        spreader.keepUnwantedLocal();
         follow(view);
     }
 
@@ -151,11 +158,24 @@ final class Core implements SpreadEnvironment {
 
     /** Gives up on the own messages that were released unconfirmed, and asks for a receipt if a publisher awaits one. */
     void updateReceipts() {
-        parts.receipts.abandon(spreader.released());
+        parts.receipts.abandon(spreader.abandoned());
         parts.receipts.confirm(spreader.confirmed());
         if (parts.receipts.claimRequest(signed)) {
             spreader.requestReceipt();
         }
+    }
+
+    void requireCustody(long since, long end) {
+        spreader().requireCustody(since, end);
+    }
+
+    void waiveCustody() {
+        spreader().waiveCustody();
+        updateReceipts();
+    }
+
+    boolean waitsForPartners(Signer.Cut cut) {
+        return spreader.waitsForPartners(cut.bytes());
     }
 
     long signed() {
@@ -236,11 +256,16 @@ final class Core implements SpreadEnvironment {
 
     @Override
     public void deliver(Batch batch, List<Object> contents) {
+        deliver(batch, contents, 0);
+    }
+
+    @Override
+    public void deliver(Batch batch, List<Object> contents, long ageMicros) {
         List<Chunk> chunks = new ArrayList<>(contents.size());
         for (Object content : contents) {
             chunks.add((Chunk) content);
         }
-        parts.outcomes.complete(batch, chunks);
+        parts.outcomes.complete(batch, chunks, ageMicros / 1000);
     }
 
     @Override

@@ -2,175 +2,184 @@ package egoist.node.topic.internal;
 
 import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
-import egoist.node.stream.rule.Audience;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.CatchUp;
-import egoist.node.topic.TopicGap;
+import egoist.node.topic.internal.DurableWire.Ask;
+import egoist.node.topic.internal.DurableWire.Item;
+import egoist.node.topic.internal.DurableWire.Page;
+import egoist.protocol.forwarding.internal.Interest;
+import java.io.IOException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.LongSupplier;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 
 /**
- * Delivers the batches that the core has put in order to the subscriptions and the retained messages, as far as the rules
- * allow, and translates missed batches into gaps on topics. Thread-safe.
+ * The receiving half of a node. It takes the batches that the core has put in order, and this node's own messages, follows
+ * each source's stream, and finds its gaps. Its lock guards its parts. Thread-safe.
  */
 final class Deliveries {
-    /** How long the result of resolving names is reused. Resolving takes time in proportion to the members. */
-    private static final long NAMES_NANOS = 1_000_000_000L;
+    /** How long a gap waits for its source to show that only durable messages were lost. */
+    private static final int DOUBT_SECONDS = 10;
 
-    /** The memory for the last numbers of topics. The size of a gap on a forgotten topic is unknown. */
-    private static final int NUMBERS_BYTES = 4 << 20;
-
-    private static final int NUMBER_BYTES = 152;
+    /** A position that no session's queue depends on is saved this seldom. */
+    private static final int POSITION_SECONDS = 60;
 
     private final Subscriptions subscriptions;
-    private final RetainedStore store;
-    private final RetainedSources retained;
-    private final Names names;
-    private final Publisher own;
+    private final StoredSessions sessions;
+    private final Surroundings surroundings;
+    private final MessageClock clock;
+    private final Publisher publisher;
     private final int maxSources;
-    private final LongSupplier nanoClock;
-    private final Map<GlobalId, Source> sources = new LinkedHashMap<>(16, 0.75f, true);
+    private final Positions positions;
+    private final Checkpoints checkpoints;
+    private final HeldWills wills;
+    private final Intake intake;
+    private final Recovery recovery;
+    private final Map<GlobalId, SourceRun> sources = new LinkedHashMap<>(16, 0.75f, true);
+
     /** The sources with missed batches that the subscribers have not been told about. */
-    private final Set<Source> unreported = new HashSet<>();
+    private final Set<SourceRun> unreported = new HashSet<>();
 
-    private long forgottenVersion = -1;
-    private final RecentTopics<TopicKey, Last> numbers = new RecentTopics<>(
-            NUMBERS_BYTES,
-            key -> NUMBER_BYTES + Body.topicBytes(key.topic),
-            last -> forgottenVersion = Math.max(forgottenVersion, last.version));
+    /** The calls for the publisher, whose lock comes before this one. */
+    private List<Consumer<Publisher>> calls = new ArrayList<>();
 
-    private volatile RuleIndex rules = RuleIndex.NONE;
+    private long seconds;
 
-    /** Resolves the names in rules. */
-    interface Names {
-        boolean isMember(GlobalId id);
-
-        boolean admits(Audience audience, GlobalId member);
-
-        String verifiedName(GlobalId member);
-    }
-
-    /** This node as a source of retained messages. */
+    /** The publishing half of the node. */
     interface Publisher {
-        boolean retains();
+        /** Returns whether members may ask this node for something. */
+        boolean isAnnounced();
+
+        /** Asks sources to restate their retained messages. */
+        void request(List<GlobalId> sources);
 
         /** Takes the payload of a {@link Body.Kind#REQUEST}. */
         void requested(ByteString sources);
 
         /** Takes an accepted retained message, which may replace one of this node's. */
         void yieldTo(Delivery message);
+
+        /** Asks for a page. Without a position, it starts at {@code sinceMillis}. */
+        void ask(Ask ask, long sinceMillis);
+
+        void asked(GlobalId asker, Ask ask, long sinceMillis);
     }
-
-    private record TopicKey(Source source, String topic) {}
-
-    /** The last message of a source on a topic, with the source's count of gaps and the subscriptions' version then. */
-    private record Last(long number, long unknownGaps, long version) {}
 
     Deliveries(
-            Subscriptions subscriptions,
+            StoredSessions sessions,
             RetainedStore store,
-            Names names,
-            Publisher own,
-            int maxSources,
-            LongSupplier nanoClock) {
-        this.subscriptions = subscriptions;
-        this.store = store;
-        this.retained = new RetainedSources(store, subscriptions::version);
-        this.names = names;
-        this.own = own;
+            Surroundings surroundings,
+            Publisher publisher,
+            int maxSources) {
+        this.sessions = sessions;
+        this.subscriptions = sessions.subscriptions;
+        this.clock = sessions.clock;
+        this.surroundings = surroundings;
+        this.publisher = publisher;
         this.maxSources = maxSources;
-        this.nanoClock = nanoClock;
+        this.positions = new Positions(clock, this::ask);
+        this.checkpoints = new Checkpoints(this, sessions, positions, store, surroundings.self());
+        this.wills = new HeldWills(checkpoints::add, clock);
+        this.intake = new Intake(subscriptions, store, wills, surroundings, clock, this::offerReplacement);
+        this.recovery = new Recovery(intake, positions, wills, sessions, surroundings, call -> calls.add(call));
+        positions.start(surroundings.self(), 0);
     }
 
-    /** What has been delivered of one incarnation of a source. */
-    private final class Source {
-        /** Whether each audience admits the source. Refusals last for one batch, because its name may become known. */
-        private final Map<Audience, Boolean> admitted = new HashMap<>();
-        /** The first message, counted over all topics, that was neither delivered nor reported; -1 at first. */
-        private long next = -1;
-        /** The end of the lost messages that have not been reported. */
-        private long lostEnd;
+    private void ask(Ask ask, boolean forEnd) {
+        long sinceMillis = forEnd ? clock.millis() + Exchange.TRANSIT_MILLIS + 1 : recovery.startMillis();
+        calls.add(own -> own.ask(ask, sinceMillis));
+    }
 
-        private long unknownGaps;
-        private boolean refused;
-        private Origin origin;
-        private long resolvedNanos;
-
-        private Source(GlobalId id, long incarnation) {
-            this.origin = new Origin(id, id.toString(), id.toString(), incarnation);
-            this.resolvedNanos = nanoClock.getAsLong() - NAMES_NANOS;
+    private void offerReplacement(Delivery message) {
+        if (publisher.isAnnounced()) {
+            calls.add(own -> own.yieldTo(message));
         }
+    }
 
-        private void resolve() {
-            long now = nanoClock.getAsLong();
-            if (now - resolvedNanos >= NAMES_NANOS) {
-                resolvedNanos = now;
-                admitted.clear();
-                origin = new Origin(
-                        origin.member(), origin.id(), names.verifiedName(origin.member()), origin.incarnation());
-            } else if (refused) {
-                admitted.values().removeIf(yes -> !yes);
+    /** Makes a change under the lock, stores what that needs, and then calls the publisher. */
+    private void change(Runnable change) {
+        List<Consumer<Publisher>> due = List.of();
+        synchronized (this) {
+            change.run();
+            checkpoints.writeUrgent();
+            if (!calls.isEmpty()) {
+                due = calls;
+                calls = new ArrayList<>();
             }
-            refused = false;
         }
+        due.forEach(call -> call.accept(publisher));
+    }
 
-        private boolean isIn(Audience audience) {
-            boolean yes = admitted.computeIfAbsent(audience, key -> names.admits(key, origin.member()));
-            refused |= !yes;
-            return yes;
+    /**
+     * Restores what an earlier run has received. The caller has the only reference to this object so far.
+     *
+     * @param own this node's retained messages
+     * @param tail the end of its log
+     */
+    synchronized void load(Database database, Collection<Body.Entry> own, long tail) throws SQLException, IOException {
+        try (ResultSet row = database.query("SELECT item FROM retained")) {
+            while (row.next()) {
+                Item item = Item.parseFrom(row.getBytes(1));
+                intake.retained.put(Items.delivery(item, Items.origin(item), clock), false);
+            }
         }
+        own.forEach(entry -> intake.retained.put(message(ownRun(), entry, clock.nanos()), false));
+        intake.store.takeChanges();
+        sessions.load(database, this::add);
+        subscriptions.endRestoring();
+        positions.start(surroundings.self(), tail);
+        for (Map.Entry<String, Long> position : database.list(
+                "SELECT source, sequence FROM position", row -> Map.entry(row.getString(1), row.getLong(2)))) {
+            positions.restore(GlobalId.parse(position.getKey()), position.getValue());
+        }
+        positions.takeChanges();
+        List<StoredSession> incomplete = subscriptions.get(sessions::reportIncomplete);
+        checkpoints.writeUrgent();
+        subscriptions.run(() -> incomplete.forEach(session -> session.setIncomplete(false)));
+    }
 
-        /** Reports a loss of unknown size on all accepted topics but some. */
-        private void reportUnknown(Set<String> except) {
-            unknownGaps++;
-            subscriptions.addUnknownGap(
-                    origin, filter -> !except.contains(filter) && rules.accepts(filter, this::isIn));
-        }
+    synchronized void restoreWill(GlobalId source, DurableWire.Testament will) {
+        wills.restore(source, will);
     }
 
     RuleIndex rules() {
-        return rules;
+        return intake.rules();
     }
 
-    synchronized void follow(TopicRules next) {
-        if (next.equals(rules.setting())) {
-            return;
-        }
-        rules = rules.replacedBy(next);
-        if (rules.all().isEmpty()) {
-            sources.clear(); // nothing will keep their positions up to date
-        }
-        numbers.removeIf(key -> !rules.overlaps(key.topic));
-        store.removeIf(acceptance().negate());
-        retained.missedAll();
-        subscriptions.follow(rules);
-    }
-
-    /** Returns a test of whether the current rules and members allow an earlier item. */
-    private Predicate<Delivery> acceptance() {
-        Map<GlobalId, Source> resolved = new HashMap<>();
-        Map<GlobalId, Boolean> members = new HashMap<>();
-        return item -> members.computeIfAbsent(item.origin.member(), names::isMember)
-                && rules.accepts(
-                        item.topic(), resolved.computeIfAbsent(item.origin.member(), id -> new Source(id, 0))::isIn);
+    void follow(TopicRules next) {
+        change(() -> {
+            if (next.equals(rules().setting())) {
+                return;
+            }
+            if (rules().all().isEmpty()) {
+                recovery.beginWanting();
+            }
+            intake.follow(next);
+            if (rules().all().isEmpty()) { // nothing will keep the positions up to date
+                sources.clear();
+                positions.clear(surroundings.self());
+            }
+            positions.want(Interest.of(next.sources().keySet()));
+            recovery.recoverOwn();
+        });
     }
 
     /**
      * Opens a subscription.
      *
-     * @param needsRules whether it ends when the rules stop covering one of its filters
+     * @param needsRules whether its filters must overlap a rule, now and later
      */
     Feed subscribe(List<String> filters, CatchUp catchUp, boolean needsRules) {
-        Reader reader = subscriptions.open(this::bind, needsRules);
+        Reader reader = subscriptions.open(this::add, needsRules);
         try {
-            bind(reader, filters.stream().distinct().toList(), catchUp);
+            add(reader, filters.stream().distinct().toList(), catchUp);
         } catch (RuntimeException e) {
             reader.close();
             throw e;
@@ -178,204 +187,285 @@ final class Deliveries {
         return reader;
     }
 
-    private synchronized void bind(Reader reader, List<String> filters, CatchUp catchUp) {
+    /** Opens or creates a persistent session. */
+    synchronized StoredSession session(String name) {
+        boolean first = subscriptions.get(sessions::isEmpty);
+        StoredSession session = subscriptions.get(() -> sessions.attach(name, this::add));
+        if (first) {
+            positions.unsaved();
+        }
+        checkpoints.write(true);
+        return session;
+    }
+
+    private synchronized void add(Reader reader, List<String> filters, CatchUp catchUp) {
         for (String filter : filters) {
-            if (!rules.overlaps(TopicRules.checkFilter(filter))) {
-                throw new IllegalArgumentException(rules.setting().unlisted(filter));
+            if (!rules().overlaps(TopicRules.checkFilter(filter)) && reader.needsRules) {
+                throw new IllegalArgumentException(rules().setting().unlisted(filter));
             }
         }
+        RetainedStore store = intake.store;
         Backlog earlier = switch (catchUp) {
-            case NONE -> new Backlog(List.of(), Long.MAX_VALUE);
+            case NONE -> Backlog.NONE;
             case RETAINED -> new Backlog(store.matching(filters), Long.MAX_VALUE);
             case RECENT -> Backlog.of(filters, reader.filters(), store.matching(filters), subscriptions.recent());
         };
-        List<Delivery> allowed = earlier.items().stream().filter(acceptance()).toList();
+        List<Delivery> allowed =
+                earlier.items().stream().filter(intake.acceptance()).toList();
+        if (reader.session != null) {
+            checkpoints.write(true); // so that the next run fetches nothing earlier for the new filter
+        }
         subscriptions.bind(reader, filters, catchUp, new Backlog(allowed, earlier.since()));
+        checkpoints.writeUrgent();
     }
 
     /** Returns whether bodies need not be decoded. */
     boolean isIdle() {
-        return rules.all().isEmpty() && !own.retains();
+        return rules().all().isEmpty() && !publisher.isAnnounced();
     }
 
     /** Returns the state of a source's latest incarnation, which is at least the given one. */
-    private Source source(GlobalId id, long incarnation) {
-        Source source = sources.get(id);
+    private SourceRun source(GlobalId id, long incarnation) {
+        SourceRun source = sources.get(id);
         if (source == null || source.origin.incarnation() < incarnation) {
-            settle();
+            boolean own = id.equals(surroundings.self());
+            reportLost();
             if (source != null) {
-                retained.withdraw(id);
+                endDoubt(source, true);
             }
-            source = new Source(id, incarnation);
+            if (!own) {
+                recovery.missed(id);
+            }
+            source = new SourceRun(new Origin(id, id.toString(), id.toString(), incarnation), surroundings);
             sources.put(id, source);
             if (sources.size() > maxSources) {
                 sources.remove(sources.keySet().iterator().next());
             }
         }
-        if (!rules.all().isEmpty()) {
-            source.resolve();
+        if (!rules().all().isEmpty()) {
+            source.resolve(clock.nanos());
         }
         return source;
     }
 
+    private SourceRun ownRun() {
+        return source(surroundings.self(), surroundings.incarnation());
+    }
+
+    private Delivery message(SourceRun source, Body.Entry entry, long publishedNanos) {
+        return Delivery.ofMessage(
+                source.origin,
+                entry,
+                entry.isMarked() ? clock.toNanos(entry.mark().getMillis()) : publishedNanos);
+    }
+
+    /** Delivers a message that this node has just published. */
+    void deliverOwn(Body.Entry entry) {
+        if (!rules().all().isEmpty()) {
+            change(() -> {
+                List<Delivery> live = new ArrayList<>(1);
+                published(ownRun(), entry, clock.nanos(), live);
+                subscriptions.add(live);
+            });
+        }
+    }
+
+    void deliverOwn(Page page) {
+        change(() -> recovery.receive(ownRun(), page, page.getNowMillis()));
+    }
+
+    /** Takes all retained messages of this node. */
+    void restateOwn(Collection<Body.Entry> entries) {
+        change(() -> {
+            SourceRun own = ownRun();
+            intake.retained.begin(surroundings.self(), Set.of());
+            entries.forEach(entry -> intake.restated(own, message(own, entry.as(Body.Kind.RESTATED), clock.nanos())));
+            intake.retained.end(surroundings.self());
+        });
+    }
+
     /**
-     * Delivers a batch, unless that has happened before. The core can repeat one, because it forgets a source whose
-     * membership is interrupted.
+     * Delivers another member's batch, unless that has happened before. The core can repeat one, because it forgets a source
+     * whose membership is interrupted.
      *
      * @param first the number of the source's earlier messages on all topics
+     * @param ageMillis the time since the batch was signed
      */
-    synchronized void deliver(GlobalId id, long incarnation, long first, Body body) {
-        Source source = source(id, incarnation);
-        if (source.origin.incarnation() != incarnation || first < source.next) {
-            return;
-        }
-        advance(source, first, first + body.count(), body.entries());
-        long now = nanoClock.getAsLong();
+    void deliver(GlobalId id, long incarnation, long first, Body body, long ageMillis) {
+        change(() -> {
+            SourceRun source = source(id, incarnation);
+            if (source.origin.incarnation() == incarnation && first >= source.next) {
+                advance(source, first, first + body.count(), body.entries());
+                deliver(source, body, clock.nanos() - 1_000_000 * ageMillis);
+            }
+        });
+    }
+
+    private void deliver(SourceRun source, Body body, long signedNanos) {
+        GlobalId id = source.origin.member();
         List<Delivery> live = new ArrayList<>(body.entries().size());
-        for (Body.Entry entry : body.entries()) {
+        for (Body.Entry sent : body.entries()) {
+            Body.Entry entry = sent.shifted(clock.toMillis(signedNanos));
+            if (source.doubtedFrom >= 0 && (entry.isPlain() || entry.isMarked())) {
+                endDoubt(source, entry.isPlain() || entry.mark().getPlainEnd() > source.doubtedFrom);
+            }
+            if (entry.kind() != Body.Kind.MESSAGE) {
+                subscriptions.add(live);
+                live.clear();
+            }
             switch (entry.kind()) {
-                case MESSAGE -> published(source, Delivery.ofMessage(source.origin, entry, now), live);
+                case MESSAGE -> published(source, entry, signedNanos, live);
                 case RESTATED, RESTATED_LAST -> {
-                    subscriptions.add(live);
-                    live.clear();
-                    restated(source, Delivery.ofMessage(source.origin, entry, now));
+                    if (!positions.isBehind(id)) {
+                        intake.restated(source, message(source, entry, signedNanos));
+                    }
                 }
-                case BEGIN -> retained.begin(id, rules.audiences(source::isIn));
-                case END -> retained.end(id);
-                case REQUEST -> own.requested(entry.payload());
+                case BEGIN -> {
+                    if (!positions.isBehind(id) || !entry.payload().isEmpty()) {
+                        intake.retained.begin(id, rules().audiences(source::isIn));
+                    }
+                }
+                case END -> intake.retained.end(id);
+                case REQUEST -> calls.add(own -> own.requested(entry.payload()));
+                case ASK, PARCEL -> recovery.receive(source, entry);
             }
         }
         subscriptions.add(live);
     }
 
-    private void published(Source source, Delivery message, List<Delivery> live) {
-        List<RuleIndex.Rule> matching = rules.matching(message.topic());
-        if (matching.isEmpty()) {
-            return;
+    private void published(SourceRun source, Body.Entry entry, long publishedNanos, List<Delivery> live) {
+        if (!rules().all().isEmpty()
+                && (!entry.isDurable() || positions.accept(source.origin.member(), entry.mark()))) {
+            intake.published(source, message(source, entry, publishedNanos), false, live);
         }
-        boolean accepted = RuleIndex.accepts(matching, source::isIn);
-        numbers.put(
-                new TopicKey(source, message.topic()),
-                new Last(message.entry.number(), source.unknownGaps, accepted ? subscriptions.version() : -1));
-        matching.forEach(rule -> (accepted ? rule.delivered() : rule.refused()).increment());
-        if (accepted) {
-            live.add(message);
-            if (message.publishedRetained()) {
-                retained.put(message);
-                own.yieldTo(message);
-            }
-        }
-    }
-
-    private void restated(Source source, Delivery message) {
-        if (!rules.accepts(message.topic(), source::isIn)) {
-            return;
-        }
-        own.yieldTo(message);
-        long seen = retained.put(message);
-        if (seen == RetainedStore.NO_NEWS) {
-            return;
-        }
-        Last last = numbers.get(new TopicKey(source, message.topic()));
-        if (last != null && last.number >= message.entry.number()) {
-            seen = Math.max(seen, last.version);
-        } else if (last == null && message.entry.kind() == Body.Kind.RESTATED) {
-            seen = Math.max(seen, forgottenVersion);
-        }
-        subscriptions.addRetained(message, seen);
     }
 
     /** Notes that a range of a source's messages has none for this node. */
-    synchronized void skipped(GlobalId id, long incarnation, long first, long end) {
-        if (!isIdle()) {
-            Source source = source(id, incarnation);
-            if (source.origin.incarnation() != incarnation || end <= source.next) {
+    void skipped(GlobalId id, long incarnation, long first, long end) {
+        change(() -> {
+            SourceRun source = isIdle() ? null : source(id, incarnation);
+            if (source == null || source.origin.incarnation() != incarnation || end <= source.next) {
                 return;
             }
-            if (unreported.contains(source) && first == source.lostEnd) {
+            if (unreported.contains(source) && first == source.lostEnd && !positions.follows(id)) {
                 // The batch after the range may still show how many messages were lost before it.
                 source.next += end - first;
                 source.lostEnd = end;
             } else {
                 advance(source, first, end, List.of());
             }
-        }
+        });
     }
 
-    private void advance(Source source, long first, long end, List<Body.Entry> entries) {
+    private void advance(SourceRun source, long first, long end, List<Body.Entry> entries) {
         if (unreported.remove(source) || (source.next >= 0 && first > source.next)) {
-            retained.missed(source.origin.member());
-            report(source, first - source.next, entries);
+            lost(source, first, entries);
         }
         source.next = end;
     }
 
-    /** Notes that messages of a source are lost. The next batch may show how many of them each topic had. */
-    synchronized void missed(GlobalId id, long incarnation, long first, long end) {
-        if (isIdle()) {
-            return;
+    /** Reports the lost messages below a number. If they may all be durable, or requests, the source's next entries decide. */
+    private void lost(SourceRun source, long end, List<Body.Entry> following) {
+        GlobalId id = source.origin.member();
+        recovery.missed(id);
+        boolean plain = !following.isEmpty() && following.get(0).isPlain();
+        boolean marked = !following.isEmpty() && following.get(0).isMarked();
+        boolean asks = positions.follows(id) || (!plain && !marked && surroundings.listens(id));
+        if (plain ? positions.logs(id) : marked || asks) {
+            source.unknownGaps++; // the numbers of topics no longer show what is missing
+            if (source.doubtedFrom < 0) {
+                source.doubtedFrom = source.next;
+                source.doubtedSeconds = 0;
+            }
+        } else {
+            intake.report(source, end - source.next, following);
         }
-        Source source = source(id, incarnation);
-        if (source.origin.incarnation() != incarnation) {
-            source.reportUnknown(Set.of());
-        } else if (end > source.next) {
-            source.next = source.next < 0 ? first : source.next;
-            source.lostEnd = end;
-            unreported.add(source);
+        if (asks) {
+            positions.ask(id);
         }
     }
 
+    private void endDoubt(SourceRun source, boolean report) {
+        if (report && source.doubtedFrom >= 0) {
+            intake.reportUnknown(source, Set.of());
+        }
+        source.doubtedFrom = -1;
+    }
+
+    /** Notes that messages of a source are lost. The next batch may show how many of them each topic had. */
+    void missed(GlobalId id, long incarnation, long first, long end) {
+        change(() -> {
+            SourceRun source = isIdle() ? null : source(id, incarnation);
+            if (source != null && source.origin.incarnation() != incarnation) {
+                intake.reportUnknown(source, Set.of());
+            } else if (source != null && end > source.next) {
+                source.next = source.next < 0 ? first : source.next;
+                source.lostEnd = end;
+                unreported.add(source);
+            }
+        });
+    }
+
+    /** Takes a source's report that its previous run may have lost messages. */
+    void lossReported(GlobalId id, long incarnation, long end) {
+        change(() -> {
+            SourceRun source = isIdle() ? null : source(id, incarnation);
+            if (source != null && (source.origin.incarnation() != incarnation || end > source.next)) {
+                source.next = source.origin.incarnation() == incarnation ? end : source.next;
+                intake.reportUnknown(source, Set.of());
+            }
+        });
+    }
+
     /** Reports the lost messages that no batch has followed. Call it after each input to the core. */
-    synchronized void settle() {
-        for (Source source : unreported) {
-            retained.missed(source.origin.member());
-            source.reportUnknown(Set.of());
+    void settle() {
+        change(this::reportLost);
+    }
+
+    private void reportLost() {
+        for (SourceRun source : unreported) {
+            lost(source, source.lostEnd, List.of());
             source.next = source.lostEnd;
         }
         unreported.clear();
     }
 
-    /** Reports lost messages, with counts for the topics whose numbers in the following entries show them. */
-    private void report(Source source, long lost, List<Body.Entry> following) {
-        Set<String> seen = new HashSet<>();
-        Set<String> counted = new HashSet<>();
-        List<Delivery> gaps = new ArrayList<>();
-        long unexplained = lost;
-        for (Body.Entry entry : following) {
-            long missed =
-                    entry.kind() == Body.Kind.MESSAGE && seen.add(entry.topic()) ? missedBefore(source, entry) : -1;
-            if (missed >= 0 && missed <= unexplained) { // numbers jump when the source has forgotten a topic
-                counted.add(entry.topic());
-                unexplained -= missed;
-                if (missed > 0 && rules.accepts(entry.topic(), source::isIn)) {
-                    gaps.add(Delivery.ofGap(source.origin, entry.topic(), missed, TopicGap.Reason.LOST));
+    /** Must be called once a second. */
+    void poll() {
+        change(() -> {
+            for (SourceRun source : sources.values()) {
+                if (source.doubtedFrom >= 0 && ++source.doubtedSeconds > DOUBT_SECONDS) {
+                    endDoubt(source, true);
                 }
             }
-        }
-        subscriptions.add(gaps);
-        if (unexplained != 0) {
-            source.reportUnknown(counted);
-        }
+            intake.store.expire(clock.nanos());
+            if (!rules().all().isEmpty()) {
+                recovery.poll();
+            }
+            subscriptions.run(sessions::poll);
+            checkpoints.write(++seconds % POSITION_SECONDS == 0);
+        });
     }
 
-    private long missedBefore(Source source, Body.Entry entry) {
-        Last last = numbers.get(new TopicKey(source, entry.topic()));
-        if (last == null || last.unknownGaps != source.unknownGaps) {
-            return entry.number() == 1 ? 0 : TopicGap.UNKNOWN;
-        }
-        return entry.number() - last.number - 1;
+    /** Writes all that has changed. */
+    synchronized void save() {
+        checkpoints.write(true);
     }
 
-    /** Calls {@link RetainedSources#poll}. */
-    synchronized List<GlobalId> pollRetained(Map<GlobalId, RetainedSources.Holder> holders) {
-        return retained.poll(holders);
-    }
-
-    synchronized long retainedStamp(String topic, GlobalId source) {
-        return store.stamp(topic, source);
+    synchronized long retainedStamp(String topic) {
+        return intake.store.stamp(topic);
     }
 
     synchronized int retainedMessages() {
-        return store.size();
+        return intake.store.size();
+    }
+
+    /** Returns the time of a new will of this node, which is at least {@code millis} and supersedes all known ones. */
+    synchronized long claimWill(long key, long millis) {
+        return wills.claim(surroundings.self(), key, millis);
+    }
+
+    synchronized boolean isSuperseded(DurableWire.Testament own) {
+        return wills.isSuperseded(surroundings.self(), own.getKey(), own.getSince());
     }
 }

@@ -4,12 +4,16 @@ import com.google.protobuf.ByteString;
 import egoist.node.topic.TopicGap;
 import egoist.node.topic.TopicItem;
 import egoist.node.topic.TopicMessage;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A message or gap for subscribers. Their queues share it. */
 public final class Delivery {
     /** The memory of a delivery apart from its topic, payload and attributes. */
-    private static final int OVERHEAD_BYTES = 176;
+    static final int OVERHEAD_BYTES = 192;
+
+    /** The longest lifetime of MQTT, which does not overflow in nanoseconds. */
+    private static final long MAX_LIFETIME_MILLIS = 1000L << Integer.SIZE;
 
     final Origin origin;
     /** The message. For a gap, it holds the topic and the count. */
@@ -18,6 +22,9 @@ public final class Delivery {
     private final TopicGap.@Nullable Reason reason;
     private final String storedFor;
     private final long arrivedNanos;
+
+    /** The id in a session's queue; for an item that is only in memory, the negated id of the last stored one before it. */
+    private long id;
 
     /** The delivery that is charged for the content: this one, or the retained message that it repeats. */
     final Delivery content;
@@ -54,6 +61,41 @@ public final class Delivery {
         return new Delivery(origin, entry, null, filter, arrivedNanos, content);
     }
 
+    /** Returns a copy with an id, or with 0 for one that is only in memory. */
+    Delivery storedAs(long storedId) {
+        Delivery copy = new Delivery(origin, entry, reason, storedFor, arrivedNanos, content);
+        copy.id = storedId;
+        return copy;
+    }
+
+    /** Returns the item's id in a {@link StoredSession}, or 0 if it is only in memory. Ids rise, also across restarts. */
+    public long storedId() {
+        return Math.max(0, id);
+    }
+
+    /** Places an item that is only in memory after the stored items up to an id, unless it has a place. */
+    void placeAfter(long storedId) {
+        id = id == 0 ? -storedId : id;
+    }
+
+    long placedAfter() {
+        return -id;
+    }
+
+    Delivery emptied() {
+        return ofMessage(origin, entry.emptied(), arrivedNanos);
+    }
+
+    /** Returns the time on the scale of {@link #arrivedNanos} at which the message expires. It must have a lifetime. */
+    long expiryNanos() {
+        long millis = Math.min(entry.mark().getLifetimeMillis(), MAX_LIFETIME_MILLIS);
+        return arrivedNanos + TimeUnit.MILLISECONDS.toNanos(millis);
+    }
+
+    boolean isExpired(long nowNanos) {
+        return entry.mark().hasLifetimeMillis() && nowNanos - expiryNanos() >= 0;
+    }
+
     long bytes() {
         return OVERHEAD_BYTES + entry.contentBytes();
     }
@@ -80,7 +122,7 @@ public final class Delivery {
         return entry.isRetained();
     }
 
-    /** Returns when the message reached this node, on the scale of {@link System#nanoTime} plus the time asleep. */
+    /** Returns when the message was published, as far as this node can tell, on the scale of {@link System#nanoTime} plus the time asleep. */
     public long arrivedNanos() {
         return arrivedNanos;
     }

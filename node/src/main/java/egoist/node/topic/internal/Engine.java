@@ -18,6 +18,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,7 @@ final class Engine implements Lanes.Owner {
     private final NodeThreads threads;
     private final Consumer<Consumer<Peer>> onPeerThread;
     private final PublishQueue queue;
+    private final LongSupplier incarnation;
     private final LinkWatch watch;
     private final OwnProfile profile;
     private final Lanes lanes;
@@ -64,6 +66,11 @@ final class Engine implements Lanes.Owner {
     private boolean current;
 
     private long timerMicros = NEVER;
+
+    /** What was to be confirmed before the core existed. */
+    private long custodySince = NEVER;
+
+    private long custodyEnd;
     private final BatchPace pace = new BatchPace();
 
     // Used only by the engine's thread.
@@ -83,6 +90,8 @@ final class Engine implements Lanes.Owner {
             MessageLinks links,
             NodeThreads threads,
             Consumer<Consumer<Peer>> onPeerThread,
+            PublishQueue queue,
+            LongSupplier incarnation,
             Outcomes outcomes,
             MessageCounters counters) {
         this.settings = settings;
@@ -90,11 +99,9 @@ final class Engine implements Lanes.Owner {
         this.links = links;
         this.threads = threads;
         this.onPeerThread = onPeerThread;
-        this.queue = new PublishQueue(
-                new OwnTopics(settings.retainedBytes(), settings.sourceBitsPerSecond() / Byte.SIZE),
-                this::wake,
-                counters,
-                links.clock()::nanos);
+        this.queue = queue;
+        this.incarnation = incarnation;
+        queue.onReady(this::wake);
         this.watch = new LinkWatch(links, settings.forwarding().needsOverlay());
         Uplink uplink = new Uplink(this::uplinkBytesPerSecond, links.clock()::nanos);
         this.lanes = new Lanes(
@@ -139,9 +146,29 @@ final class Engine implements Lanes.Owner {
 
     /** Returns the confirmation of a range of messages, and asks the partners for it. */
     CompletableFuture<Boolean> confirmation(long since, long count) {
+        requireCustody(Math.min(since, count - 1), count);
         CompletableFuture<Boolean> confirmation = receipts().confirmation(since, count);
         call(Core::updateReceipts);
         return confirmation;
+    }
+
+    /** Like {@link #confirmation}, but the messages that no member wants stay on this node and need none. */
+    CompletableFuture<Boolean> lastConfirmation(long since, long count) {
+        CompletableFuture<Boolean> confirmation = receipts().confirmation(since, count);
+        call(Core::waiveCustody);
+        return confirmation;
+    }
+
+    /** Makes a partner keep a range of messages even if no member wants them, and no earlier ones for that reason. */
+    private void requireCustody(long since, long end) {
+        lock.lock();
+        try {
+            custodySince = Math.min(custodySince, since);
+            custodyEnd = Math.max(custodyEnd, end);
+            call(ready -> ready.requireCustody(since, end));
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Returns a figure of the core, or 0 if there have been no messages. */
@@ -290,6 +317,9 @@ final class Engine implements Lanes.Owner {
         try {
             Core ready = applyView();
             if (ready == null) {
+                if (core == null && !links.knowsIncarnation()) {
+                    queue.stalled();
+                }
                 return maintainMicros;
             }
             long publishMicros = publish(ready, now);
@@ -322,7 +352,8 @@ final class Engine implements Lanes.Owner {
         LinkWatch.View view = nextView.getAndSet(null);
         if (view != null && (core != null || view.partners().ids().length > 0 || links.knowsIncarnation())) {
             if (core == null) {
-                core = new Core(settings, links, parts, view, this::setTimer);
+                core = new Core(settings, links, parts, view, incarnation.getAsLong(), this::setTimer);
+                core.requireCustody(custodySince, custodyEnd);
                 core.want(profile.interest());
                 if (lowered) {
                     links.warn("", "message-memory", HeapShare.warning(settings));
@@ -344,6 +375,9 @@ final class Engine implements Lanes.Owner {
         if (cut != null) {
             long delay = ready.publishDelayMicros(cut);
             if (delay > 0) {
+                if (ready.waitsForPartners(cut)) {
+                    queue.stalled();
+                }
                 return now + delay;
             }
             unsigned = null;

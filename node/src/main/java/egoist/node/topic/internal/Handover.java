@@ -4,18 +4,21 @@ import egoist.node.NodeSettings;
 import egoist.node.transport.MessageLinks;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Makes sure that an accepted message reaches a partner, or that its publisher and its subscribers learn otherwise. */
 final class Handover {
-    private static final long POLL_MILLIS = 5;
 
     private final Engine engine;
+    private final Publishing publishing;
     private final MessageLinks links;
     private final boolean joins;
     private final UnconfirmedFile file;
 
-    Handover(NodeSettings settings, MessageLinks links, Engine engine) {
+    Handover(NodeSettings settings, MessageLinks links, Engine engine, Publishing publishing) {
+        this.publishing = publishing;
         this.engine = engine;
         this.links = links;
         this.joins = !settings.bootstraps().isEmpty();
@@ -31,7 +34,7 @@ final class Handover {
         }
     }
 
-    /** Must be called after a message was queued, and before its publisher learns of that. */
+    /** Must be called after a plain message was queued, and before its publisher learns of that. */
     void accepted() {
         file.mark();
     }
@@ -41,45 +44,52 @@ final class Handover {
     }
 
     private boolean isKnownToPartner() {
-        return engine.receipts().known() >= engine.queue().added();
+        return engine.receipts().known() >= engine.queue().plainEnd();
     }
 
     CompletableFuture<Boolean> confirmation(long since) {
-        return engine.confirmation(since, engine.queue().added());
+        CompletableFuture<Void> settled = publishing.settled();
+        return settled.isDone()
+                ? engine.confirmation(since, engine.queue().added())
+                : settled.thenCompose(
+                        none -> engine.confirmation(since, engine.queue().added()));
     }
 
     boolean flush(Duration timeout) throws InterruptedException {
-        long count = engine.queue().added();
-        Receipts receipts = engine.receipts();
-        return receipts.flush(
-                engine.confirmation(receipts.settled(), count), count, TimeUnit.NANOSECONDS.convert(timeout));
+        return flush(timeout, true) && !engine.queue().takeLeftOut();
     }
 
-    /** Waits for the confirmation of the last messages, and warns if there is none. The queue must have been stopped. */
+    /** @param unwanted whether a partner must also have the messages that no member wants */
+    private boolean flush(Duration timeout, boolean unwanted) throws InterruptedException {
+        long began = links.clock().nanos();
+        long timeoutNanos = TimeUnit.NANOSECONDS.convert(timeout);
+        try {
+            publishing.settled().get(timeoutNanos, TimeUnit.NANOSECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            return false;
+        }
+        long count = engine.queue().added();
+        Receipts receipts = engine.receipts();
+        long since = receipts.settled();
+        return receipts.flush(
+                unwanted ? engine.confirmation(since, count) : engine.lastConfirmation(since, count),
+                count,
+                timeoutNanos - (links.clock().nanos() - began));
+    }
+
+    /** Waits for the confirmation of the last messages, and warns if any may be lost. The queue must have been stopped. */
     void finish(Duration timeout) {
         boolean confirmed = false;
         try {
             boolean alone = !joins && links.ids() <= 1;
-            if (alone) {
-                awaitLocalDelivery(timeout);
-            }
-            confirmed = flush(alone ? Duration.ZERO : timeout);
+            confirmed = flush(alone ? Duration.ZERO : timeout, false);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            if (!confirmed) {
+            if (!confirmed && engine.queue().plainEnd() > 0) {
                 links.warn(
                         "", "leave", "no partner has confirmed some of the last published messages, which may be lost");
             }
-        }
-    }
-
-    private void awaitLocalDelivery(Duration timeout) throws InterruptedException {
-        long count = engine.queue().added();
-        for (long left = TimeUnit.MILLISECONDS.convert(timeout);
-                left > 0 && engine.read(Core::signed) < count;
-                left -= POLL_MILLIS) {
-            Thread.sleep(POLL_MILLIS);
         }
     }
 

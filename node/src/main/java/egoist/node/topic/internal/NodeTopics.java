@@ -4,15 +4,14 @@ import com.google.protobuf.ByteString;
 import egoist.node.NodeSettings;
 import egoist.node.NodeThreads;
 import egoist.node.driver.internal.PacketObserver;
-import egoist.node.identity.GlobalId;
 import egoist.node.stream.Streams;
-import egoist.node.stream.rule.Audience;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.CatchUp;
 import egoist.node.topic.Connectivity;
 import egoist.node.topic.MessageEvent;
 import egoist.node.topic.MessageSettings;
 import egoist.node.topic.MessageTraffic;
+import egoist.node.topic.Subscription;
 import egoist.node.topic.Topics;
 import egoist.node.transport.MessageLinks;
 import egoist.node.transport.WallClock;
@@ -22,27 +21,34 @@ import egoist.protocol.forwarding.internal.Interest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The topics of a running node. Thread-safe. */
 public final class NodeTopics implements Topics, AutoCloseable {
     private static final long POLL_MILLIS = 1000;
+    private static final Pattern SESSION_NAME = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
     private final MessageCounters counters = new MessageCounters();
+    private final TopicState state;
+    private final StoreThread storeThread;
     private final Subscriptions subscriptions;
     private final Deliveries deliveries;
     private final Outcomes outcomes;
+    private final Streams streams;
     private final WallClock clock;
     private final Engine engine;
     private final Handover handover;
     private final ConnectivityWatch connectivity;
-    private final RetainedExchange retained;
+
     private final NodeThreads.Standing poller;
-    private boolean polls;
+    private final boolean member;
+    private volatile boolean polls;
 
     /**
      * Creates the component without starting anything.
@@ -61,23 +67,33 @@ public final class NodeTopics implements Topics, AutoCloseable {
         MessageSettings fitted =
                 HeapShare.fit(settings.messages(), Runtime.getRuntime().maxMemory());
         this.poller = threads.standing("topics", this::poll);
+        this.streams = streams;
         this.clock = links.clock();
-        LongSupplier ageClock = () -> clock.nanos() + sleptNanos();
-        this.subscriptions = new Subscriptions(fitted.subscriberBytes(), fitted.retention(), ageClock);
-        StreamNames names = new StreamNames(streams, links);
-        this.retained = new RetainedExchange(links, names, members, this::queue);
-        this.deliveries = new Deliveries(
-                subscriptions,
-                new RetainedStore(fitted.retainedBytes(), () -> counters.dropped("retained-memory")),
-                names,
-                retained,
-                settings.limits().members(),
-                ageClock);
+        NodeSurroundings surroundings = new NodeSurroundings(links, streams, members);
+        this.storeThread = new StoreThread(settings.dataDirectory(), fitted.storeBytes() > 0, links, threads);
+        this.state = new TopicState(
+                new TopicState.Limits(fitted, settings.limits().members()),
+                surroundings,
+                new MessageClock(clock.micros() / 1000, clock::nanos, this::sleptNanos),
+                storeThread.store,
+                counters);
+        this.subscriptions = state.subscriptions;
+        this.deliveries = state.deliveries;
         this.outcomes = new Outcomes(links, deliveries, counters, observers);
-        this.engine = new Engine(settings, fitted, links, threads, onPeerThread, outcomes, counters);
-        this.handover = new Handover(settings, links, engine);
+        this.engine = new Engine(
+                settings,
+                fitted,
+                links,
+                threads,
+                onPeerThread,
+                state.queue,
+                surroundings::finalIncarnation,
+                outcomes,
+                counters);
+        this.handover = new Handover(settings, links, engine, state.publishing);
+        this.member = settings.role() != NodeSettings.Role.BOOTSTRAP;
         this.connectivity = new ConnectivityWatch(text -> links.warn("", "message-listener", text));
-        if (settings.role() == NodeSettings.Role.BOOTSTRAP) {
+        if (!member) {
             stop("a bootstrap node has no links, so it carries no messages; use a member");
         } else {
             links.accept(engine.lanes()::accepted);
@@ -85,85 +101,158 @@ public final class NodeTopics implements Topics, AutoCloseable {
         }
     }
 
-    private record StreamNames(Streams streams, MessageLinks links) implements Deliveries.Names {
-        @Override
-        public boolean isMember(GlobalId id) {
-            return links.admits(id);
-        }
-
-        @Override
-        public boolean admits(Audience audience, GlobalId member) {
-            return streams.admitsSource(audience, member, links.claimedName(member));
-        }
-
-        @Override
-        public String verifiedName(GlobalId member) {
-            return streams.sourceName(member, links.claimedName(member));
-        }
-    }
-
-    private PublishQueue queue() {
-        return engine.queue();
-    }
-
     @Override
     public long publish(String topic, byte[] payload) throws InterruptedException {
-        return add(topic, ByteString.copyFrom(payload), false, ByteString.EMPTY, Long.MAX_VALUE);
+        return accept(new Draft(topic, ByteString.copyFrom(payload))).number();
     }
 
     @Override
     public boolean publish(String topic, byte[] payload, Duration timeout) throws InterruptedException {
-        return publish(topic, ByteString.copyFrom(payload), false, ByteString.EMPTY, timeout);
+        return submit(new Draft(topic, ByteString.copyFrom(payload)), timeout) != null;
     }
 
     @Override
     public long retain(String topic, byte[] payload) throws InterruptedException {
-        return add(topic, ByteString.copyFrom(payload), true, ByteString.EMPTY, Long.MAX_VALUE);
+        return accept(new Draft(topic, ByteString.copyFrom(payload)).retained(true))
+                .number();
     }
 
     @Override
     public boolean retain(String topic, byte[] payload, Duration timeout) throws InterruptedException {
-        return publish(topic, ByteString.copyFrom(payload), true, ByteString.EMPTY, timeout);
+        return submit(new Draft(topic, ByteString.copyFrom(payload)).retained(true), timeout) != null;
+    }
+
+    @Override
+    public CompletableFuture<Void> publishDurably(String topic, byte[] payload, boolean retain, @Nullable String key)
+            throws InterruptedException {
+        Draft draft = new Draft(topic, ByteString.copyFrom(payload));
+        return accept(draft.durable(true).retained(retain).attempt(key))
+                .stored()
+                .copy();
     }
 
     /** Publishes or retains a message with up to 8 KiB of {@link Delivery#attributes}. Returns false on a timeout. */
     public boolean publish(String topic, ByteString payload, boolean retain, ByteString attributes, Duration timeout)
             throws InterruptedException {
-        return add(topic, payload, retain, attributes, TimeUnit.NANOSECONDS.convert(timeout)) != PublishQueue.NOT_ADDED;
+        return submit(new Draft(topic, payload).retained(retain).attributes(attributes), timeout) != null;
     }
 
-    private long add(String topic, ByteString payload, boolean retain, ByteString attributes, long timeoutNanos)
-            throws InterruptedException {
-        TopicRules.checkTopic(topic);
-        if (payload.size() > MAX_MESSAGE_BYTES) {
-            throw new IllegalArgumentException("the message has " + payload.size() + " bytes; at most "
-                    + MAX_MESSAGE_BYTES + " (4 MiB) are allowed");
-        }
-        if (attributes.size() > Body.MAX_ATTRIBUTES) {
-            throw new IllegalArgumentException("the message's properties have " + attributes.size() + " bytes; at most "
-                    + Body.MAX_ATTRIBUTES + " are allowed");
-        }
-        long stamp = retain ? retained.nextStamp(topic, deliveries) : 0;
-        long number =
-                queue().add(new Body.Entry(Body.Kind.MESSAGE, topic, 0, payload, stamp, attributes), timeoutNanos);
-        if (number != PublishQueue.NOT_ADDED) {
-            published(topic, retain);
+    /**
+     * Publishes a message, or returns null on a timeout. The future completes when a durable message is stored, on the
+     * store's thread, and at once for another one. If it fails with an {@link java.io.IOException}, nobody gets the message.
+     */
+    public @Nullable CompletableFuture<Void> submit(Draft draft, Duration timeout) throws InterruptedException {
+        Publishing.Accepted accepted = add(draft, TimeUnit.NANOSECONDS.convert(timeout));
+        return accepted == null ? null : accepted.stored();
+    }
+
+    private Publishing.Accepted accept(Draft draft) throws InterruptedException {
+        return Objects.requireNonNull(add(draft, Long.MAX_VALUE));
+    }
+
+    private Publishing.@Nullable Accepted add(Draft draft, long timeoutNanos) throws InterruptedException {
+        Publishing.Accepted accepted = state.publishing.publish(draft, timeoutNanos);
+        if (accepted != null) {
+            List<RuleIndex.Rule> matching = deliveries.rules().matching(draft.topic);
+            matching.forEach(rule -> rule.published().increment());
+            if (matching.isEmpty()) {
+                counters.publishedUnlisted(draft.topic);
+            }
+            if (draft.retained || draft.durable) {
+                startPolling();
+            }
+            if (!draft.durable) {
+                handover.accepted();
+            }
         }
         engine.start(); // in case no thread could be created for an earlier message
-        handover.accepted();
-        return number;
+        return accepted;
     }
 
-    private void published(String topic, boolean retain) {
-        List<RuleIndex.Rule> matching = deliveries.rules().matching(topic);
-        matching.forEach(rule -> rule.published().increment());
-        if (matching.isEmpty()) {
-            counters.publishedUnlisted(topic);
+    /** Returns whether the node has durable messages and persistent sessions. */
+    public boolean stores() {
+        return state.store.isEnabled();
+    }
+
+    /**
+     * Opens or creates a persistent session, which the caller must detach or discard.
+     *
+     * @throws IllegalStateException if it is in use, or no subscription can be opened
+     */
+    public StoredSession session(String name) {
+        if (!stores()) {
+            throw new IllegalArgumentException("this node has no sessions, because messages.store is false");
         }
-        if (retain) {
-            retained.announce();
-            startPolling();
+        startPolling();
+        return deliveries.session(name);
+    }
+
+    /** Returns the names of the sessions that are not in use. */
+    public List<String> sessionNames(String prefix) {
+        return subscriptions.get(() -> state.sessions.detached(prefix));
+    }
+
+    /** Opens a session of the HTTP and Java APIs, and gives it exactly these filters. */
+    public StoredSession session(String name, List<String> filters, CatchUp catchUp) {
+        for (String filter : filters) {
+            if (!rules().overlaps(TopicRules.checkFilter(filter))) {
+                throw new IllegalArgumentException(rules().unlisted(filter));
+            }
         }
+        StoredSession session = session(apiSession(name));
+        try {
+            List<String> present = session.feed().filters();
+            present.stream().filter(filter -> !filters.contains(filter)).forEach(session.feed()::remove);
+            session.addAll(
+                    filters.stream()
+                            .filter(filter -> !present.contains(filter))
+                            .distinct()
+                            .toList(),
+                    catchUp);
+            return session;
+        } catch (RuntimeException e) {
+            session.detach();
+            throw e;
+        }
+    }
+
+    /** Checks the name of a session of the HTTP and Java APIs, and returns the name under which it is stored. */
+    public static String apiSession(String name) {
+        if (!SESSION_NAME.matcher(name).matches()) {
+            throw new IllegalArgumentException(
+                    "the name of a session must be 1 to 64 letters, digits, dots, hyphens or underscores");
+        }
+        return "api/" + name;
+    }
+
+    @Override
+    public Subscription subscribe(String session, List<String> filters, CatchUp catchUp) {
+        return new SessionSubscription(session(session, filters, catchUp));
+    }
+
+    @Override
+    public void endSession(String name) {
+        String stored = apiSession(name);
+        if (subscriptions.get(() -> state.sessions.find(stored) != null)) {
+            session(stored).discard();
+        }
+    }
+
+    /** Releases the items of a session of the HTTP API up to an id. Returns false if there is no such session. */
+    public boolean acknowledge(String name, long storedId) {
+        return subscriptions.get(() -> {
+            StoredSession session = state.sessions.find(apiSession(name));
+            if (session != null) {
+                session.releaseUpTo(storedId);
+            }
+            return session != null;
+        });
+    }
+
+    /** Registers a client's will. Members deliver it {@code delay} after they have declared this node failed. */
+    public Will will(String clientId, Draft draft, Duration delay) {
+        startPolling();
+        return state.wills.register(clientId, draft, delay);
     }
 
     @Override
@@ -225,6 +314,9 @@ public final class NodeTopics implements Topics, AutoCloseable {
     }
 
     private void startPolling() {
+        if (polls) {
+            return;
+        }
         synchronized (poller) {
             if (!polls) {
                 poller.start();
@@ -233,11 +325,9 @@ public final class NodeTopics implements Topics, AutoCloseable {
         }
     }
 
-    /** Releases old messages, and follows the sources of retained ones. */
     private void poll() throws InterruptedException {
         Thread.sleep(POLL_MILLIS);
-        subscriptions.expire();
-        retained.poll(deliveries);
+        state.poll();
     }
 
     @Override
@@ -282,11 +372,16 @@ public final class NodeTopics implements Topics, AutoCloseable {
     /** Must be called when the peer has started, before the first message. */
     public void start() {
         handover.start();
+        if (member && state.load()) {
+            state.wills.poll(); // before a client can connect again
+            startPolling();
+        }
     }
 
     /** Updates the data directory. Must be called about once a second. */
     public void save() {
         handover.poll();
+        streams.saveSourceNames();
     }
 
     /** Must be called on the peer's thread after each input. */
@@ -298,6 +393,7 @@ public final class NodeTopics implements Topics, AutoCloseable {
     /** Refuses further messages, and waits for the partners to receive the published ones. */
     public void leave(Duration timeout) {
         engine.queue().stop("the node is leaving");
+        state.save();
         handover.finish(timeout);
     }
 
@@ -310,7 +406,10 @@ public final class NodeTopics implements Topics, AutoCloseable {
     public void close() {
         stop("the node has stopped");
         engine.close();
-        handover.close();
         poller.end();
+        state.save();
+        storeThread.close();
+        handover.close();
+        streams.saveSourceNames();
     }
 }

@@ -33,13 +33,12 @@ final class Outcomes {
         return () -> listeners.remove(listener);
     }
 
-    void complete(Batch batch, List<Chunk> chunks) {
+    void complete(Batch batch, List<Chunk> chunks, long ageMillis) {
         GlobalId source = FrameEncoder.seal(batch).source();
         String from = chunks.get(chunks.size() - 1).from();
         if (batch.bytes() == 1) { // Body.LOSS_REPORT, which is no news to the source's own subscribers
             if (!from.isEmpty()) {
-                deliveries.missed(source, batch.incarnation(), batch.first(), batch.end());
-                deliveries.settle();
+                deliveries.lossReported(source, batch.incarnation(), batch.end());
             }
             return;
         }
@@ -48,7 +47,7 @@ final class Outcomes {
             counters.receivedBytes.add(batch.bytes());
         }
         report(from.isEmpty() ? MessageEvent.Kind.PUBLISHED : MessageEvent.Kind.RECEIVED, batch, from, batch.bytes());
-        if (deliveries.isIdle()) {
+        if (from.isEmpty() || deliveries.isIdle()) { // own messages were delivered when they were published
             return;
         }
         try {
@@ -57,7 +56,8 @@ final class Outcomes {
                 encoded = encoded.concat(chunk.data());
             }
             Body body = Body.decode(encoded, batch.count());
-            deliveries.deliver(source, batch.incarnation(), batch.first(), body);
+            counters.received.add(body.entries().size() - batch.count()); // some entries take two numbers
+            deliveries.deliver(source, batch.incarnation(), batch.first(), body, ageMillis);
         } catch (IOException e) {
             counters.dropped("malformed-batch"); // the source's fault, since forwarders do not read bodies
             missed(source, batch.incarnation(), batch.first(), batch.end());

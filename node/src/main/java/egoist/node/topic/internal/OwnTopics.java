@@ -1,8 +1,12 @@
 package egoist.node.topic.internal;
 
 import com.google.protobuf.ByteString;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -20,6 +24,9 @@ final class OwnTopics {
 
     private static final int NUMBER_BYTES = 112;
 
+    /** The payload of the {@code BEGIN} before a source's first retained message, which no backlog can precede. */
+    private static final ByteString FIRST = ByteString.copyFrom(new byte[1]);
+
     /** A restatement takes at most one part in this many of the source's rate, and of its time. */
     private static final int RESTATING_SHARE = 4;
 
@@ -30,6 +37,10 @@ final class OwnTopics {
     /** The topics whose retained message is a deletion, oldest first. It may have to cancel another source's message. */
     private final Set<String> deleted = new LinkedHashSet<>();
 
+    private final Set<String> expiring = new HashSet<>();
+    private final MessageClock clock;
+    private Map<String, Change> changes = new HashMap<>();
+
     private final long maxBytes;
     private final long bytesPerSecond;
     private long bytes;
@@ -37,13 +48,20 @@ final class OwnTopics {
     private boolean retains;
 
     private boolean requested;
+
+    /** Whether the retained messages of the previous run are unknown, so that a restatement is never complete. */
+    private boolean doubted;
     /** The last topic that the current restatement has covered; null between restatements. */
     private @Nullable String restated;
 
     private long allowanceBytes;
     private long pauseSeconds;
 
-    OwnTopics(long maxBytes, long sourceBytesPerSecond) {
+    /** A retained message that the disk lacks, or must no longer have. */
+    record Change(Body.Entry entry, boolean removed) {}
+
+    OwnTopics(long maxBytes, long sourceBytesPerSecond, MessageClock clock) {
+        this.clock = clock;
         this.maxBytes = maxBytes;
         this.bytesPerSecond = sourceBytesPerSecond / RESTATING_SHARE;
         this.allowanceBytes = bytesPerSecond;
@@ -57,50 +75,105 @@ final class OwnTopics {
         }
     }
 
-    /**
-     * Numbers a message, and passes it to the queue.
-     *
-     * @return its number
-     * @throws IllegalArgumentException if it is to be retained, and there is no room
-     */
-    long publish(Body.Entry draft, Consumer<Body.Entry> queue) {
-        String topic = draft.topic();
-        long number = Objects.requireNonNullElse(numbers.get(topic), numberBase) + 1;
-        Body.Entry old = draft.isRetained() ? retained.get(topic) : null;
-        long stamp = Math.min(Body.MAX_STAMP, old == null ? draft.stamp() : Math.max(draft.stamp(), old.stamp()));
-        Body.Entry entry = new Body.Entry(Body.Kind.MESSAGE, topic, number, draft.payload(), stamp, draft.attributes());
-        if (entry.isRetained()) {
-            retain(entry.payload().isEmpty() ? entry.emptied() : entry);
-            if (!retains) { // an empty restatement spares the present members a request
-                retains = true;
-                queue.accept(Body.Entry.control(Body.Kind.BEGIN, ByteString.EMPTY));
-                queue.accept(Body.Entry.control(Body.Kind.END, ByteString.EMPTY));
-            }
-        }
-        numbers.put(topic, number);
-        queue.accept(entry);
-        return number;
+    /** Takes a retained message of the previous run. Its topic's numbers go on, so that version 0.5 can tell them apart. */
+    void restore(Body.Entry entry) {
+        retains = true;
+        numbers.put(entry.topic(), entry.number());
+        put(entry);
+        changes.remove(entry.topic());
     }
 
-    private void retain(Body.Entry entry) {
-        while (!fits(entry) && !deleted.isEmpty()) {
-            remove(deleted.iterator().next());
-        }
-        if (fits(entry)) {
-            Body.Entry old = retained.put(entry.topic(), entry);
-            bytes += RetainedStore.bytes(entry) - (old == null ? 0 : RetainedStore.bytes(old));
-            if (old == null) {
-                sorted.add(entry.topic());
-            }
-            deleted.remove(entry.topic());
-            if (entry.payload().isEmpty()) {
-                deleted.add(entry.topic());
-            }
-        } else if (!entry.payload().isEmpty()) {
-            throw new IllegalArgumentException("no room to retain a message on '" + entry.topic() + "': this node's "
+    void doubt() {
+        retains = true;
+        doubted = true;
+    }
+
+    /**
+     * Numbers a message.
+     *
+     * @throws IllegalArgumentException if it is to be retained, and there is no room
+     */
+    Body.Entry number(Body.Entry draft) {
+        if (draft.isRetained() && !draft.payload().isEmpty() && !makeRoom(draft)) {
+            throw new IllegalArgumentException("no room to retain a message on '" + draft.topic() + "': this node's "
                     + retained.size() + " retained messages fill " + (maxBytes >> 20)
                     + " MiB; delete some by retaining an empty message, or raise messages.retained-memory");
         }
+        long number = Objects.requireNonNullElse(numbers.get(draft.topic()), numberBase) + 1;
+        numbers.put(draft.topic(), number);
+        return draft.numbered(number);
+    }
+
+    /** Retains a numbered message, after passing to the queue what must come before it. */
+    void retain(Body.Entry entry, Consumer<Body.Entry> queue) {
+        if (!retains) { // an empty restatement spares the present members a request
+            retains = true;
+            queue.accept(Body.Entry.control(Body.Kind.BEGIN, FIRST));
+            queue.accept(Body.Entry.control(Body.Kind.END, ByteString.EMPTY));
+        }
+        // Messages that were waiting for the disk together may exceed the limit, by at most the queue.
+        if (makeRoom(entry) || !entry.payload().isEmpty() || retained.containsKey(entry.topic())) {
+            put(entry.payload().isEmpty() ? entry.emptied() : entry);
+        }
+        if (entry.isDurable() && retained.containsKey(entry.topic())) {
+            changes.remove(entry.topic()); // it was written with the log
+        }
+    }
+
+    private boolean makeRoom(Body.Entry entry) {
+        if (!fits(entry)) {
+            expire();
+        }
+        while (!fits(entry) && !deleted.isEmpty()) {
+            remove(deleted.iterator().next());
+        }
+        return fits(entry);
+    }
+
+    private void put(Body.Entry entry) {
+        String topic = entry.topic();
+        Body.Entry old = retained.put(topic, entry);
+        bytes += RetainedStore.bytes(entry) - (old == null ? 0 : RetainedStore.bytes(old));
+        if (old == null) {
+            sorted.add(topic);
+        }
+        deleted.remove(topic);
+        expiring.remove(topic);
+        if (entry.payload().isEmpty()) {
+            deleted.add(topic);
+        } else if (entry.mark().hasLifetimeMillis()) {
+            expiring.add(topic);
+        }
+        changes.put(topic, new Change(entry, false));
+    }
+
+    private void expire() {
+        long now = clock.millis();
+        expiring.stream()
+                .map(topic -> Objects.requireNonNull(retained.get(topic)))
+                .filter(entry -> entry.expiryMillis() <= now)
+                .toList()
+                .forEach(entry -> put(entry.emptied()));
+    }
+
+    long stamp(String topic) {
+        Body.Entry entry = retained.get(topic);
+        return entry == null ? 0 : entry.stamp();
+    }
+
+    Collection<Body.Entry> retained() {
+        return Collections.unmodifiableCollection(retained.values());
+    }
+
+    List<Change> takeChanges() {
+        List<Change> taken = List.copyOf(changes.values());
+        changes = new HashMap<>();
+        return taken;
+    }
+
+    /** Takes back changes that could not be written. */
+    void unsaved(List<Change> failed) {
+        failed.forEach(change -> changes.putIfAbsent(change.entry.topic(), change));
     }
 
     private boolean fits(Body.Entry entry) {
@@ -114,6 +187,8 @@ final class OwnTopics {
             bytes -= RetainedStore.bytes(old);
             deleted.remove(topic);
             sorted.remove(topic);
+            expiring.remove(topic);
+            changes.put(topic, new Change(old.emptied(), true));
         }
     }
 
@@ -126,11 +201,12 @@ final class OwnTopics {
     }
 
     void requestRestatement() {
-        requested = retains;
+        requested = true;
     }
 
     /** Must be called once a second. */
     void tick() {
+        expire();
         allowanceBytes = Math.min(0, allowanceBytes) + bytesPerSecond;
         pauseSeconds = restated == null ? Math.max(0, pauseSeconds - 1) : pauseSeconds + RESTATING_SHARE - 1;
     }
@@ -155,6 +231,6 @@ final class OwnTopics {
             return entry.as(last ? Body.Kind.RESTATED_LAST : Body.Kind.RESTATED);
         }
         restated = null;
-        return Body.Entry.control(Body.Kind.END, ByteString.EMPTY);
+        return doubted ? null : Body.Entry.control(Body.Kind.END, ByteString.EMPTY);
     }
 }

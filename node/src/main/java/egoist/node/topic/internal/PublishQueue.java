@@ -4,12 +4,16 @@ import static egoist.protocol.forwarding.ForwardingRule.CHUNK_BYTES;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.ByteString;
+import egoist.node.topic.internal.DurableWire.Mark;
+import egoist.node.topic.internal.DurableWire.Parcel;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,16 +21,33 @@ import org.jspecify.annotations.Nullable;
  * publisher waits when the node cannot send. Thread-safe.
  */
 final class PublishQueue {
-    /** The result of {@link #add} after a timeout. */
-    static final long NOT_ADDED = -1;
-
     private static final int MAX_BYTES = 256 << 10;
+
+    /** What one topic with local subscribers may add to a full queue. All of them together may add {@link #MAX_BYTES}. */
+    private static final int TOPIC_EXTRA_BYTES = 16 << 10;
+
+    /** The limit for what cannot wait: wills, pages and requests. */
+    private static final int HARD_BYTES = 8 << 20;
+
+    private static final long STALLED_MILLIS = 1000;
 
     final AudienceCuts audiences;
 
-    private final Runnable ready;
+    /** Guarded by this queue. */
+    final OwnTopics own;
+
     private final MessageCounters counters;
-    private final LongSupplier nanoClock;
+    private final MessageClock clock;
+    private volatile Runnable ready = () -> {};
+    private volatile long stalledUntilMillis;
+
+    /** What becomes of a new message. */
+    enum Admission {
+        STREAM,
+        /** It is only for this node's subscribers. */
+        LOCAL,
+        TIMEOUT
+    }
 
     @GuardedBy("this")
     private final ArrayDeque<Body.Entry> queue = new ArrayDeque<>();
@@ -35,8 +56,36 @@ final class PublishQueue {
     @GuardedBy("this")
     private final ArrayDeque<Thread> waiting = new ArrayDeque<>();
 
+    /** What each topic has added since the queue last had room. */
     @GuardedBy("this")
-    private final OwnTopics own;
+    private final Map<String, Integer> extras = new HashMap<>();
+
+    @GuardedBy("this")
+    private int extraBytes;
+
+    /** The size of the accepted messages that wait for the disk, or behind one that does. */
+    @GuardedBy("this")
+    private int heldBytes;
+
+    @GuardedBy("this")
+    private int heldPlain;
+
+    /** The position in the stream after the last plain message that was added, and that was removed. */
+    @GuardedBy("this")
+    private long plainEnd;
+
+    @GuardedBy("this")
+    private long polledPlainEnd;
+
+    @GuardedBy("this")
+    private long polled;
+
+    @GuardedBy("this")
+    private boolean leftOut;
+
+    /** Whether something that members may want was left out, so that they must ask for it. */
+    @GuardedBy("this")
+    private boolean owesReset;
 
     @GuardedBy("this")
     private int bytes;
@@ -58,32 +107,131 @@ final class PublishQueue {
     @GuardedBy("this")
     private boolean reportsLoss;
 
-    /**
-     * Creates an empty queue.
-     *
-     * @param ready runs when the queue stops being empty, and when it begins to fill a batch; must not block
-     */
-    PublishQueue(OwnTopics own, Runnable ready, MessageCounters counters, LongSupplier nanoClock) {
+    PublishQueue(OwnTopics own, MessageCounters counters, MessageClock clock) {
         this.own = own;
-        this.audiences = new AudienceCuts(nanoClock);
-        this.ready = ready;
+        this.audiences = new AudienceCuts(clock::steadyNanos);
         this.counters = counters;
-        this.nanoClock = nanoClock;
+        this.clock = clock;
     }
 
-    /** Waits for room, numbers and adds a message, and returns its number or {@link #NOT_ADDED}. */
-    synchronized long add(Body.Entry draft, long timeoutNanos) throws InterruptedException {
-        if ((bytes >= MAX_BYTES || !waiting.isEmpty()) && !awaitRoom(timeoutNanos)) {
-            return NOT_ADDED;
+    /** Sets what runs when the queue stops being empty, and when it begins to fill a batch. It must not block. */
+    void onReady(Runnable action) {
+        ready = action;
+    }
+
+    /** Notes that the queue waits for slow partners, or for the overlay, and not just for the rate limit. */
+    void stalled() {
+        stalledUntilMillis = clock.steadyMillis() + STALLED_MILLIS;
+    }
+
+    /**
+     * Waits until there is room for a message. One for local subscribers does not wait behind other topics: it skips the
+     * stream if no member wants it, and otherwise exceeds the limit a little.
+     */
+    synchronized Admission admit(Draft draft, RuleIndex rules, long timeoutNanos) throws InterruptedException {
+        Admission admission = Admission.STREAM;
+        boolean full = isFull() || !waiting.isEmpty();
+        boolean local = full && rules.overlaps(draft.topic);
+        if (local && canSkipStream(draft)) {
+            admission = Admission.LOCAL;
+        } else if (!(local && takeExtra(draft))) {
+            if (full && !awaitRoom(timeoutNanos, () -> local && canSkipStream(draft))) {
+                return Admission.TIMEOUT;
+            }
+            admission = local && canSkipStream(draft) ? Admission.LOCAL : admission;
+            if (extraBytes > 0 && admission == Admission.STREAM) {
+                extras.clear();
+                extraBytes = 0;
+            }
         }
+        requireOpen();
+        return admission;
+    }
+
+    @GuardedBy("this")
+    private boolean isFull() {
+        return bytes + heldBytes >= MAX_BYTES;
+    }
+
+    private synchronized boolean canSkipStream(Draft draft) {
+        return !draft.confirmed
+                && heldBytes < MAX_BYTES
+                && clock.steadyMillis() < stalledUntilMillis
+                && !audiences.isWanted(draft.topic);
+    }
+
+    @GuardedBy("this")
+    private boolean takeExtra(Draft draft) {
+        int size = size(draft.entry(0, clock));
+        if (extraBytes + size > MAX_BYTES || extras.getOrDefault(draft.topic, 0) + size > TOPIC_EXTRA_BYTES) {
+            return false;
+        }
+        extras.merge(draft.topic, size, Integer::sum);
+        extraBytes += size;
+        return true;
+    }
+
+    /** Admits a message that cannot wait. */
+    synchronized Admission force() {
+        requireOpen();
+        owesReset |= bytes >= HARD_BYTES;
+        return bytes < HARD_BYTES ? Admission.STREAM : Admission.LOCAL;
+    }
+
+    @GuardedBy("this")
+    private void requireOpen() {
         if (!stopped.isEmpty()) {
             throw new IllegalStateException(stopped);
         }
-        long number = own.publish(draft, this::append);
-        added = slots;
+    }
+
+    /** Counts one message more (1) or less (-1) that is accepted, but cannot be added yet. */
+    synchronized void hold(Body.Entry entry, boolean durable, int change) {
+        heldBytes += change * size(entry);
+        heldPlain += durable ? 0 : change;
+        if (change < 0 && heldBytes == 0) {
+            notifyAll(); // the messages may have failed, so that no batch follows
+        }
+    }
+
+    /** Publishes an admitted and numbered message. */
+    synchronized void add(Body.Entry entry, boolean streamed) {
+        if (entry.isRetained()) {
+            own.retain(entry, this::append);
+        }
+        if (streamed) {
+            append(entry);
+            added = slots;
+            plainEnd = entry.isPlain() ? slots : plainEnd;
+        }
+        leftOut |= !streamed;
         counters.published.increment();
-        counters.publishedBytes.add(draft.payload().size());
-        return number;
+        counters.publishedBytes.add(entry.payload().size());
+    }
+
+    /** Sends a parcel to the members that want a topic. */
+    synchronized void addParcel(String topic, Parcel parcel, long millis) {
+        if (bytes >= HARD_BYTES) {
+            owesReset = true;
+        } else if (stopped.isEmpty()) {
+            append(parcel(Body.Kind.PARCEL, parcel, millis).on(topic));
+        }
+    }
+
+    /** Sends a request to all members. The asker repeats it if necessary. */
+    synchronized void addAsk(Parcel parcel, long millis) {
+        if (stopped.isEmpty() && bytes < HARD_BYTES) {
+            append(parcel(Body.Kind.ASK, parcel, millis));
+        }
+    }
+
+    private static Body.Entry parcel(Body.Kind kind, Parcel parcel, long millis) {
+        return Body.Entry.control(kind, parcel.toByteString())
+                .with(Mark.newBuilder().setMillis(millis).build());
+    }
+
+    synchronized boolean hasRoomForPage() {
+        return bytes < HARD_BYTES / 2;
     }
 
     private synchronized void append(Body.Entry entry) {
@@ -91,7 +239,7 @@ final class PublishQueue {
         queue.add(entry);
         bytes += size(entry);
         slots += entry.slots();
-        restatedBytes += entry.kind() == Body.Kind.MESSAGE ? 0 : size(entry);
+        restatedBytes += restatedSize(entry);
         if (queue.size() == 1 || fillsBatch() != filled) {
             ready.run();
         }
@@ -123,23 +271,23 @@ final class PublishQueue {
     }
 
     @GuardedBy("this")
-    private boolean awaitRoom(long timeoutNanos) throws InterruptedException {
-        long began = nanoClock.getAsLong();
+    private boolean awaitRoom(long timeoutNanos, BooleanSupplier needless) throws InterruptedException {
+        long began = clock.steadyNanos();
         Thread self = Thread.currentThread();
         waiting.add(self);
         try {
-            while (stopped.isEmpty() && (bytes >= MAX_BYTES || !self.equals(waiting.peek()))) {
-                long left = timeoutNanos - (nanoClock.getAsLong() - began);
+            while (stopped.isEmpty() && (isFull() || !self.equals(waiting.peek())) && !needless.getAsBoolean()) {
+                long left = timeoutNanos - (clock.steadyNanos() - began);
                 if (left <= 0) {
                     return false;
                 }
-                TimeUnit.NANOSECONDS.timedWait(this, left);
+                TimeUnit.NANOSECONDS.timedWait(this, Math.min(left, TimeUnit.MILLISECONDS.toNanos(STALLED_MILLIS)));
             }
             return true;
         } finally {
             waiting.remove(self);
             notifyAll();
-            counters.publishWaitNanos.add(nanoClock.getAsLong() - began);
+            counters.publishWaitNanos.add(clock.steadyNanos() - began);
         }
     }
 
@@ -148,8 +296,14 @@ final class PublishQueue {
         if (stopped.isEmpty()) {
             reportsLoss = true;
             added = ++slots;
+            plainEnd = slots;
+            polled = slots;
             ready.run();
         }
+    }
+
+    private static int restatedSize(Body.Entry entry) {
+        return entry.kind() == Body.Kind.MESSAGE ? 0 : size(entry);
     }
 
     private static int size(Body.Entry entry) {
@@ -170,6 +324,33 @@ final class PublishQueue {
         return added;
     }
 
+    /** Returns the position after the last message that only the stream holds, which may not be known yet. */
+    synchronized long plainEnd() {
+        return heldPlain > 0 ? Long.MAX_VALUE : plainEnd;
+    }
+
+    /** Returns, once, whether a message has skipped the stream, so that no partner can confirm it. */
+    synchronized boolean takeLeftOut() {
+        boolean was = leftOut;
+        leftOut = false;
+        return was;
+    }
+
+    /** Returns an entry as it is sent, with its time relative to now. */
+    @GuardedBy("this")
+    private Body.Entry outgoing(Body.Entry entry) {
+        Mark mark = entry.mark();
+        Body.Entry sent = !entry.isMarked()
+                ? entry
+                : entry.with(mark.toBuilder()
+                        .setMillis(mark.getMillis() - clock.millis())
+                        .setPlainEnd(polledPlainEnd)
+                        .build());
+        polled += entry.slots();
+        polledPlainEnd = entry.isPlain() ? polled : polledPlainEnd;
+        return sent;
+    }
+
     /** Removes one large message, or as many as fit in {@code maxBytes}, or returns null if there are none. */
     synchronized @Nullable Body poll(int maxBytes) {
         if (reportsLoss) {
@@ -185,14 +366,18 @@ final class PublishQueue {
         do {
             taken += size(queue.element());
             count += queue.element().slots();
-            entries.add(queue.remove());
+            entries.add(outgoing(queue.remove()));
         } while (!queue.isEmpty()
                 && count + queue.element().slots() <= Body.MAX_MESSAGES
                 && Body.FRAMING + taken + size(queue.element()) <= maxBytes
                 && !audiences.cuts(entries.get(entries.size() - 1), queue.element()));
         bytes -= taken;
         for (Body.Entry entry : entries) {
-            restatedBytes -= entry.kind() == Body.Kind.MESSAGE ? 0 : size(entry);
+            restatedBytes -= restatedSize(entry);
+        }
+        if (owesReset && bytes < MAX_BYTES) {
+            owesReset = false;
+            addParcel(Body.NO_TOPIC, Parcel.newBuilder().setReset(true).build(), clock.millis());
         }
         restate();
         notifyAll();

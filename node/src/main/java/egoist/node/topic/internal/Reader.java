@@ -30,6 +30,13 @@ final class Reader implements Feed {
     /** Identifies the last message that matched, so that overlapping filters yield it once. */
     long lastMatch;
 
+    /** The persistent session whose items this reader yields, besides those in its own queue. */
+    @Nullable
+    StoredSession session;
+
+    /** The position of the last item read that was only in memory. */
+    long unstoredPosition;
+
     private final Subscriptions owner;
     private final SubscriberMemory memory;
     private final Binder binder;
@@ -76,6 +83,20 @@ final class Reader implements Feed {
     }
 
     void append(Delivery item) {
+        if (session == null) {
+            enqueue(item);
+        } else if (!session.queue.offer(item)) {
+            appendUnstored(item, session.queue.lastIdOfAll());
+        }
+    }
+
+    /** Queues an item of a session in memory, to be read after its stored items up to an id. */
+    void appendUnstored(Delivery item, long afterId) {
+        item.placeAfter(afterId);
+        enqueue(item);
+    }
+
+    private void enqueue(Delivery item) {
         queue.add(item);
         countUnread(item, 1);
         longestQueue = Math.max(longestQueue, queue.size());
@@ -84,7 +105,7 @@ final class Reader implements Feed {
         }
     }
 
-    private void signal() {
+    void signal() {
         changed.signalAll();
         ready.run();
     }
@@ -134,6 +155,12 @@ final class Reader implements Feed {
         }
     }
 
+    void filtersChanged() {
+        if (session != null) {
+            session.filtersChanged();
+        }
+    }
+
     /** Ends the subscription. It still yields what is queued. */
     void end(String reason) {
         if (!hasEnded()) {
@@ -156,7 +183,11 @@ final class Reader implements Feed {
 
     @Override
     public void add(String filter, CatchUp catchUp) {
-        binder.bind(this, List.of(filter), catchUp);
+        addAll(List.of(filter), catchUp);
+    }
+
+    void addAll(List<String> filters, CatchUp catchUp) {
+        binder.bind(this, filters, catchUp);
     }
 
     @Override
@@ -165,6 +196,7 @@ final class Reader implements Feed {
             Subscriptions.Binding binding = bindings.remove(filter);
             if (binding != null && !hasEnded()) {
                 owner.unbind(binding);
+                filtersChanged();
             }
             return binding != null;
         });
@@ -214,14 +246,47 @@ final class Reader implements Feed {
     }
 
     private boolean isEmpty() {
-        return queue.isEmpty() && gaps.isEmpty();
+        return head() == null;
+    }
+
+    /** Returns the session's queue if the next item is there, or else null. */
+    private @Nullable SessionQueue storedFirst() {
+        Delivery first = queue.peek();
+        return session != null && session.queue.hasUnread(first == null ? Long.MAX_VALUE : first.placedAfter())
+                ? session.queue
+                : null;
+    }
+
+    /** Returns the next item that has not expired. */
+    private @Nullable Delivery head() {
+        while (gaps.isEmpty()) {
+            SessionQueue stored = storedFirst();
+            Delivery item = stored == null ? queue.peek() : stored.peek();
+            if (item == null || !owner.isExpired(item)) {
+                return item;
+            }
+            removeHead();
+            if (session != null && stored != null) {
+                session.release(item.storedId());
+            }
+        }
+        return gaps.values().iterator().next();
+    }
+
+    private void removeHead() {
+        SessionQueue stored = storedFirst();
+        if (stored == null) {
+            removeOldest();
+        } else {
+            stored.remove();
+        }
     }
 
     @Override
     public @Nullable Delivery peek() {
         owner.lock.lock();
         try {
-            return gaps.isEmpty() ? queue.peek() : gaps.values().iterator().next();
+            return head();
         } finally {
             owner.lock.unlock();
         }
@@ -236,11 +301,12 @@ final class Reader implements Feed {
                 return null;
             }
             if (gaps.isEmpty()) {
-                removeOldest();
+                removeHead();
             } else {
                 gaps.values().remove(item);
             }
             position++;
+            unstoredPosition = item.storedId() == 0 ? position : unstoredPosition;
             if (keepsRead) {
                 kept.add(item);
                 countKept(item, 1);
@@ -315,7 +381,7 @@ final class Reader implements Feed {
 
     @Override
     public String endReason() {
-        return owner.get(() -> isEmpty() ? ending : "");
+        return owner.get(() -> hasEnded() && isEmpty() ? ending : "");
     }
 
     @Override

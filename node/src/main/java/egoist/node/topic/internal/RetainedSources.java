@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * Keeps a {@link RetainedStore} in step with the sources. The store is <em>complete</em> for a source if this node has
@@ -25,9 +26,9 @@ final class RetainedSources {
     private final Map<GlobalId, Source> sources = new HashMap<>();
 
     /**
-     * A member whose record states that it retains messages.
+     * A member whose record this node holds.
      *
-     * @param run differs between the member's runs
+     * @param run differs between the member's runs; 0 if it retains nothing that the rules accept
      * @param audiences the audiences of the rules that admit it, which change when a name becomes known
      */
     record Holder(long run, boolean alive, Set<Audience> audiences) {}
@@ -66,9 +67,11 @@ final class RetainedSources {
     }
 
     /** Stores a published or restated message, with the result of {@link RetainedStore#put}. */
-    long put(Delivery message) {
+    long put(Delivery message, boolean replayed) {
         boolean complete = source(message.origin.member()).state == State.COMPLETE;
-        return complete && message.entry.kind() != Body.Kind.MESSAGE ? RetainedStore.NO_NEWS : store.put(message);
+        return complete && message.entry.kind() != Body.Kind.MESSAGE
+                ? RetainedStore.NO_NEWS
+                : store.put(message, replayed);
     }
 
     void begin(GlobalId id, Set<Audience> audiences) {
@@ -101,44 +104,57 @@ final class RetainedSources {
         sources.keySet().forEach(this::missed);
     }
 
-    void withdraw(GlobalId id) {
-        if (sources.remove(id) != null) {
-            store.withdraw(id, version.getAsLong());
+    /** Returns a source if it must be asked for a restatement and has not been asked lately, or else nothing. */
+    List<GlobalId> requestNow(GlobalId id) {
+        Source source = source(id);
+        if (source.state != State.INCOMPLETE || source.waitSeconds > 0) {
+            return List.of();
         }
+        source.waitSeconds = source.pauseSeconds;
+        source.pauseSeconds = Math.min(MAX_PAUSE_SECONDS, 2 * source.pauseSeconds);
+        return List.of(id);
     }
 
     /**
-     * Withdraws the messages of former members and runs. Must be called once a second.
+     * Withdraws the messages of removed members, and of those that run without any. The messages of a member that is away
+     * stay. Must be called once a second.
      *
-     * @param holders the members that retain messages, and that some rule accepts
      * @return the sources to ask for a restatement
      */
-    List<GlobalId> poll(Map<GlobalId, Holder> holders) {
+    List<GlobalId> poll(Map<GlobalId, Holder> holders, Predicate<GlobalId> removed) {
         Map.copyOf(sources).forEach((id, source) -> {
             Holder holder = holders.get(id);
-            boolean ended = source.run == 0
-                    ? holder == null && ++source.unannouncedSeconds > GRACE_SECONDS
-                    : holder == null || holder.run != source.run;
-            if (ended) {
-                withdraw(id);
+            boolean unannounced = holder != null && holder.alive && holder.run == 0;
+            source.unannouncedSeconds = unannounced ? source.unannouncedSeconds + 1 : 0;
+            if (source.unannouncedSeconds > GRACE_SECONDS || removed.test(id)) {
+                sources.remove(id);
+                store.withdraw(id, version.getAsLong());
             }
         });
+        if (store.takeExposed()) {
+            missedAll();
+        }
         List<GlobalId> asked = new ArrayList<>();
         holders.forEach((id, holder) -> {
-            Source source = source(id);
-            if (!source.audiences.containsAll(holder.audiences)) {
-                missed(id);
-            }
-            source.run = holder.run;
-            if (!holder.alive) {
-                source.waitSeconds = 0;
-                source.pauseSeconds = FIRST_PAUSE_SECONDS;
-            } else if (source.state == State.INCOMPLETE && --source.waitSeconds <= 0) {
-                source.waitSeconds = source.pauseSeconds;
-                source.pauseSeconds = Math.min(MAX_PAUSE_SECONDS, 2 * source.pauseSeconds);
-                asked.add(id);
+            if (holder.run != 0) {
+                asked.addAll(poll(id, holder));
             }
         });
         return asked;
+    }
+
+    private List<GlobalId> poll(GlobalId id, Holder holder) {
+        Source source = source(id);
+        if (!source.audiences.containsAll(holder.audiences) || (source.run != 0 && source.run != holder.run)) {
+            missed(id);
+        }
+        source.run = holder.run;
+        if (!holder.alive) {
+            source.waitSeconds = 0;
+            source.pauseSeconds = FIRST_PAUSE_SECONDS;
+            return List.of();
+        }
+        source.waitSeconds--;
+        return requestNow(id);
     }
 }

@@ -12,18 +12,30 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest retained message of each topic that this node delivers. A deleted or withdrawn message leaves a tombstone
- * for as long as there is room, so that an older message of another source does not return. Not thread-safe.
+ * The newest retained message of each topic that this node delivers: of the accepted sources' messages, the one with the
+ * highest stamp. A deleted or expired message leaves a tombstone for as long as there is room, so that an older message of
+ * another source does not return. Not thread-safe.
  */
 final class RetainedStore {
-    /** The result of {@link #put} for a message that is known or outdated. */
+    /** The result of {@link #put} for a message that is known, or changes nothing that subscribers see. */
     static final long NO_NEWS = Long.MAX_VALUE;
+
+    /** The result for a will that this node has already delivered for its source. */
+    static final long ANTICIPATED = NO_NEWS - 1;
+
+    /** The result for a message that is older than the stored one. */
+    static final long OUTDATED = NO_NEWS - 2;
+
+    /** The result for a message that subscribers may have had, but before the one that it replaces. */
+    static final long CORRECTION = -2;
 
     /** The memory of a stored message apart from its topic, payload and attributes. */
     private static final int OVERHEAD_BYTES = 280;
@@ -33,7 +45,12 @@ final class RetainedStore {
     private final NavigableMap<String, Value> values = new TreeMap<>();
     private final Map<GlobalId, Share> shares = new HashMap<>();
     private final Map<String, Value> tombstones = new LinkedHashMap<>();
+    private final Set<Value> expiring = new HashSet<>();
+    private Set<String> changed = new HashSet<>();
     private long bytes;
+
+    /** Whether a message has ended that may have hidden older ones of other sources. */
+    private boolean exposed;
 
     private static final class Value {
         private Delivery message;
@@ -80,35 +97,91 @@ final class RetainedStore {
     }
 
     /**
-     * Stores a message unless a newer one is known. The messages of a source must come in its order.
+     * Stores a message unless a newer one is known. A source's own later statement always holds.
      *
-     * @return the last {@link Subscriptions#version} at which subscribers could get this message, -1 if it is new, or
-     *     {@link #NO_NEWS}
+     * @param replayed whether later messages of the source may have come first
+     * @return the last {@link Subscriptions#version} at which subscribers could get this message, -1 if it is new, or one
+     *     of the constants
      */
-    long put(Delivery message) {
+    long put(Delivery message, boolean replayed) {
         Value old = find(message.topic(), message.origin.member());
-        long seen = message.payload().isEmpty() && (old == null || old.isTombstone()) ? NO_NEWS : -1;
-        if (old != null) {
-            Delivery known = old.message;
-            if (known.origin.isSameRun(message.origin) && known.entry.number() == message.entry.number()) {
-                old.confirmed = true;
-                if (old.withdrawn < 0) {
-                    return NO_NEWS;
-                }
-                seen = old.withdrawn;
-            } else if (!known.source().equals(message.source())
-                    && !replaces(message, known.entry.stamp(), known.source())
-                    && !(old.withdrawn >= 0 && message.entry.kind() == Body.Kind.MESSAGE)) {
-                return NO_NEWS;
-            }
-            replace(old, message, -1);
-        } else {
+        boolean invisible = message.payload().isEmpty() && (old == null || old.isTombstone());
+        long result = old == null ? -1 : compare(message, old, replayed);
+        if (old == null) {
             Value value = new Value(message);
             values.put(message.topic(), value);
             count(value, 1).put(message.topic(), value);
+        } else if (result == NO_NEWS || result == OUTDATED) {
+            return result;
+        } else {
+            exposed |= old.withdrawn < 0 && message.entry.stamp() < old.message.entry.stamp();
+            replace(old, message, -1);
         }
         trim();
-        return seen;
+        return invisible && result != ANTICIPATED ? NO_NEWS : result;
+    }
+
+    private static long compare(Delivery message, Value old, boolean replayed) {
+        Body.Entry entry = message.entry;
+        Body.Entry known = old.message.entry;
+        boolean sameSource = old.message.source().equals(message.source());
+        if (sameSource && known.mark().getPresumed()) {
+            boolean sameWill = known.mark().getWill() == entry.mark().getWill()
+                    && known.mark().getWillSince() == entry.mark().getWillSince();
+            return sameWill && old.withdrawn < 0 ? ANTICIPATED : CORRECTION;
+        } else if (!sameSource) {
+            return old.withdrawn >= 0 || replaces(message, known.stamp(), old.message.source()) ? CORRECTION : OUTDATED;
+        } else if (known.stamp() == entry.stamp() && known.number() == entry.number()) {
+            old.confirmed = true;
+            return old.withdrawn < 0 ? NO_NEWS : old.withdrawn;
+        } else if (entry.stamp() >= known.stamp()) {
+            return -1;
+        } else if (replayed && old.withdrawn < 0) {
+            return known.isDurable() ? NO_NEWS : OUTDATED; // a durable one is replayed after this message
+        }
+        return CORRECTION;
+    }
+
+    /** Returns whether a message is the current one of its topic. */
+    boolean holds(Delivery message) {
+        Value value = values.get(message.topic());
+        return value != null
+                && value.message.entry.stamp() == message.entry.stamp()
+                && value.message.source().equals(message.source());
+    }
+
+    /** Turns the messages that have expired into tombstones. */
+    void expire(long nowNanos) {
+        expiring.stream()
+                .filter(value -> value.message.isExpired(nowNanos))
+                .toList()
+                .forEach(value -> replace(value, value.message.emptied(), -1));
+    }
+
+    /** Returns, once, whether this node must fetch the messages of all sources again. */
+    boolean takeExposed() {
+        boolean was = exposed;
+        exposed = false;
+        return was;
+    }
+
+    boolean hasChanges() {
+        return !changed.isEmpty();
+    }
+
+    /** Returns the topics that have changed since the last call, with their messages or tombstones. */
+    Map<String, Optional<Delivery>> takeChanges() {
+        Map<String, Optional<Delivery>> changes = new HashMap<>();
+        for (String topic : changed) {
+            Value value = values.get(topic);
+            changes.put(topic, value == null || value.withdrawn >= 0 ? Optional.empty() : Optional.of(value.message));
+        }
+        changed = new HashSet<>();
+        return changes;
+    }
+
+    void unsaved(Set<String> topics) {
+        changed.addAll(topics);
     }
 
     private void trim() {
@@ -154,6 +227,12 @@ final class RetainedStore {
     private Map<String, Value> count(Value value, int sign) {
         long change = sign * bytes(value.message.entry);
         bytes += change;
+        changed.add(value.message.topic());
+        if (sign < 0) {
+            expiring.remove(value);
+        } else if (value.message.entry.mark().hasLifetimeMillis()) {
+            expiring.add(value);
+        }
         if (value.isTombstone()) {
             return tombstones;
         }
@@ -162,24 +241,38 @@ final class RetainedStore {
         return share.values;
     }
 
+    /** Returns the messages and tombstones of a source. */
+    private List<Value> of(GlobalId source) {
+        Stream<Value> deleted = tombstones.values().stream()
+                .filter(value ->
+                        value.withdrawn < 0 && value.message.origin.member().equals(source));
+        return Stream.concat(share(source).values.values().stream(), deleted).toList();
+    }
+
     /** Marks the messages of a source as unconfirmed until {@link #put} sees them again. */
     void doubt(GlobalId source) {
         share(source).truncated = null;
-        share(source).values.forEach((topic, value) -> value.confirmed = false);
+        of(source).forEach(value -> value.confirmed = false);
     }
 
+    /** Withdraws what a source no longer retains. Its deletions stay, because it may only lack the room for them. */
     void withdrawUnconfirmed(GlobalId source, long version) {
-        for (Value value : List.copyOf(share(source).values.values())) {
-            if (!value.confirmed) {
-                replace(value, Delivery.ofMessage(value.message.origin, value.message.entry.emptied(), 0), version);
+        for (Value value : of(source)) {
+            if (!value.confirmed
+                    && (!value.isTombstone() || value.message.entry.mark().getPresumed())) {
+                withdraw(value, version);
             }
         }
     }
 
     void withdraw(GlobalId source, long version) {
-        doubt(source);
-        withdrawUnconfirmed(source, version);
+        of(source).forEach(value -> withdraw(value, version));
         shares.remove(source);
+    }
+
+    private void withdraw(Value value, long version) {
+        replace(value, value.message.emptied(), version);
+        exposed = true;
     }
 
     /** Removes messages without a tombstone. */
@@ -190,9 +283,9 @@ final class RetainedStore {
                 .forEach(this::remove);
     }
 
-    /** Returns the stamp that a source's message must exceed to replace the known one. */
-    long stamp(String topic, GlobalId source) {
-        Value value = find(topic, source);
+    /** Returns the stamp that a message must exceed to replace the known one. */
+    long stamp(String topic) {
+        Value value = values.get(topic);
         return value == null ? 0 : value.message.entry.stamp();
     }
 

@@ -87,6 +87,10 @@ final class SubscriberMemory {
         return change * (content + REFERENCE_BYTES + (item.storedFor().isEmpty() ? 0 : WRAPPER_BYTES));
     }
 
+    long unreadBytes() {
+        return unreadBytes;
+    }
+
     void remember(Recent arrived) {
         recent.add(arrived);
         countRecent(arrived, 1);

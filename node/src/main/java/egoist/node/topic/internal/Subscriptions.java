@@ -5,6 +5,7 @@ import egoist.node.internal.Filters;
 import egoist.node.topic.CatchUp;
 import egoist.node.topic.TopicGap;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,6 +38,9 @@ final class Subscriptions {
     private final LongSupplier nanoClock;
     private volatile RuleIndex rules = RuleIndex.NONE;
     private volatile long version;
+    /** The filters up to this version are those of an earlier run's sessions. */
+    private long restoredVersion;
+
     private long filterBytes;
     private long matches;
     private String stopped = "";
@@ -80,9 +84,7 @@ final class Subscriptions {
 
     Reader open(Reader.Binder binder, boolean needsRules) {
         return get(() -> {
-            if (!stopped.isEmpty()) {
-                throw new IllegalStateException(stopped);
-            }
+            requireOpen();
             if (readers.size() >= MAX_SUBSCRIPTIONS) {
                 throw new IllegalStateException(
                         "this node already has " + MAX_SUBSCRIPTIONS + " subscriptions; close one");
@@ -91,6 +93,29 @@ final class Subscriptions {
             readers.add(reader);
             return reader;
         });
+    }
+
+    void requireOpen() {
+        if (!stopped.isEmpty()) {
+            throw new IllegalStateException(stopped);
+        }
+    }
+
+    void endRestoring() {
+        run(() -> restoredVersion = version);
+    }
+
+    boolean isExpired(Delivery item) {
+        return item.entry.mark().hasLifetimeMillis() && item.isExpired(nanoClock.getAsLong());
+    }
+
+    /** Returns whether the unread items leave little room for a backlog. */
+    boolean isCrowded() {
+        return unreadBytes() > maxFilterBytes / 2;
+    }
+
+    long unreadBytes() {
+        return get(memory::unreadBytes);
     }
 
     void closed(Reader reader) {
@@ -119,6 +144,7 @@ final class Subscriptions {
                 index.add(filter, binding);
                 filterBytes += bytes(filter);
             }
+            reader.filtersChanged();
             earlier.items().forEach(reader::append);
             memory.trim();
         });
@@ -147,6 +173,35 @@ final class Subscriptions {
                 memory.remember(new SubscriberMemory.Recent(item, now, version));
                 memory.trim();
             }
+        });
+    }
+
+    /**
+     * Adds items from before this run for the sessions of an earlier run.
+     *
+     * @param values the retained messages that result, for the other subscriptions
+     */
+    void addEarlier(List<Delivery> items, Collection<Delivery> values) {
+        run(() -> {
+            for (Delivery item : items) {
+                matches++;
+                index.match(item.topic(), binding -> {
+                    if (binding.since <= restoredVersion) {
+                        appendOnce(binding.reader, item);
+                    }
+                });
+                memory.trim();
+            }
+            values.forEach(value -> addRetained(value, restoredVersion));
+        });
+    }
+
+    /** Adds a fetched retained message that replaces another source's or a will, whatever the subscribers have had. */
+    void addCorrection(Delivery item) {
+        run(() -> {
+            matches++;
+            index.match(item.topic(), binding -> appendOnce(binding.reader, item.retainedFor(binding.filter)));
+            memory.trim();
         });
     }
 
@@ -179,11 +234,11 @@ final class Subscriptions {
         });
     }
 
-    /** Reports a loss of unknown size for each filter that it may affect. */
-    void addUnknownGap(Origin origin, Predicate<String> affects) {
+    /** Reports a loss on unknown topics for each filter that it may affect. Only {@code #} can have a count. */
+    void addGap(Origin origin, long missed, Predicate<String> affects) {
         Map<String, Delivery> gaps = new HashMap<>();
-        Function<String, Delivery> gap =
-                filter -> Delivery.ofGap(origin, filter, TopicGap.UNKNOWN, TopicGap.Reason.LOST);
+        Function<String, Delivery> gap = filter ->
+                Delivery.ofGap(origin, filter, filter.equals("#") ? missed : TopicGap.UNKNOWN, TopicGap.Reason.LOST);
         run(() -> {
             for (Reader reader : readers) {
                 for (String filter : reader.bindings.keySet()) {

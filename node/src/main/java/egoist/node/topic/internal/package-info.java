@@ -3,16 +3,25 @@
  * {@link egoist.node.topic.internal.NodeTopics}.
  *
  * <ul>
- *   <li>Publishing: {@code PublishQueue} collects messages into a {@code Body}, and {@code Signer} signs it and cuts it
- *       into chunks, which a {@code HashTree} binds to the signature.
- *   <li>Forwarding: {@code Engine} runs the protocol's core ({@code Core}) on the links that {@code LinkWatch} sees, and
- *       {@code Ingress} checks all that partners send.
+ *   <li>{@code TopicState} joins the next three groups. It has no thread and no connection, so tests run it on virtual time.
+ *   <li>Publishing: {@code Publishing} stamps and stores a {@code Draft}, and {@code PublishQueue} collects messages into a
+ *       {@code Body}. {@code OwnTopics}, {@code OwnWills} and {@code DurableLog} hold what {@code Exchange} answers with.
+ *   <li>Subscribing: {@code Deliveries} follows each source's stream, {@code Recovery} fetches what it lacks, {@code Intake}
+ *       applies the rules, and {@code Subscriptions} and {@code StoredSessions} queue for readers.
+ *   <li>Storing: {@code Store} groups the work on the {@code Database}, and {@code Checkpoints} writes what was received.
+ *   <li>Forwarding: {@code Engine} runs the protocol's core ({@code Core}) on the links that {@code LinkWatch} sees.
+ *       {@code Signer} signs a body and cuts it into chunks, and {@code Ingress} checks all that partners send.
  *   <li>Connections: {@code Lanes} holds a {@code Lane}, the send queue, for each partner. A {@code Channel} is one
  *       connection, and {@code FrameEncoder} and {@code FrameDecoder} translate its frames.
- *   <li>Subscribing: {@code Deliveries} applies the rules and finds gaps, and {@code Subscriptions} queues for readers.
  * </ul>
  *
- * <p>Nothing here runs on the peer's thread or uses the peer's connections, and no thread exists before the first message.
+ * <p>Only {@code LinkWatch} and {@code ConnectivityWatch} run on the peer's thread. The engine's thread starts with the first
+ * message, the store's with its first work, and the one that polls with the first rule or the first thing to keep.
+ *
+ * <p>Locks are taken in this order: the store's while it works, {@code Engine}, {@code PublishQueue}, {@code Deliveries},
+ * {@code Subscriptions}, and then any one of {@code MemberNames}, the store's queue and the others. {@code Deliveries}
+ * therefore calls the publishing half only after it has released its lock. No later lock is held while the disk is in use,
+ * except while the node starts.
  */
 @NullMarked
 package egoist.node.topic.internal;

@@ -5,6 +5,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** What the transport has learned about the timestamps of one run of a node. Thread-safe. */
 public final class ClockEvidence {
     private final AtomicLong latestMicros = new AtomicLong();
+    private final AtomicLong aheadMillis = new AtomicLong();
     private volatile boolean metMember;
     private volatile boolean tooFarAhead;
 
@@ -27,6 +28,15 @@ public final class ClockEvidence {
         if (ahead) {
             tooFarAhead = true;
         }
+    }
+
+    /** Records by how much a member's clock is ahead of this node's steady clock. */
+    public void sawAhead(long millis) {
+        aheadMillis.accumulateAndGet(millis, Math::max);
+    }
+
+    public long aheadMillis() {
+        return aheadMillis.get();
     }
 
     public boolean hasMetMember() {

@@ -33,7 +33,8 @@ public final class FuzzedMqtt {
                         "50 0001 80 04 1f 'r'",
                         "a2 0003 00 'home/+'",
                         "e0 04 05 1100000000"),
-                conversation("10 'MQTT' 84 c2 003c 'b' 'u' 'p'", "82 0001 '#' 01", "30 't' <p>", "40 0001", "c0", "e0"));
+                conversation(
+                        "10 'MQTT' 84 c2 003c 'b' 'u' 'p'", "82 0001 '#' 01", "30 't' <p>", "40 0001", "c0", "e0"));
     }
 
     private static byte[] conversation(String... packets) {
@@ -79,9 +80,11 @@ public final class FuzzedMqtt {
                 false,
                 Publication.properties(carried, 0)));
         try {
-            MqttMessage packet = codec.decode(ByteString.copyFrom(head).concat(message.payload()).toByteArray());
+            MqttMessage packet = codec.decode(
+                    ByteString.copyFrom(head).concat(message.payload()).toByteArray());
             Publication sent = Publication.of((MqttPublishMessage) packet, 1);
-            Attributes expected = message.attributes().toBuilder().clearExpirySeconds().build();
+            Attributes expected =
+                    message.attributes().toBuilder().clearExpirySeconds().build();
             if (!sent.equals(new Publication(message.topic(), message.payload(), message.retain(), expected))) {
                 throw new AssertionError(message + " became " + sent);
             }

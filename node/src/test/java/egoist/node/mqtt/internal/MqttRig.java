@@ -42,7 +42,12 @@ final class MqttRig implements AutoCloseable {
         this.node = node;
         MqttSettings settings = settings(1024, false);
         context = new ServerContext(
-node.id().toString(),                settings, (NodeTopics) node.topics(), event -> log.add(event.detail()), nanos::get, 0);
+                node.id().toString(),
+                settings,
+                (NodeTopics) node.topics(),
+                event -> log.add(event.detail()),
+                nanos::get,
+                0);
         server = MqttServer.start(
                 settings.listen().resolve(),
                 given -> PASSWORD.equals(new String(given, StandardCharsets.UTF_8)),

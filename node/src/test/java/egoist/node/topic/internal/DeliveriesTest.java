@@ -29,7 +29,7 @@ class DeliveriesTest {
     private final Subscription logs = node.subscribe("logs");
 
     private void deliver(GlobalId source, long first, String topic, long number) {
-        deliveries.deliver(source, 1, first, body(topic, number));
+        deliveries.deliver(source, 1, first, body(topic, number), 0);
     }
 
     private static Body body(String topic, long number) {
@@ -52,7 +52,7 @@ class DeliveriesTest {
         deliver(N2, 0, "logs", 1);
         deliver(N1, 0, "logs", 1);
         deliver(N1, 0, "logs", 1);
-        deliveries.deliver(N1, 2, 0, body("logs", 1));
+        deliveries.deliver(N1, 2, 0, body("logs", 1), 0);
         deliver(N1, 1, "logs", 2);
         assertEquals("n1 1, n1 1", read(logs));
     }

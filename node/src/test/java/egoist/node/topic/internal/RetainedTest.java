@@ -69,10 +69,15 @@ class RetainedTest {
     }
 
     @Test
-    void messagesEndWithTheMembershipOrRunOfTheirSource() throws Exception {
+    void messagesEndWhenTheirSourceIsRemovedOrReturnsWithoutThem() throws Exception {
         Feed present = node.subscribe("#");
         n1.retain("a", "1").tick(node).sendTo(node);
-        node.deliveries.pollRetained(Map.of());
+        node.members.clear();
+        node.deliveries.poll();
+        assertEquals("a=1*", retained());
+        node.removed.add(n1.id);
+        node.deliveries.poll();
+        node.removed.clear();
         Feed meanwhile = node.subscribe("#");
         assertEquals("", read(meanwhile));
         n1.tick(node).sendTo(node);

@@ -1,12 +1,8 @@
 package egoist.node.topic.internal;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
 import java.io.IOException;
-import java.util.Map;
-import java.util.Set;
 
 /** The publishing half of a node, without threads or a network. */
 final class Sender {
@@ -19,7 +15,8 @@ final class Sender {
     Sender(int number, long incarnation, long memory) {
         this.id = new GlobalId(0, number);
         this.incarnation = incarnation;
-        this.queue = new PublishQueue(new OwnTopics(memory, 1 << 30), () -> {}, new MessageCounters(), () -> 0);
+        MessageClock clock = new MessageClock(0, () -> 0, () -> 0);
+        this.queue = new PublishQueue(new OwnTopics(memory, 1 << 30, clock), new MessageCounters(), clock);
     }
 
     Sender publish(String topic, String text) throws InterruptedException {
@@ -31,11 +28,8 @@ final class Sender {
     }
 
     private Sender add(String topic, String text, long stamp) throws InterruptedException {
-        assertTrue(queue.add(
-                        new Body.Entry(
-                                Body.Kind.MESSAGE, topic, 0, ByteString.copyFromUtf8(text), stamp, ByteString.EMPTY),
-                        0)
-                > 0);
+        Body.Entry entry = new Body.Entry(topic, 0, ByteString.copyFromUtf8(text)).stamped(stamp);
+        queue.add(queue.own.number(entry), true);
         return this;
     }
 
@@ -50,7 +44,7 @@ final class Sender {
         Body body = queue.poll(BatchPace.maxBytes(0));
         if (body != null) {
             for (Receiver node : nodes) {
-                node.deliveries.deliver(id, incarnation, next, Body.decode(body.encode(), body.count()));
+                node.deliveries.deliver(id, incarnation, next, Body.decode(body.encode(), body.count()), 0);
             }
             next += body.count();
         }
@@ -59,9 +53,9 @@ final class Sender {
     /** Lets a second pass for this source and a node, which asks for a restatement if it needs one. */
     Sender tick(Receiver node) {
         queue.update(OwnTopics::tick);
-        if (node.deliveries
-                .pollRetained(Map.of(id, new RetainedSources.Holder(incarnation, true, Set.of())))
-                .contains(id)) {
+        node.members.put(id, new Surroundings.Standing(incarnation, false, true));
+        node.deliveries.poll();
+        for (Body body = node.state.queue.poll(1000); body != null; body = node.state.queue.poll(1000)) {
             restate();
         }
         return this;

@@ -2,12 +2,18 @@ package egoist.protocol.forwarding.internal;
 
 import static egoist.protocol.forwarding.internal.SpreadContext.NEVER;
 
+import java.util.BitSet;
 import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Makes sure that a partner has each of a peer's own batches, even if no member wants it. Partners fetch the batches that
  * they want, so this class sends only those that they skip.
+ *
+ * <p>On a node, a batch that no other member wants is <em>local</em>: it is sent only if a publisher asks for its
+ * confirmation. It is still in the stream, so a member whose new interest is not known yet can fetch it.
  */
 final class Custody {
     private static final long WAIT_MICROS = 1_000_000;
@@ -24,7 +30,18 @@ final class Custody {
     /** The partner that was last given a batch to keep. */
     private @Nullable Partner keeper;
 
+    /** The local batches whose confirmation may yet be required, by their first number. */
+    private final TreeMap<Long, StoredBatch> local = new TreeMap<>();
+
+    /** The batches that begin below this number are not local. */
+    private long requiredEnd;
+
+    private boolean waived;
+    private long abandoned;
+
+    /** Like {@link #confirmed()}, but passes local batches. */
     private long confirmed;
+
     private long dueMicros = NEVER;
     private int repeats;
 
@@ -37,12 +54,55 @@ final class Custody {
 
     /** Returns the number below which each message was confirmed by a partner, is older than one, or was released. */
     long confirmed() {
+        return local.isEmpty() ? confirmed : Math.min(confirmed, local.firstKey());
+    }
+
+    /** Returns the number below which no message waits to be sent. */
+    long handedOver() {
         return confirmed;
+    }
+
+    long abandoned() {
+        confirm(0, 0);
+        return abandoned;
+    }
+
+    void require(long first, long end) {
+        requiredEnd = Math.max(requiredEnd, end);
+        for (StoredBatch stored : List.copyOf(local.headMap(end).values())) {
+            local.remove(stored.batch.first());
+            if (stored.batch.end() > first && !stored.discarded()) {
+                stored.confirmed = false;
+                confirmed = Math.min(confirmed, stored.batch.first());
+                keeper = choose(null);
+                send(stored);
+                schedule();
+            }
+        }
+    }
+
+    void waive() {
+        waived = true;
+        local.clear();
+    }
+
+    private boolean isLocal(Batch batch) {
+        if (!context.keepsUnwantedLocal || batch.first() < requiredEnd || partners.all().length == 0) {
+            return false;
+        }
+        BitSet audience = context.environment.audience(batch);
+        return audience != null && audience.cardinality() == (audience.get(context.self) ? 1 : 0);
     }
 
     /** Takes a batch after the rule has forwarded it. */
     void published(StoredBatch stored) {
-        if (!stored.sent && !isWantedByPartner(stored.batch)) {
+        if (!stored.sent && isLocal(stored.batch)) {
+            stored.confirmed = true;
+            if (!waived) {
+                local.put(stored.batch.first(), stored);
+            }
+            confirm(0, 0);
+        } else if (!stored.sent && !isWantedByPartner(stored.batch)) {
             keeper = choose(null);
             send(stored);
         }
@@ -107,7 +167,10 @@ final class Custody {
 
     private void confirm(long first, long end) {
         long before = confirmed;
-        confirmed = Math.max(confirmed, stream.batches.isEmpty() ? stream.next : stream.batches.firstKey());
+        long released = stream.batches.isEmpty() ? stream.next : stream.batches.firstKey();
+        abandoned = released > confirmed ? released : abandoned;
+        confirmed = Math.max(confirmed, released);
+        local.headMap(released).clear();
         if (end > Math.max(first, confirmed)) {
             stream.batches.subMap(Math.max(first, confirmed), end).values().forEach(stored -> stored.confirmed = true);
         }

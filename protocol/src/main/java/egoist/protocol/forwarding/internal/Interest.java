@@ -76,6 +76,11 @@ public record Interest(List<Long> patterns) {
         return topics < 0;
     }
 
+    /** Returns whether a topic may be wanted. */
+    public boolean wants(String topic) {
+        return overlaps(TopicClasses.key(topic));
+    }
+
     /** Returns whether a batch may hold a wanted message. */
     public boolean wants(BatchTopics batch) {
         for (int topics : batch.classes()) {

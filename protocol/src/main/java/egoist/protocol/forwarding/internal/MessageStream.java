@@ -39,9 +39,6 @@ final class MessageStream {
     StoredBatch head;
     /** The end of the latest skip. */
     long skipped;
-    /** Before this time, the peer does not ask about new messages, because it did not want the last ones. */
-    long quietMicros;
-
     /** Whether a message was delivered or a gap reported, which makes the starting point final. */
     boolean begun;
     /** Whether a later incarnation has begun, so that further messages can only be reported as gaps. */
@@ -59,17 +56,12 @@ final class MessageStream {
     long stuckMicros;
     /** The time at which the latest chunk of a delivered batch arrived without a request. */
     long pushedMicros = SpreadContext.LONG_AGO;
-    /** Since {@link #deferredMicros}, messages below this number are not requested because pushes still arrive. */
-    long deferredEnd;
+    /** Only {@link Repair} uses this. */
+    final Repair.Deferral deferral = new Repair.Deferral();
 
-    long deferredMicros;
-    /** The bytes that pushes have brought since {@link #deferredMicros}. */
-    long deferredBytes;
-    /** The partner that this peer has asked to push the stream. */
-    @Nullable
-    Partner graft;
-    /** The messages below this number are older than that request, so they show nothing about the need for it. */
-    long graftFirst;
+    /** Only {@link TreeFeedback} uses this. */
+    final TreeFeedback.Grafted grafted = new TreeFeedback.Grafted();
+
     /** The number of this stream's latest change, for notices; 0 if there was none. */
     long version;
 

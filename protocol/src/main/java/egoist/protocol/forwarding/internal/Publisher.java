@@ -31,10 +31,13 @@ final class Publisher {
     }
 
     long delayMicros(int bytes) {
-        long charge = SpreadLimits.charge(bytes);
+        return Math.max(
+                rate.delayMicros(SpreadLimits.charge(bytes), context.now()), isAhead(bytes) ? WINDOW_POLL_MICROS : 0);
+    }
+
+    boolean isAhead(int bytes) {
         long ahead = bytesAhead();
-        boolean full = ahead > 0 && ahead + charge > context.limits.sourceBytes() / 2;
-        return Math.max(rate.delayMicros(charge, context.now()), full ? WINDOW_POLL_MICROS : 0);
+        return ahead > 0 && ahead + SpreadLimits.charge(bytes) > context.limits.sourceBytes() / 2;
     }
 
     private long bytesAhead() {
@@ -44,7 +47,7 @@ final class Publisher {
             Claim claim = stream.claim(all[i]);
             // The position of a partner that skips the messages does not show how fast they travel.
             boolean skips = previous != null && !context.wants(all[i].id, previous);
-            nexts[i] = skips ? custody.confirmed() : claim == null ? 0 : claim.next();
+            nexts[i] = skips ? custody.handedOver() : claim == null ? 0 : claim.next();
         }
         Arrays.sort(nexts);
         Map.Entry<Long, StoredBatch> oldest =

@@ -60,6 +60,24 @@ final class Repair {
 
     private int wasted;
 
+    /** Why the missing messages of one stream are not requested yet. */
+    static final class Deferral {
+        /** Since {@link #sinceMicros}, messages below this number are not requested because pushes still arrive. */
+        private long end;
+
+        private long sinceMicros;
+
+        /** The bytes that pushes have brought since then. */
+        private long bytes;
+
+        /** Before this time, the peer does not ask about new messages, because it did not want the last ones. */
+        private long quietMicros;
+
+        void interestChanged() {
+            quietMicros = 0;
+        }
+    }
+
     Repair(SpreadContext context, MessageStore store, NoticeExchange notices, @Nullable Conditions conditions) {
         this.conditions = conditions;
         this.notices = notices;
@@ -117,7 +135,7 @@ final class Repair {
             }
         } else if (fresh && !(conditions != null && stored.relay().slow() && requestsPay())) {
             stored.pushedMicros = now;
-            stream.deferredBytes += stored.charge() / stored.batch.chunks();
+            stream.deferral.bytes += stored.charge() / stored.batch.chunks();
         }
         boolean needless = requested ? !fresh : stored.fetched || (fresh && fetch != null);
         gained += fresh && requested ? 1 : 0;
@@ -140,8 +158,8 @@ final class Repair {
     private long patienceEnd(MessageStream stream) {
         // A partner that pushes slowly on purpose must not hold off repair until the messages expire.
         long most = context.limits.retentionMicros() / 4;
-        double earned = 1e6 * stream.deferredBytes * SLOW_PUSH_DIVISOR / context.limits.bytesPerSecond();
-        return stream.deferredMicros + (requestsPay() ? Math.min(most, SLOW_PUSH_MICROS + (long) earned) : most);
+        double earned = 1e6 * stream.deferral.bytes * SLOW_PUSH_DIVISOR / context.limits.bytesPerSecond();
+        return stream.deferral.sinceMicros + (requestsPay() ? Math.min(most, SLOW_PUSH_MICROS + (long) earned) : most);
     }
 
     private void answered(Fetch fetch) {
@@ -155,7 +173,7 @@ final class Repair {
         for (Fetch fetch : stream.fetches) {
             if (fetch.claim.partner == partner && !missesAny(stream, fetch)) {
                 answered(fetch);
-                stream.quietMicros = context.now() + context.quietMicros();
+                stream.deferral.quietMicros = context.now() + context.quietMicros();
             }
         }
     }
@@ -285,11 +303,11 @@ final class Repair {
 
     /** Requests the missing messages that ripe notices name, and returns the time at which a deferral ends. */
     private long requestMissing(MessageStream stream, long now, long wait) {
-        if (stream.next >= stream.proven && now < stream.quietMicros) {
-            return stream.quietMicros;
+        if (stream.next >= stream.proven && now < stream.deferral.quietMicros) {
+            return stream.deferral.quietMicros;
         }
         long due = NEVER;
-        boolean patient = stream.next >= stream.deferredEnd || now < patienceEnd(stream);
+        boolean patient = stream.next >= stream.deferral.end || now < patienceEnd(stream);
         long pushed = stream.pushedMicros;
         long number = stream.next;
         for (StoredBatch stored : stream.batches.tailMap(number, true).values()) {
@@ -335,10 +353,10 @@ final class Repair {
             Fetch running = stream.fetchOf(start);
             number = running != null ? running.end : Math.min(end, best.ripeEnd(start));
             if (running == null && now < notBefore) {
-                if (stream.next >= stream.deferredEnd) {
-                    stream.deferredEnd = number;
-                    stream.deferredMicros = now;
-                    stream.deferredBytes = 0;
+                if (stream.next >= stream.deferral.end) {
+                    stream.deferral.end = number;
+                    stream.deferral.sinceMicros = now;
+                    stream.deferral.bytes = 0;
                 }
                 return notBefore;
             }

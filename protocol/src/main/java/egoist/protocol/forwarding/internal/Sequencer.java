@@ -71,7 +71,7 @@ final class Sequencer {
                 context.environment.skipped(stream.source, stream.incarnation, stored.batch.first(), stream.next);
             } else {
                 context.delivered += stored.batch.count();
-                context.environment.deliver(stored.batch, stored.contents());
+                context.environment.deliver(stored.batch, stored.contents(), stored.age(context.now()));
             }
         }
     }

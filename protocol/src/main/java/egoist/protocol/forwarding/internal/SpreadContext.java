@@ -23,6 +23,9 @@ final class SpreadContext {
 
     Interest interest = Interest.ALL;
 
+    /** Whether a batch that no other member wants stays on this peer until its confirmation is required. */
+    boolean keepsUnwantedLocal;
+
     long published;
     long delivered;
     long missed;

@@ -36,6 +36,11 @@ public interface SpreadEnvironment {
      */
     void deliver(Batch batch, List<Object> contents);
 
+    /** Delivers a batch with the time for which peers have held it since its publication. */
+    default void deliver(Batch batch, List<Object> contents, long ageMicros) {
+        deliver(batch, contents);
+    }
+
     /** Reports that the messages from {@code first} to before {@code end} will never be delivered. */
     void gap(int source, long incarnation, long first, long end);
 

@@ -74,7 +74,7 @@ public final class Spreader {
     public void setInterest(Interest interest) {
         context.interest = interest;
         for (MessageStream stream : store.streams()) {
-            stream.quietMicros = 0;
+            stream.deferral.interestChanged();
             for (StoredBatch stored :
                     List.copyOf(stream.batches.tailMap(stream.next).values())) {
                 store.skipUnwanted(stream, stored.header());
@@ -395,10 +395,31 @@ public final class Spreader {
         }
     }
 
-    /** Returns the number of this peer's own messages that it has released, and can therefore no longer send. */
-    public long released() {
-        StoredBatch latest = publisher == null ? null : publisher.stream.marker;
-        return latest == null ? 0 : latest.batch.end();
+    /** Returns the end of this peer's latest messages that it has released although a partner should have had them. */
+    public long abandoned() {
+        return publisher == null ? 0 : publisher.custody.abandoned();
+    }
+
+    /** Sends no partner a batch that no other member wants, except after {@link #requireCustody}. */
+    public void keepUnwantedLocal() {
+        context.keepsUnwantedLocal = true;
+    }
+
+    /** Makes a partner get the own messages in a range, also later ones. Earlier local ones count as confirmed. */
+    public void requireCustody(long first, long end) {
+        if (first < end) {
+            publisher().custody.require(first, end);
+        }
+    }
+
+    /** Counts all local messages as confirmed, also later ones. */
+    public void waiveCustody() {
+        publisher().custody.waive();
+    }
+
+    /** Returns whether a batch of this size must wait because the partners are too far behind. */
+    public boolean waitsForPartners(int bytes) {
+        return publisher().isAhead(bytes);
     }
 
     /** Reports that the queue to a partner has room again. */

@@ -40,6 +40,14 @@ final class TreeFeedback {
         }
     }
 
+    /** The partner that this peer has asked to push one stream. */
+    static final class Grafted {
+        private @Nullable Partner partner;
+
+        /** The messages below this number are older than that request, so they show nothing about the need for it. */
+        private long first;
+    }
+
     TreeFeedback(SpreadContext context, PartnerTable partners, Conditions conditions, Suspects suspects) {
         this.context = context;
         this.partners = partners;
@@ -63,7 +71,7 @@ final class TreeFeedback {
             relay.parentSent(piece.route().paceMicros(), now);
             boolean works = cameByTree(stored);
             // Even a slow parent makes a graft useless if it finishes first.
-            if ((works || (fresh && stored.complete())) && stored.batch.first() >= stream.graftFirst) {
+            if ((works || (fresh && stored.complete())) && stored.batch.first() >= stream.grafted.first) {
                 graft(stream, null);
             }
             if (works && (fresh ? overtaken(stream, stored, from) : now > stored.storedMicros + GAIN_MICROS)) {
@@ -71,7 +79,7 @@ final class TreeFeedback {
             }
         }
         if (fresh && stored.complete() && !cameByTree(stored) && stored.age(now) < GRAFT_MICROS) {
-            if (relay.answerer >= 0 && stored.batch.first() >= stream.graftFirst && conditions.light()) {
+            if (relay.answerer >= 0 && stored.batch.first() >= stream.grafted.first && conditions.light()) {
                 graft(stream, partners.find(relay.answerer));
             }
             if (isChecked(stored.batch) && checks.size() < MAX_CHECKS) {
@@ -103,12 +111,12 @@ final class TreeFeedback {
 
     /** Makes a partner the one that pushes a stream besides the tree, or none. */
     private void graft(MessageStream stream, @Nullable Partner partner) {
-        if (stream.graft != null && stream.graft != partner) {
-            send(stream.graft, new Packet.Graft(stream.source, stream.incarnation, false));
+        if (stream.grafted.partner != null && stream.grafted.partner != partner) {
+            send(stream.grafted.partner, new Packet.Graft(stream.source, stream.incarnation, false));
         }
-        stream.graft = partner;
+        stream.grafted.partner = partner;
         if (partner != null) {
-            stream.graftFirst = stream.proven;
+            stream.grafted.first = stream.proven;
             send(partner, new Packet.Graft(stream.source, stream.incarnation, true));
         }
     }
@@ -177,8 +185,8 @@ final class TreeFeedback {
 
     private void report(MessageStream stream, StoredBatch stored) {
         conditions.failed();
-        if (stored.batch.first() >= stream.graftFirst) {
-            graft(stream, stream.graft);
+        if (stored.batch.first() >= stream.grafted.first) {
+            graft(stream, stream.grafted.partner);
         }
         if (conditions.planner().hasLegacy) {
             return;

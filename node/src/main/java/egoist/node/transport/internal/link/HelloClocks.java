@@ -44,6 +44,7 @@ public record HelloClocks(TransportClock clock, Duration allowed) {
         // A record that was accepted under a wrong clock would keep out the current one of its node.
         boolean holds = Stream.concat(Stream.of(directory.self()), directory.others().stream())
                 .anyMatch(node -> node.issuedMicros() - latest > DAY_MICROS);
+        clock.evidence().sawAhead(hello.getWallMillis() - clock.steadyMillis());
         clock.evidence().met((uses || holds) && distance(hello, wall) <= allowed.toMillis());
     }
 

@@ -1,0 +1,102 @@
+package egoist.node.topic.internal;
+
+import egoist.node.identity.GlobalId;
+import egoist.node.topic.internal.DurableWire.Item;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Writes what this node has received: the items for its sessions, the positions that they reflect, the retained messages
+ * and the held wills. All changes up to some moment share a transaction, so that after a crash the node fetches exactly what
+ * its sessions lack. Guarded by {@link Deliveries}.
+ */
+final class Checkpoints {
+    private final Object lock;
+    private final StoredSessions sessions;
+    private final Positions positions;
+    private final RetainedStore retained;
+    private final GlobalId self;
+    private List<Store.Work> wills = new ArrayList<>();
+
+    Checkpoints(Object lock, StoredSessions sessions, Positions positions, RetainedStore retained, GlobalId self) {
+        this.lock = lock;
+        this.sessions = sessions;
+        this.positions = positions;
+        this.retained = retained;
+        this.self = self;
+    }
+
+    /** Adds a change of the held wills to the next checkpoint. */
+    void add(Store.Work change) {
+        wills.add(change);
+    }
+
+    /** Writes a checkpoint if a session or a will needs one. */
+    void writeUrgent() {
+        if (!wills.isEmpty() || sessions.hasRows()) {
+            write(true);
+        }
+    }
+
+    /** Writes a checkpoint if anything has changed, with or without counting the positions. */
+    void write(boolean forPositions) {
+        boolean hasSessions = sessions.subscriptions.get(() -> !sessions.isEmpty());
+        boolean needed = retained.hasChanges() || !wills.isEmpty() || sessions.hasRows();
+        if (!needed && !(forPositions && hasSessions && positions.hasChanges())) {
+            return;
+        }
+        List<StoredSessions.Row> rows = sessions.subscriptions.get(sessions::takeRows);
+        Map<GlobalId, Long> reached = hasSessions ? positions.takeChanges() : Map.of();
+        Map<String, Optional<Delivery>> values = retained.takeChanges();
+        List<Store.Work> changes = wills;
+        wills = new ArrayList<>();
+        Store store = sessions.store;
+        if (!store.isEnabled()) {
+            return;
+        }
+        store.write(
+                database -> {
+                    sessions.write(database, rows);
+                    writePositions(database, reached);
+                    writeRetained(database, values);
+                    for (Store.Work change : changes) {
+                        change.run(database);
+                    }
+                },
+                failure -> {
+                    sessions.subscriptions.run(() -> sessions.written(rows, failure == null));
+                    if (failure != null) {
+                        changes.forEach(store::insist);
+                        synchronized (lock) {
+                            positions.unsaved();
+                            retained.unsaved(values.keySet());
+                        }
+                    }
+                });
+    }
+
+    private static void writePositions(Database database, Map<GlobalId, Long> reached) throws SQLException {
+        for (Map.Entry<GlobalId, Long> position : reached.entrySet()) {
+            database.update(
+                    "REPLACE INTO position VALUES (?, ?)", position.getKey().toString(), position.getValue());
+        }
+    }
+
+    /** This node's own values have a table of their own. */
+    private void writeRetained(Database database, Map<String, Optional<Delivery>> values)
+            throws SQLException, IOException {
+        for (Map.Entry<String, Optional<Delivery>> value : values.entrySet()) {
+            Delivery message = value.getValue().orElse(null);
+            if (message == null || message.origin.member().equals(self)) {
+                database.update("DELETE FROM retained WHERE topic = ?", value.getKey());
+            } else {
+                Item item = Items.of(message, sessions.clock);
+                database.update("REPLACE INTO retained VALUES (?, ?)", value.getKey(), item.toByteArray());
+            }
+        }
+    }
+}

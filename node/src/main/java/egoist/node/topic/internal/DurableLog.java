@@ -1,0 +1,199 @@
+package egoist.node.topic.internal;
+
+import egoist.node.internal.LaterMessageSettings;
+import egoist.node.topic.TopicGap;
+import egoist.node.topic.internal.DurableWire.Ask;
+import egoist.node.topic.internal.DurableWire.Item;
+import egoist.node.topic.internal.DurableWire.Page;
+import egoist.protocol.forwarding.internal.Interest;
+import java.io.IOException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This node's durable messages on the disk, within the bounds of age and size. Only the store's thread uses it.
+ *
+ * <p>The sequences of each run start at its time, so a log that was restored from a backup or lost uses none twice.
+ */
+final class DurableLog {
+    /** The memory of a message apart from its item and its topic, which the log holds twice. */
+    private static final int ROW_BYTES = 64;
+
+    /** The log remembers the topic of one discarded message for this many bytes of its size. */
+    private static final int BYTES_PER_DISCARDED = 1024;
+
+    /** Limits the time for which one page keeps the publishers from the disk. */
+    private static final int MAX_SCANNED = 20_000;
+
+    /** A row's time for the bound on age. Only in this run, whose first sequence is ?1, can sleep be left out. */
+    private static final String TIME = "(CASE WHEN sequence >= ?1 THEN steady_millis ELSE millis END)";
+
+    private final LaterMessageSettings bounds;
+    private final MessageClock clock;
+
+    private long firstOfRun;
+    private long tail;
+    private long bytes;
+
+    /** The messages to discard before the rows of old ones are counted again. */
+    private long untilForgetting;
+
+    DurableLog(LaterMessageSettings bounds, MessageClock clock) {
+        this.bounds = bounds;
+        this.clock = clock;
+    }
+
+    /** Reads the end of the log, and returns whether it has ever had a message. Must begin each use. */
+    boolean begin(Database database) throws SQLException {
+        try (ResultSet last =
+                database.query("SELECT sequence, bytes_before + bytes FROM log ORDER BY sequence DESC LIMIT 1")) {
+            boolean found = last.next();
+            tail = found ? last.getLong(1) : 0;
+            bytes = found ? last.getLong(2) : 0;
+        }
+        if (firstOfRun == 0) {
+            firstOfRun = Math.max(tail + 1, clock.firstNumber());
+        }
+        return tail > 0;
+    }
+
+    /**
+     * Adds a message, and returns it with its sequence.
+     *
+     * @param attempt identifies the message among those of its topic; null for none
+     * @return null if the log has had a message with that attempt
+     */
+    Body.@Nullable Entry append(Database database, Body.Entry entry, long incarnation, @Nullable String attempt)
+            throws SQLException {
+        long sequence = Math.max(tail + 1, firstOfRun);
+        Body.Entry logged = entry.with(
+                entry.mark().toBuilder().setSequence(sequence).setPrevious(tail).build());
+        byte[] item = Items.of(logged).setIncarnation(incarnation).build().toByteArray();
+        long size = ROW_BYTES + item.length + entry.topic().length();
+        long millis = entry.mark().getMillis();
+        String insert = "INSERT OR IGNORE INTO log VALUES (?, ?, ?, ?, ?, ?, ?)";
+        if (database.update(insert, sequence, entry.topic(), millis, clock.steadyMillis(), bytes, size, attempt) == 0) {
+            return null;
+        }
+        database.update("INSERT INTO content VALUES (?, ?)", sequence, item);
+        tail = sequence;
+        bytes += size;
+        return logged;
+    }
+
+    /** Returns the last sequence at the latest use, or 0. */
+    long tail() {
+        return tail;
+    }
+
+    /** Discards the messages beyond the bounds. */
+    void trim(Database database) throws SQLException {
+        long kept = firstKept(database);
+        untilForgetting -= database.update("DELETE FROM content WHERE sequence < ?", kept);
+        if (untilForgetting < 0) {
+            long remembered = Math.max(1, bounds.storeBytes() / BYTES_PER_DISCARDED);
+            untilForgetting = remembered / 8;
+            database.update("""
+                    DELETE FROM log WHERE sequence <
+                      (SELECT sequence FROM log WHERE sequence < ? ORDER BY sequence DESC LIMIT 1 OFFSET ?)""", kept, remembered);
+        }
+    }
+
+    /** Returns the sequence from which messages are within the bounds. An idle node does not delete the others. */
+    private long firstKept(Database database) throws SQLException {
+        return database.number(
+                "SELECT sequence FROM log WHERE sequence >= (SELECT min(sequence) FROM content) AND " + TIME
+                        + " >= ?2 AND bytes_before >= ?3 ORDER BY sequence LIMIT 1",
+                tail + 1,
+                firstOfRun,
+                clock.steadyMillis() - bounds.storeAge().toMillis(),
+                bytes - bounds.storeBytes());
+    }
+
+    /**
+     * Fills in the answer to a request. A page has either gaps or messages.
+     *
+     * @param maxAgeMillis where the page starts if the asker has no position
+     */
+    void read(Database database, Ask ask, long maxAgeMillis, int maxBytes, Page.Builder page)
+            throws SQLException, IOException {
+        begin(database);
+        long after = ask.hasAfter()
+                ? ask.getAfter()
+                : database.number(
+                        "SELECT sequence FROM log WHERE " + TIME + " < ?2 ORDER BY sequence DESC LIMIT 1",
+                        0,
+                        firstOfRun,
+                        clock.steadyMillis() - maxAgeMillis);
+        boolean known = after == 0
+                ? database.number("SELECT bytes_before FROM log ORDER BY sequence LIMIT 1", 0) == 0
+                : database.number("SELECT 1 FROM log WHERE sequence = ?", 0, after) == 1;
+        if (!known) {
+            page.addGaps(unknownGap());
+        }
+        Interest interest = new Interest(ask.getInterestList());
+        long kept = firstKept(database);
+        long end = countDiscarded(database, after, kept, interest, page);
+        if (page.getGapsCount() == 0) {
+            end = readMessages(database, end, interest, maxBytes, page);
+        }
+        page.setEnd(Math.min(end, tail)).setLast(end >= tail && page.getGapsCount() == 0);
+    }
+
+    static Item unknownGap() {
+        return Item.newBuilder()
+                .setTopic("#")
+                .setNumber(TopicGap.UNKNOWN)
+                .setGap(Item.Gap.LOST)
+                .build();
+    }
+
+    /** Adds the gaps for the wanted messages between two sequences, and returns the last sequence that it has covered. */
+    private long countDiscarded(Database database, long after, long kept, Interest interest, Page.Builder page)
+            throws SQLException {
+        GapCounts counts = new GapCounts();
+        long end = after;
+        try (ResultSet row = database.query(
+                "SELECT sequence, topic FROM log WHERE sequence > ? AND sequence < ? ORDER BY sequence", after, kept)) {
+            while (row.next()) {
+                end = row.getLong(1);
+                if (interest.wants(row.getString(2))) {
+                    counts.add(Item.newBuilder().setTopic(row.getString(2)).build(), Item.Gap.LOST);
+                }
+            }
+        }
+        page.addAllGaps(counts.gaps());
+        // The asker's next position must be one that the log knows.
+        return end > after || page.getGapsCount() == 0
+                ? end
+                : database.number("SELECT max(sequence) FROM log WHERE sequence <= ?", 0, after);
+    }
+
+    private long readMessages(Database database, long after, Interest interest, int maxBytes, Page.Builder page)
+            throws SQLException, IOException {
+        long end = after;
+        long size = 0;
+        try (ResultSet row = database.query(
+                "SELECT sequence, topic, bytes, " + TIME
+                        + ", item FROM log JOIN content USING (sequence) WHERE sequence > ?2 ORDER BY sequence LIMIT ?3",
+                firstOfRun,
+                after,
+                MAX_SCANNED)) {
+            while (row.next()) {
+                if (interest.wants(row.getString(2))) {
+                    size += row.getLong(3);
+                    if (size > maxBytes && page.getItemsCount() > 0) {
+                        break;
+                    }
+                    page.addItems(Item.newBuilder()
+                            .mergeFrom(row.getBytes(5))
+                            .setAgeMillis(clock.steadyMillis() - row.getLong(4))
+                            .build());
+                }
+                end = row.getLong(1);
+            }
+        }
+        return end;
+    }
+}

@@ -1,0 +1,136 @@
+package egoist.node.topic.internal;
+
+import com.google.protobuf.ByteString;
+import egoist.node.identity.GlobalId;
+import egoist.node.topic.internal.DurableWire.Ask;
+import egoist.node.topic.internal.DurableWire.Item;
+import egoist.node.topic.internal.DurableWire.Page;
+import egoist.node.topic.internal.DurableWire.Parcel;
+import egoist.protocol.forwarding.internal.Interest;
+import java.util.List;
+
+/**
+ * Sends this node's requests for the retained messages and the logs of other members, and answers theirs. Both travel in
+ * the sender's own stream. What the node asks itself does not leave it. Thread-safe.
+ */
+final class Exchange implements Deliveries.Publisher {
+    /** Covers the time that a request spends on links, which nobody measures. */
+    static final long TRANSIT_MILLIS = 10_000;
+
+    private final TopicState state;
+    private final PublishQueue queue;
+    private final GlobalId self;
+    private final ByteString selfBytes;
+
+    Exchange(TopicState state, GlobalId self) {
+        this.state = state;
+        this.queue = state.queue;
+        this.self = self;
+        this.selfBytes = Items.bytes(self);
+    }
+
+    @Override
+    public boolean isAnnounced() {
+        return state.publishing.isAnnounced();
+    }
+
+    @Override
+    public void request(List<GlobalId> sources) {
+        if (sources.contains(self)) {
+            synchronized (queue) {
+                state.deliveries.restateOwn(queue.own.retained());
+            }
+        }
+        List<ByteString> others = sources.stream()
+                .filter(id -> !id.equals(self))
+                .map(Items::bytes)
+                .toList();
+        if (!others.isEmpty()) {
+            queue.addRequest(ByteString.copyFrom(others));
+        }
+    }
+
+    @Override
+    public void requested(ByteString sources) {
+        for (int from = 0; from < sources.size(); from += selfBytes.size()) {
+            if (sources.substring(from).startsWith(selfBytes)) {
+                queue.update(OwnTopics::requestRestatement);
+                return;
+            }
+        }
+    }
+
+    @Override
+    public void yieldTo(Delivery message) {
+        queue.update(own -> own.yieldTo(message, self.toString()));
+    }
+
+    @Override
+    public void ask(Ask ask, long sinceMillis) {
+        if (ask.getSource().equals(selfBytes)) {
+            asked(self, ask, sinceMillis);
+        } else {
+            queue.addAsk(Parcel.newBuilder().setAsk(ask).build(), sinceMillis);
+        }
+    }
+
+    @Override
+    public void asked(GlobalId asker, Ask ask, long sinceMillis) {
+        if (!ask.getSource().equals(selfBytes) || ask.getInterestCount() > Interest.MAX_PATTERNS) {
+            return;
+        }
+        Page.Builder page = Page.newBuilder().setAsker(Items.bytes(asker)).setTicket(ask.getTicket());
+        if (ask.hasAfter()) {
+            page.setAfter(ask.getAfter());
+        }
+        synchronized (queue) { // so that no durable message comes before a page that knows of none
+            if (!state.publishing.logs() || state.store.isUnreadable()) {
+                send(asker, ask, state.store.isUnreadable() ? page.setLast(true) : emptyLog(page));
+                return;
+            }
+        }
+        long maxAgeMillis = state.clock.millis() - sinceMillis + TRANSIT_MILLIS;
+        int maxBytes = Math.max(0, Math.min(Positions.MAX_PAGE_BYTES, ask.getMaxBytes()));
+        state.store.read(
+                database -> {
+                    if (asker.equals(self) || queue.hasRoomForPage()) {
+                        state.log.read(database, ask, maxAgeMillis, maxBytes, page);
+                    }
+                },
+                failure -> {
+                    if (failure != null) {
+                        page.clearItems().clearGaps().addGaps(DurableLog.unknownGap());
+                        page.setEnd(state.log.tail()).setLast(true);
+                    }
+                    if (page.hasEnd()) {
+                        send(asker, ask, page);
+                    }
+                });
+    }
+
+    /** An asker with a position has followed a log that this node no longer has. */
+    private static Page.Builder emptyLog(Page.Builder page) {
+        return (page.getAfter() > 0 ? page.addGaps(DurableLog.unknownGap()) : page)
+                .setEnd(0)
+                .setLast(true);
+    }
+
+    private void send(GlobalId asker, Ask ask, Page.Builder page) {
+        long now = state.clock.millis();
+        page.setNowMillis(now);
+        synchronized (queue) {
+            if (asker.equals(self)) {
+                state.deliveries.deliverOwn(page.build());
+                return;
+            }
+            if (page.getItemsList().stream().mapToLong(Item::getSerializedSize).sum() > Positions.MAX_PAGE_BYTES) {
+                page.setLast(false); // the wills would not fit beside a large message
+            }
+            if (page.getLast()) {
+                page.addAllWills(state.wills.matching(new Interest(ask.getInterestList())));
+            }
+            String topic = page.getItemsCount() > 0 ? page.getItems(0).getTopic() : Body.NO_TOPIC;
+            queue.addParcel(topic, Parcel.newBuilder().setPage(page).build(), now);
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package egoist.node.topic.internal;
+
+import egoist.node.topic.TopicGap;
+import egoist.node.topic.internal.DurableWire.Item;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Sums up stored messages that are discarded, by source and topic. */
+final class GapCounts {
+    /** Beyond this many gaps, messages are counted for all topics together. */
+    private static final int MAX_GAPS = 64;
+
+    /** The keys are gaps without a count. */
+    private final Map<Item, Long> counts = new LinkedHashMap<>();
+
+    /** Adds a message or an earlier gap. */
+    void add(Item item, Item.Gap reason) {
+        boolean isGap = item.getGap() != Item.Gap.NONE;
+        Item key = Item.newBuilder()
+                .setSource(item.getSource())
+                .setSourceName(item.getSourceName())
+                .setTopic(item.getTopic())
+                .setGap(isGap ? item.getGap() : reason)
+                .build();
+        if (counts.size() >= MAX_GAPS && !counts.containsKey(key)) {
+            key = key.toBuilder().setTopic("#").build();
+        }
+        counts.merge(
+                key,
+                isGap ? item.getNumber() : 1,
+                (one, other) -> one == TopicGap.UNKNOWN || other == TopicGap.UNKNOWN ? TopicGap.UNKNOWN : one + other);
+    }
+
+    List<Item> gaps() {
+        return counts.entrySet().stream()
+                .map(gap -> gap.getKey().toBuilder().setNumber(gap.getValue()).build())
+                .toList();
+    }
+}

@@ -1,0 +1,210 @@
+package egoist.node.topic.internal;
+
+import egoist.node.identity.GlobalId;
+import egoist.node.stream.rule.TopicRules;
+import egoist.node.topic.TopicGap;
+import egoist.node.topic.internal.DurableWire.Mark;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Decides what subscribers get for a message, or for a loss: it applies the rules, updates the retained messages, and counts
+ * what each topic has missed. Guarded by {@link Deliveries}.
+ */
+final class Intake {
+    /** The memory for the last numbers of topics. The size of a gap on a forgotten topic is unknown. */
+    private static final int NUMBERS_BYTES = 4 << 20;
+
+    private static final int NUMBER_BYTES = 152;
+
+    final RetainedStore store;
+    final RetainedSources retained;
+
+    private final Subscriptions subscriptions;
+    private final HeldWills wills;
+    private final Surroundings surroundings;
+    private final MessageClock clock;
+    private final Consumer<Delivery> replacing;
+
+    private long forgottenVersion = -1;
+    private final RecentTopics<TopicKey, Last> numbers = new RecentTopics<>(
+            NUMBERS_BYTES,
+            key -> NUMBER_BYTES + Body.topicBytes(key.topic),
+            last -> forgottenVersion = Math.max(forgottenVersion, last.version));
+    private volatile RuleIndex rules = RuleIndex.NONE;
+
+    private record TopicKey(SourceRun source, String topic) {}
+
+    /** The last message of a source on a topic, with the source's count of gaps and the subscriptions' version then. */
+    private record Last(long number, long unknownGaps, long version) {}
+
+    /** @param replacing takes each accepted retained message of another member, which may replace one of this node's */
+    Intake(
+            Subscriptions subscriptions,
+            RetainedStore store,
+            HeldWills wills,
+            Surroundings surroundings,
+            MessageClock clock,
+            Consumer<Delivery> replacing) {
+        this.subscriptions = subscriptions;
+        this.store = store;
+        this.retained = new RetainedSources(store, subscriptions::version);
+        this.wills = wills;
+        this.surroundings = surroundings;
+        this.clock = clock;
+        this.replacing = replacing;
+    }
+
+    RuleIndex rules() {
+        return rules;
+    }
+
+    void follow(TopicRules next) {
+        rules = rules.replacedBy(next);
+        numbers.removeIf(key -> !rules.overlaps(key.topic));
+        store.removeIf(acceptance().negate());
+        retained.missedAll();
+        subscriptions.follow(rules);
+    }
+
+    /** Returns a test of whether the current rules and members allow an earlier item. */
+    Predicate<Delivery> acceptance() {
+        Map<GlobalId, SourceRun> resolved = new HashMap<>();
+        Map<GlobalId, Boolean> removed = new HashMap<>();
+        return item -> !removed.computeIfAbsent(item.origin.member(), surroundings::isRemoved)
+                && accepts(
+                        resolved.computeIfAbsent(item.origin.member(), id -> new SourceRun(item.origin, surroundings)),
+                        item);
+    }
+
+    private boolean accepts(SourceRun source, Delivery item) {
+        return rules.accepts(item.topic(), source::isIn) || (isOwnDeletion(item) && rules.overlaps(item.topic()));
+    }
+
+    /** A node's own deletions take effect on it, even if its rules accept only others on the topic. */
+    private boolean isOwnDeletion(Delivery item) {
+        return item.publishedRetained() && item.payload().isEmpty() && isOwn(item);
+    }
+
+    private boolean isOwn(Delivery item) {
+        return item.origin.member().equals(surroundings.self());
+    }
+
+    /**
+     * Takes a message, and adds what subscribers get for it to a list.
+     *
+     * @param replayed whether it comes from the source's log, so that the stream's later messages may have overtaken it
+     */
+    void published(SourceRun source, Delivery message, boolean replayed, List<Delivery> items) {
+        Mark mark = message.entry.mark();
+        boolean told = mark.getWill() != 0
+                && !mark.getPresumed()
+                && wills.remove(source.origin.member(), mark.getWill(), mark.getWillSince());
+        List<RuleIndex.Rule> matching = rules.matching(message.topic());
+        if (matching.isEmpty()) {
+            return;
+        }
+        boolean accepted = RuleIndex.accepts(matching, source::isIn) || isOwnDeletion(message);
+        if (!replayed && !mark.getPresumed()) {
+            numbers.put(
+                    new TopicKey(source, message.topic()),
+                    new Last(message.entry.number(), source.unknownGaps, accepted ? subscriptions.version() : -1));
+        }
+        matching.forEach(rule -> (accepted ? rule.delivered() : rule.refused()).increment());
+        if (accepted && message.publishedRetained()) {
+            retain(message, replayed, items);
+        } else if (accepted && !told && !wills.isSuperseded(source.origin.member(), mark) && !isExpired(message)) {
+            items.add(message);
+        }
+    }
+
+    private boolean isExpired(Delivery message) {
+        return message.entry.mark().hasLifetimeMillis() && message.isExpired(clock.nanos());
+    }
+
+    private void retain(Delivery message, boolean replayed, List<Delivery> items) {
+        boolean expired = isExpired(message);
+        long result = retained.put(expired ? message.emptied() : message, replayed);
+        offerReplacement(message);
+        if (result == RetainedStore.OUTDATED && !expired && message.entry.mark().getWill() == 0) {
+            // Delivering it would leave the subscribers with another value than the node's.
+            items.add(Delivery.ofGap(message.origin, message.topic(), 1, TopicGap.Reason.LOST));
+        } else if (result != RetainedStore.OUTDATED && result != RetainedStore.ANTICIPATED && !expired) {
+            items.add(message);
+        }
+    }
+
+    private void offerReplacement(Delivery message) {
+        if (!isOwn(message) && !message.entry.mark().getPresumed()) {
+            replacing.accept(message);
+        }
+    }
+
+    void restated(SourceRun source, Delivery message) {
+        if (!accepts(source, message)) {
+            return;
+        }
+        offerReplacement(message);
+        boolean expired = isExpired(message);
+        long seen = retained.put(expired ? message.emptied() : message, false);
+        if (seen >= RetainedStore.OUTDATED || expired) {
+            return;
+        }
+        Last last = numbers.get(new TopicKey(source, message.topic()));
+        if (seen == RetainedStore.CORRECTION) {
+            subscriptions.addCorrection(message);
+            return;
+        } else if (last != null && last.number >= message.entry.number()) {
+            seen = Math.max(seen, last.version);
+        } else if (last == null && message.entry.kind() == Body.Kind.RESTATED) {
+            seen = Math.max(seen, forgottenVersion);
+        }
+        subscriptions.addRetained(message, seen);
+    }
+
+    /** Reports a loss of unknown size on all accepted topics but some. */
+    void reportUnknown(SourceRun source, Set<String> except) {
+        source.unknownGaps++;
+        subscriptions.addGap(
+                source.origin,
+                TopicGap.UNKNOWN,
+                filter -> !except.contains(filter) && rules.accepts(filter, source::isIn));
+    }
+
+    /** Reports lost messages, with counts for the topics whose numbers in the following entries show them. */
+    void report(SourceRun source, long lost, List<Body.Entry> following) {
+        Set<String> seen = new HashSet<>();
+        Set<String> counted = new HashSet<>();
+        List<Delivery> gaps = new ArrayList<>();
+        long unexplained = lost;
+        for (Body.Entry entry : following) {
+            long missed =
+                    entry.kind() == Body.Kind.MESSAGE && seen.add(entry.topic()) ? missedBefore(source, entry) : -1;
+            if (missed >= 0 && missed <= unexplained) { // numbers jump when the source has forgotten a topic
+                counted.add(entry.topic());
+                unexplained -= missed;
+                if (missed > 0 && rules.accepts(entry.topic(), source::isIn)) {
+                    gaps.add(Delivery.ofGap(source.origin, entry.topic(), missed, TopicGap.Reason.LOST));
+                }
+            }
+        }
+        subscriptions.add(gaps);
+        if (unexplained != 0) {
+            reportUnknown(source, counted);
+        }
+    }
+
+    private long missedBefore(SourceRun source, Body.Entry entry) {
+        Last last = numbers.get(new TopicKey(source, entry.topic()));
+        if (last == null || last.unknownGaps != source.unknownGaps) {
+            return entry.number() == 1 ? 0 : TopicGap.UNKNOWN;
+        }
+        return entry.number() - last.number - 1;
+    }
+}

@@ -1,0 +1,85 @@
+package egoist.node.topic.internal;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
+import egoist.node.identity.GlobalId;
+import egoist.node.topic.TopicGap;
+import egoist.node.topic.internal.DurableWire.Item;
+import egoist.node.topic.internal.DurableWire.Mark;
+
+/** Converts messages and gaps to and from the form in which they are stored, and sent in pages and wills. */
+final class Items {
+    private Items() {}
+
+    static Item.Builder of(Body.Entry entry) {
+        Item.Builder item = Item.newBuilder()
+                .setTopic(entry.topic())
+                .setNumber(entry.number())
+                .setPayload(entry.payload())
+                .setStamp(entry.stamp())
+                .setAttributes(entry.attributes());
+        return entry.isMarked() ? item.setMark(entry.mark()) : item;
+    }
+
+    static Body.Entry entry(Item item) {
+        return new Body.Entry(
+                Body.Kind.MESSAGE,
+                item.getTopic(),
+                item.getNumber(),
+                item.getPayload(),
+                item.getStamp(),
+                item.getAttributes(),
+                item.hasMark() ? item.getMark() : Body.NO_MARK);
+    }
+
+    /** Returns another member's mark without what only this node may set, and without unknown fields, which take memory. */
+    static Mark checked(Mark mark) {
+        boolean usual = !mark.getPresumed()
+                && mark.getOverflow().isEmpty()
+                && mark.getUnknownFields().isEmpty();
+        return usual
+                ? mark
+                : mark.toBuilder()
+                        .clearPresumed()
+                        .clearOverflow()
+                        .setUnknownFields(UnknownFieldSet.getDefaultInstance())
+                        .build();
+    }
+
+    /** Returns a received item with its source. A message gets a mark, which holds the time of its publication. */
+    static Item of(Delivery delivery, MessageClock clock) {
+        Item.Builder item = from(of(delivery.entry), delivery.origin).setStoredFor(delivery.storedFor());
+        TopicGap gap = delivery.gap();
+        if (gap == null) {
+            item.getMarkBuilder().setMillis(clock.toMillis(delivery.arrivedNanos()));
+        } else {
+            item.setGap(Item.Gap.valueOf(gap.reason().name()));
+        }
+        return item.build();
+    }
+
+    static Item.Builder from(Item.Builder item, Origin origin) {
+        return item.setSource(bytes(origin.member()))
+                .setSourceName(origin.name())
+                .setIncarnation(origin.incarnation());
+    }
+
+    static Origin origin(Item item) {
+        GlobalId source = GlobalId.of(item.getSource().toByteArray());
+        return new Origin(source, source.toString(), item.getSourceName(), item.getIncarnation());
+    }
+
+    static Delivery delivery(Item item, Origin origin, MessageClock clock) {
+        if (item.getGap() != Item.Gap.NONE) {
+            TopicGap.Reason reason = TopicGap.Reason.valueOf(item.getGap().name());
+            return Delivery.ofGap(origin, item.getTopic(), item.getNumber(), reason);
+        }
+        Delivery message = Delivery.ofMessage(
+                origin, entry(item), clock.toNanos(item.getMark().getMillis()));
+        return item.getStoredFor().isEmpty() ? message : message.retainedFor(item.getStoredFor());
+    }
+
+    static ByteString bytes(GlobalId id) {
+        return ByteString.copyFrom(id.bytes());
+    }
+}

@@ -1,0 +1,109 @@
+package egoist.node.topic.internal;
+
+import egoist.node.identity.GlobalId;
+import egoist.node.stream.Streams;
+import egoist.node.stream.rule.Audience;
+import egoist.node.transport.MessageLinks;
+import egoist.node.view.Member;
+import egoist.protocol.forwarding.internal.Interest;
+import egoist.protocol.forwarding.internal.MemberProfile;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** The {@link Surroundings} on a real node. Thread-safe. */
+final class NodeSurroundings implements Surroundings {
+    /** The bit of a record's {@code retaining_run} that stands for {@link Standing#answers}. */
+    private static final long ANSWERS = 1L << 62;
+
+    private final MessageLinks links;
+    private final Streams streams;
+    private final Supplier<List<Member>> members;
+    private volatile long incarnation;
+
+    NodeSurroundings(MessageLinks links, Streams streams, Supplier<List<Member>> members) {
+        this.links = links;
+        this.streams = streams;
+        this.members = members;
+    }
+
+    @Override
+    public GlobalId self() {
+        return links.self();
+    }
+
+    /** Until the node can sign, local subscribers may get a lower incarnation than the members will. */
+    @Override
+    public long incarnation() {
+        return incarnation != 0 || links.knowsIncarnation() ? finalIncarnation() : links.incarnation();
+    }
+
+    synchronized long finalIncarnation() {
+        if (incarnation == 0) {
+            incarnation = links.incarnation();
+        }
+        return incarnation;
+    }
+
+    @Override
+    public long announce() {
+        long run = links.clock().startMicros() | ANSWERS;
+        links.announceRetained(run);
+        return run;
+    }
+
+    @Override
+    public Map<GlobalId, Standing> members() {
+        Map<GlobalId, Standing> standings = new HashMap<>();
+        for (Member member : members.get()) {
+            GlobalId id = GlobalId.parse(member.id());
+            if (!member.self() && links.admits(id)) {
+                long run = links.retainingRun(id);
+                standings.put(id, new Standing(run, (run & ANSWERS) != 0, member.state() == Member.State.ALIVE));
+            }
+        }
+        return standings;
+    }
+
+    @Override
+    public boolean listens(GlobalId id) {
+        MemberProfile profile = links.profile(id);
+        String text = id.toString();
+        return profile != null
+                && !profile.legacy()
+                && !profile.interest().equals(Interest.NONE)
+                && members.get().stream().anyMatch(member -> member.id().equals(text) && isLater(member.version()));
+    }
+
+    private static boolean isLater(String version) {
+        return !version.isEmpty() && !version.startsWith("0.5.");
+    }
+
+    @Override
+    public boolean isRemoved(GlobalId id) {
+        return links.isRemoved(id);
+    }
+
+    @Override
+    public boolean admits(Audience audience, Origin source) {
+        String name = source.member().equals(self()) || links.admits(source.member()) ? "" : source.name();
+        return streams.admitsSource(
+                audience, source.member(), name.isEmpty() ? links.claimedName(source.member()) : name);
+    }
+
+    @Override
+    public String verifiedName(GlobalId member) {
+        return streams.sourceName(member, links.claimedName(member));
+    }
+
+    @Override
+    public long stampMillis() {
+        return links.membersMillis();
+    }
+
+    @Override
+    public void warn(String reason, String text) {
+        links.warn("", reason, text);
+    }
+}

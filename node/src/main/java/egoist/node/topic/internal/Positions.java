@@ -1,0 +1,236 @@
+package egoist.node.topic.internal;
+
+import egoist.node.identity.GlobalId;
+import egoist.node.topic.internal.DurableWire.Ask;
+import egoist.node.topic.internal.DurableWire.Mark;
+import egoist.node.topic.internal.DurableWire.Page;
+import egoist.protocol.forwarding.internal.Interest;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.BiConsumer;
+
+/**
+ * How far this node has got in the log of each source. It is <em>in step</em> with a source from the last page of that log
+ * until it misses a part of the source's stream. Then it gets every wanted message through the stream. Otherwise it ignores
+ * the stream's durable messages, and asks for pages, one at a time. Guarded by {@link Deliveries}.
+ */
+final class Positions {
+    static final int MAX_PAGE_BYTES = 1 << 20;
+
+    private static final int MIN_PAGE_BYTES = 32 << 10;
+    private static final long NONE = -1;
+    private static final int FIRST_PAUSE_SECONDS = 3;
+    private static final int MAX_PAUSE_SECONDS = 48;
+
+    /** Pages grow while they arrive within this time, so that they do not hold up a slow uplink for long. */
+    private static final long PAGE_MILLIS = 1000;
+
+    private final MessageClock clock;
+    private final BiConsumer<Ask, Boolean> asker;
+    private final Map<GlobalId, Source> sources = new LinkedHashMap<>();
+    private final Map<GlobalId, Long> changed = new HashMap<>();
+    private Interest interest = Interest.NONE;
+
+    /** Identifies the requests with this run's current interest. */
+    private long ticket;
+
+    private static final class Source {
+        /** The last sequence that was handled. */
+        private long position = NONE;
+
+        private boolean inStep;
+        private boolean asked;
+        private long askedAfter;
+        private long askedMillis;
+        private long run;
+        private int waitSeconds;
+        private int pauseSeconds = FIRST_PAUSE_SECONDS;
+        private int pageBytes = MIN_PAGE_BYTES;
+    }
+
+    /** @param asker sends a request, with whether it is only for the end of the log */
+    Positions(MessageClock clock, BiConsumer<Ask, Boolean> asker) {
+        this.clock = clock;
+        this.asker = asker;
+        this.ticket = clock.firstNumber();
+    }
+
+    private Source source(GlobalId id) {
+        return sources.computeIfAbsent(id, key -> new Source());
+    }
+
+    /** Sets a position from the disk. */
+    void restore(GlobalId id, long sequence) {
+        source(id).inStep &= source(id).position == sequence;
+        source(id).position = sequence;
+    }
+
+    /** Starts at the end of a log. */
+    void start(GlobalId id, long sequence) {
+        advance(id, sequence);
+        source(id).inStep = true;
+    }
+
+    private void advance(GlobalId id, long sequence) {
+        if (source(id).position != sequence) {
+            source(id).position = sequence;
+            changed.put(id, sequence);
+        }
+    }
+
+    /** Returns whether a source is known to answer requests. */
+    boolean follows(GlobalId id) {
+        return sources.containsKey(id);
+    }
+
+    boolean isBehind(GlobalId id) {
+        return follows(id) && !source(id).inStep;
+    }
+
+    /** Returns whether a source is known to have published durable messages. */
+    boolean logs(GlobalId id) {
+        return follows(id) && source(id).position > 0;
+    }
+
+    long run(GlobalId id) {
+        return source(id).run;
+    }
+
+    /** Sets the wanted topics. A position may be behind the end of its log, where new topics must start. */
+    void want(Interest next) {
+        interest = next;
+        ticket++;
+        sources.forEach((id, source) -> {
+            source.asked = false;
+            if (source.inStep && !next.equals(Interest.NONE)) {
+                asker.accept(request(id).clearAfter().build(), true);
+            }
+        });
+    }
+
+    /** Forgets the positions in the logs of others, which this node has not followed for some time. */
+    void clear(GlobalId self) {
+        sources.keySet().stream().filter(id -> !id.equals(self)).toList().forEach(id -> {
+            sources.remove(id);
+            changed.put(id, NONE);
+        });
+    }
+
+    /** Notes that this node may lack messages or wills of a source. */
+    void missed(GlobalId id) {
+        Source source = sources.get(id);
+        if (source != null && source.inStep) {
+            source.inStep = false;
+            source.asked = false;
+        }
+    }
+
+    /** Returns whether a durable message in a source's stream is the next one. Otherwise a page will bring it. */
+    boolean accept(GlobalId id, Mark mark) {
+        Source source = source(id);
+        boolean next = source.inStep || mark.getPrevious() == Math.max(0, source.position);
+        if (next) {
+            advance(id, mark.getSequence());
+        }
+        ask(id);
+        return next;
+    }
+
+    /**
+     * Takes a page. The caller must deliver its gaps and the messages above the result, and then call {@link #ask}.
+     *
+     * @return the previous position, or {@link Long#MAX_VALUE} if the page is of no use
+     */
+    long accept(GlobalId id, Page page) {
+        Source source = source(id);
+        long before = source.position;
+        long after = page.hasAfter() ? page.getAfter() : NONE;
+        if (page.getTicket() != ticket) {
+            return Long.MAX_VALUE;
+        }
+        if (source.inStep) {
+            advance(id, page.getLast() && page.hasEnd() ? Math.max(before, page.getEnd()) : before);
+            return Long.MAX_VALUE;
+        }
+        // The stream may have brought the first messages of the page meanwhile.
+        boolean overtaken = after < before && page.getGapsCount() == 0 && page.hasAfter();
+        if (after != before && !overtaken) {
+            source.asked &= after > before || source.askedAfter != after;
+            return Long.MAX_VALUE;
+        }
+        if (page.hasEnd()) {
+            advance(id, overtaken ? Math.max(before, page.getEnd()) : page.getEnd());
+        }
+        source.inStep = page.getLast();
+        source.asked &= source.askedAfter != after;
+        source.pauseSeconds = FIRST_PAUSE_SECONDS;
+        boolean quick = clock.steadyMillis() - source.askedMillis < PAGE_MILLIS;
+        source.pageBytes =
+                quick ? Math.min(MAX_PAGE_BYTES, 4 * source.pageBytes) : Math.max(MIN_PAGE_BYTES, source.pageBytes / 2);
+        return before;
+    }
+
+    /** Asks a source for its next page, unless none is needed or one is under way. */
+    void ask(GlobalId id) {
+        Source source = source(id);
+        if (!source.inStep && !source.asked && !interest.equals(Interest.NONE)) {
+            source.asked = true;
+            source.askedAfter = source.position;
+            source.askedMillis = clock.steadyMillis();
+            source.waitSeconds = source.pauseSeconds;
+            source.pauseSeconds = Math.min(MAX_PAUSE_SECONDS, 2 * source.pauseSeconds);
+            asker.accept(request(id).build(), false);
+        }
+    }
+
+    private Ask.Builder request(GlobalId id) {
+        Source source = source(id);
+        Ask.Builder ask = Ask.newBuilder()
+                .setSource(Items.bytes(id))
+                .setTicket(ticket)
+                .setMaxBytes(source.pageBytes)
+                .addAllInterest(interest.patterns());
+        return source.position == NONE ? ask : ask.setAfter(source.position);
+    }
+
+    /** Lets a second pass for a source that answers requests. */
+    void poll(GlobalId id, Surroundings.Standing standing, boolean mayAsk) {
+        Source source = source(id);
+        boolean restarted = source.run != standing.run() && source.run != 0;
+        source.run = standing.run();
+        if (restarted || !standing.alive()) {
+            missed(id);
+            source.asked = false;
+            source.pauseSeconds = FIRST_PAUSE_SECONDS;
+        }
+        source.asked &= --source.waitSeconds > 0;
+        if (standing.alive() && mayAsk) {
+            ask(id);
+        }
+    }
+
+    /** Stops waiting for the pages of a source that has none for this node. Its position stays on the disk. */
+    void stopFollowing(GlobalId id) {
+        if (follows(id)) {
+            source(id).inStep = true;
+            source(id).run = -1; // so that the node asks if the source has some after all
+        }
+    }
+
+    boolean hasChanges() {
+        return !changed.isEmpty();
+    }
+
+    /** Returns the positions that have changed since the last call, with -1 for none. */
+    Map<GlobalId, Long> takeChanges() {
+        Map<GlobalId, Long> taken = Map.copyOf(changed);
+        changed.clear();
+        return taken;
+    }
+
+    /** Counts all positions as changed, because the disk may lack them. */
+    void unsaved() {
+        sources.forEach((id, source) -> changed.put(id, source.position));
+    }
+}

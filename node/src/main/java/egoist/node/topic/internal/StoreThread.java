@@ -1,0 +1,50 @@
+package egoist.node.topic.internal;
+
+import egoist.node.NodeThreads;
+import egoist.node.transport.MessageLinks;
+import egoist.node.view.NodeProblem;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+
+/** Runs a {@link Store} on a thread of its own, which starts with the first work. Thread-safe. */
+final class StoreThread implements Store.Host {
+    final Store store;
+
+    private final MessageLinks links;
+    private final Semaphore work = new Semaphore(0);
+    private final NodeThreads.Standing thread;
+    private boolean started;
+
+    StoreThread(Path directory, boolean enabled, MessageLinks links, NodeThreads threads) {
+        this.links = links;
+        this.store = new Store(directory, enabled, this);
+        this.thread = threads.standing("store", this::round);
+    }
+
+    private void round() throws InterruptedException {
+        work.acquire();
+        work.drainPermits();
+        store.runPending();
+    }
+
+    @Override
+    public synchronized void wake() {
+        work.release();
+        if (!started) {
+            thread.start();
+            started = true;
+        }
+    }
+
+    @Override
+    public void problem(String text) {
+        links.problems(
+                Database.NAME, text.isEmpty() ? List.of() : List.of(NodeProblem.warning(NodeProblem.Cause.DISK, text)));
+    }
+
+    void close() {
+        store.close();
+        thread.end();
+    }
+}

@@ -1,0 +1,219 @@
+package egoist.node.topic.internal;
+
+import com.google.protobuf.ByteString;
+import egoist.node.topic.CatchUp;
+import egoist.node.topic.internal.DurableWire.SavedSession;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A named subscription that outlasts its reader and a restart of the node. Its durable messages and its gaps stay on the
+ * disk until they are released. Changes are written in the background, in their order. Thread-safe.
+ */
+public final class StoredSession {
+    final long id;
+    final SessionQueue queue;
+
+    /** Whether the session is from an earlier run, and therefore wants the messages from before this one. */
+    final boolean restored;
+
+    private final StoredSessions owner;
+    private final Store store;
+    private final Subscriptions subscriptions;
+    private final Reader reader;
+    private final Map<String, ByteString> notes = new ConcurrentHashMap<>();
+    private volatile boolean discarded;
+
+    // Guarded by the lock of the subscriptions.
+    private SavedSession saved;
+    private boolean attached;
+    private long detachedMillis;
+
+    StoredSession(StoredSessions owner, long id, SavedSession saved, boolean restored, Reader reader) {
+        this.owner = owner;
+        this.store = owner.store;
+        this.subscriptions = owner.subscriptions;
+        this.id = id;
+        this.saved = saved;
+        this.restored = restored;
+        this.reader = reader;
+        this.queue = new SessionQueue(owner, this, reader);
+        this.detachedMillis = owner.clock.steadyMillis();
+    }
+
+    /** Returns the session's items. Changes of its filters are stored. It must not be closed. */
+    public Feed feed() {
+        return reader;
+    }
+
+    /** Adds filters, with each retained message once. */
+    void addAll(List<String> filters, CatchUp catchUp) {
+        reader.addAll(filters, catchUp);
+    }
+
+    SavedSession saved() {
+        return subscriptions.get(() -> saved);
+    }
+
+    /** Sets how long the session lasts while it is detached. A restart of the node begins that time again. */
+    public void keepFor(Duration time) {
+        subscriptions.run(
+                () -> save(saved.toBuilder().setKeepMillis(time.toMillis()).build()));
+    }
+
+    /** Stores the current filters. */
+    void filtersChanged() {
+        SavedSession.Builder next = saved.toBuilder().clearFilters();
+        reader.bindings.forEach((filter, binding) ->
+                next.addFiltersBuilder().setText(filter).setWantsRetained(binding.wantsRetained()));
+        save(next.build());
+    }
+
+    /** Records whether the disk lacks messages of the session, which the next run would report as a gap. */
+    void setIncomplete(boolean yes) {
+        save(saved.toBuilder().setIncomplete(yes).build());
+    }
+
+    private void save(SavedSession next) {
+        if (!next.equals(saved)) {
+            saved = next;
+            write();
+        }
+    }
+
+    void write() {
+        SavedSession current = saved;
+        change(database -> database.update(
+                "INSERT INTO session (id, saved) VALUES (?1, ?2) ON CONFLICT DO UPDATE SET saved = ?2",
+                id,
+                current.toByteArray()));
+    }
+
+    private void change(Store.Work work) {
+        store.insist(database -> {
+            if (!discarded) {
+                work.run(database);
+            }
+        });
+    }
+
+    /** Returns what the session's owner has noted. */
+    public Map<String, ByteString> notes() {
+        return Map.copyOf(notes);
+    }
+
+    public void put(String key, ByteString value) {
+        noted(key, value);
+        change(database -> writeNote(database, key, value));
+    }
+
+    public void remove(String key) {
+        notes.remove(key);
+        change(database -> database.update("DELETE FROM note WHERE session = ? AND key = ?", id, key));
+    }
+
+    void noted(String key, ByteString value) {
+        notes.put(key, value);
+    }
+
+    void writeNote(Database database, String key, ByteString value) throws SQLException {
+        if (!discarded) {
+            database.update("REPLACE INTO note VALUES (?, ?, ?)", id, key, value.toByteArray());
+        }
+    }
+
+    /** Deletes the item with a {@link Delivery#storedId}. */
+    public void release(long storedId) {
+        release(storedId, null, ByteString.EMPTY);
+    }
+
+    /** Deletes an item and sets a note, both or neither. */
+    public void release(long storedId, @Nullable String key, ByteString value) {
+        if (key != null) {
+            noted(key, value);
+        }
+        change(database -> {
+            database.update("DELETE FROM queue WHERE id = ? AND session = ?", storedId, id);
+            if (key != null) {
+                writeNote(database, key, value);
+            }
+        });
+    }
+
+    /** Deletes the items up to a {@link Delivery#storedId}. */
+    public void releaseUpTo(long storedId) {
+        change(database -> database.update("DELETE FROM queue WHERE session = ? AND id <= ?", id, storedId));
+    }
+
+    /** Makes the stored items that were not released unread again, as after a restart. */
+    public void redeliver() {
+        subscriptions.run(() -> queue.rewind(0));
+    }
+
+    /** Releases the items up to a {@link Delivery#storedId}, and makes the later ones unread again. */
+    public void resumeAfter(long storedId) {
+        subscriptions.run(() -> releaseUpTo(queue.rewind(storedId)));
+    }
+
+    /** Returns the {@link Delivery#storedId} up to which items were read. */
+    public long readId() {
+        return subscriptions.get(queue::readId);
+    }
+
+    /** Returns whether an item after a {@link Feed#position} was read that cannot be delivered again. */
+    public boolean hasReadUnstoredAfter(long position) {
+        return subscriptions.get(() -> reader.unstoredPosition > position);
+    }
+
+    /** Returns a future that completes when all changes so far are on the disk. */
+    public CompletableFuture<Void> sync() {
+        return store.sync();
+    }
+
+    boolean isAttached() {
+        return attached;
+    }
+
+    boolean isDiscarded() {
+        return discarded;
+    }
+
+    void attach() {
+        if (attached) {
+            throw new IllegalStateException("another subscriber is using the session");
+        }
+        attached = true;
+    }
+
+    /** Gives up the session, which goes on collecting messages. */
+    public void detach() {
+        subscriptions.run(() -> {
+            attached = false;
+            detachedMillis = owner.clock.steadyMillis();
+            reader.onReady(() -> {});
+            reader.acknowledge(reader.position());
+            queue.rewind(0);
+        });
+    }
+
+    boolean hasExpired() {
+        return !attached && owner.clock.steadyMillis() - detachedMillis >= saved.getKeepMillis();
+    }
+
+    /** Ends the session, and deletes all that it holds. */
+    public void discard() {
+        subscriptions.run(() -> {
+            if (!discarded) {
+                discarded = true;
+                queue.rewind(Long.MAX_VALUE);
+                reader.close();
+                owner.discarded(this);
+            }
+        });
+    }
+}

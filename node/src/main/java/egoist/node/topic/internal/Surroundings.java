@@ -1,0 +1,42 @@
+package egoist.node.topic.internal;
+
+import egoist.node.identity.GlobalId;
+import egoist.node.stream.rule.Audience;
+import java.util.Map;
+
+/** What {@link TopicState} needs to know about its node and the overlay. No method blocks or calls back. */
+interface Surroundings {
+    /**
+     * What this node knows about another member.
+     *
+     * @param run differs between the member's runs; 0 unless its record announces retained messages, a log or wills
+     * @param answers whether it answers requests for its log and its wills, which version 0.5 does not
+     */
+    record Standing(long run, boolean answers, boolean alive) {}
+
+    GlobalId self();
+
+    long incarnation();
+
+    /** States in this node's record that it has retained messages, a log or wills, and returns its {@link Standing#run}. */
+    long announce();
+
+    /** Returns the other members whose records this node holds. */
+    Map<GlobalId, Standing> members();
+
+    /** Returns whether a member answers a request for its log although it announces none, because it has rules. */
+    boolean listens(GlobalId id);
+
+    /** Returns whether a node is no longer admitted. One that has failed or left, or was forgotten, still is. */
+    boolean isRemoved(GlobalId id);
+
+    /** Returns whether a rule's audience includes a source. Its earlier name counts if its record is gone. */
+    boolean admits(Audience audience, Origin source);
+
+    String verifiedName(GlobalId member);
+
+    /** Returns the time for the stamps of retained messages: the latest of this node's clock and the members' clocks. */
+    long stampMillis();
+
+    void warn(String reason, String text);
+}

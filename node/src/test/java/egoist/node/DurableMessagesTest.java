@@ -1,0 +1,75 @@
+package egoist.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.node.stream.rule.TopicRules;
+import egoist.node.topic.CatchUp;
+import egoist.node.topic.Subscription;
+import egoist.node.topic.TopicMessage;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The store between real nodes in this process, through the Java API. */
+@Timeout(600)
+class DurableMessagesTest {
+    @TempDir
+    private Path directory;
+
+    private static Node start(LocalOverlay overlay, int number, String rules) throws Exception {
+        NodeSettings settings = overlay.settings(number);
+        Node node = overlay.start(number == 0 ? settings.withBootstraps(List.of()) : settings);
+        node.follow(TopicRules.parse(rules));
+        return node;
+    }
+
+    private static Subscription session(Node node) {
+        return node.topics().subscribe("recorder", List.of("meter"), CatchUp.NONE);
+    }
+
+    private static void publish(Node node, String text) throws Exception {
+        node.topics().publishDurably("meter", text.getBytes(UTF_8), false, text).get();
+    }
+
+    private static String next(Subscription subscription) throws InterruptedException {
+        return assertInstanceOf(TopicMessage.class, subscription.poll(Await.DEADLINE))
+                .text();
+    }
+
+    @Test
+    void aSessionOutlastsCrashesOfBothNodesAndLocalMessagesStayLocal() throws Exception {
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
+            Node source = start(overlay, 0, "camera from n0");
+            Node hub = start(overlay, 1, "meter from n0");
+            try (Subscription meter = session(hub)) {
+                publish(source, "1");
+                assertEquals("1", next(meter));
+                meter.acknowledge();
+                publish(source, "2");
+                assertEquals("2", next(meter));
+            }
+            overlay.crash(hub);
+            publish(source, "3");
+            overlay.crash(source);
+            source = start(overlay, 0, "camera from n0");
+            publish(source, "3");
+            publish(source, "4");
+            hub = start(overlay, 1, "meter from n0");
+            Subscription meter = session(hub);
+            assertEquals(List.of("2", "3", "4"), List.of(next(meter), next(meter), next(meter)));
+
+            long position = source.topics().position();
+            source.publish("camera", new byte[500_000]);
+            publish(source, "5");
+            assertEquals("5", next(meter));
+            assertTrue(hub.topics().traffic().bytesIn() < 100_000);
+            assertTrue(source.topics().confirmation(position).get());
+            assertTrue(hub.topics().traffic().bytesIn() > 500_000);
+        }
+    }
+}

@@ -1,0 +1,226 @@
+package egoist.node.topic.internal;
+
+import com.google.protobuf.ByteString;
+import egoist.node.identity.GlobalId;
+import egoist.node.topic.MessageSettings;
+import egoist.protocol.forwarding.internal.Interest;
+import egoist.protocol.forwarding.internal.TopicClasses;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Nodes with real stores on virtual time. In place of the forwarding core, it gives each node the encoded batches of each
+ * source in order, skips the unwanted ones, and reports those that it has held for a minute as missed.
+ */
+final class Fleet implements AutoCloseable {
+    private static final long SECOND = 1_000_000_000L;
+    private static final long RETENTION = 60 * SECOND;
+    private static final long DETECTION = 5 * SECOND;
+
+    final List<Member> nodes = new ArrayList<>();
+    long nanos;
+
+    private record Batch(long first, Body body, ByteString encoded, long nanos) {}
+
+    /** A node, and its view of the others. */
+    final class Member extends Machine {
+        final Path directory;
+        MessageSettings settings;
+        String rules;
+        boolean up;
+        boolean cut;
+
+        private final List<Batch> sent = new ArrayList<>();
+        private final Map<Member, Integer> received = new HashMap<>();
+        private final Map<Member, Long> heardNanos = new HashMap<>();
+        private final Map<Member, Long> runs = new HashMap<>();
+        private long next;
+
+        private Member(int number, Path directory, MessageSettings settings, String rules) {
+            super(number);
+            this.directory = directory;
+            this.settings = settings;
+            this.rules = rules;
+        }
+
+        void start() {
+            nanos = Fleet.this.nanos;
+            sent.clear();
+            next = 0;
+            members.clear();
+            heardNanos.clear();
+            for (Member other : nodes) {
+                other.received.put(this, 0);
+                received.put(other, other.sent.size());
+            }
+            up = true;
+            start(directory, settings, 32 << 20, rules);
+        }
+
+        @Override
+        void crash() {
+            up = false;
+            super.crash();
+        }
+
+        /** Stops in order, and starts again. */
+        void restart() {
+            state.save();
+            runStore();
+            crash();
+            start();
+        }
+
+        CompletableFuture<Void> publish(Draft draft) {
+            try {
+                return state.publishing.publish(draft, 0).stored();
+            } catch (InterruptedException e) {
+                throw new AssertionError(e);
+            }
+        }
+
+        @Override
+        public boolean listens(GlobalId member) {
+            return !node((int) member.low()).rules.isEmpty();
+        }
+
+        private boolean reaches(Member other) {
+            return up && other.up && !cut && !other.cut && !removed.contains(other.id) && !other.removed.contains(id);
+        }
+
+        /** Signs what is queued. */
+        boolean send() {
+            boolean any = false;
+            for (Body body = state.queue.poll(64 << 10); body != null; body = state.queue.poll(64 << 10)) {
+                sent.add(new Batch(next, body, body.encode(), nanos));
+                next += body.count();
+                any = true;
+            }
+            return any;
+        }
+
+        /** Takes the next batch of a source, and returns whether there was one. */
+        boolean receive(Member source) {
+            int index = received.getOrDefault(source, 0);
+            if (source == this || !reaches(source) || index == source.sent.size()) {
+                return false;
+            }
+            Batch batch = source.sent.get(index);
+            if (nanos - batch.nanos > RETENTION && heardNanos.getOrDefault(source, -1L) != nanos) {
+                return false; // the core waits for some seconds before it gives up, and the records arrive meanwhile
+            }
+            received.put(source, index + 1);
+            long end = batch.first + batch.body.count();
+            if (!wants(batch.body)) {
+                state.deliveries.skipped(source.id, source.incarnation, batch.first, end);
+            } else if (nanos - batch.nanos > RETENTION) {
+                state.deliveries.missed(source.id, source.incarnation, batch.first, end);
+            } else {
+                try {
+                    Body body = Body.decode(batch.encoded, batch.body.count());
+                    long ageMillis = (nanos - batch.nanos) / 1_000_000;
+                    state.deliveries.deliver(source.id, source.incarnation, batch.first, body, ageMillis);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }
+            if (index + 1 == source.sent.size()) {
+                state.deliveries.settle();
+            }
+            return true;
+        }
+
+        private boolean wants(Body body) {
+            Interest interest =
+                    Interest.of(state.deliveries.rules().setting().sources().keySet());
+            return body.entries().stream()
+                    .anyMatch(entry -> entry.key() == TopicClasses.EVERYONE
+                            || (entry.key() == TopicClasses.ANY_TOPIC
+                                    ? !interest.equals(Interest.NONE)
+                                    : interest.wants(entry.topic())));
+        }
+
+        private void tick() {
+            for (Member other : nodes) {
+                if (other != this && reaches(other)) {
+                    heardNanos.put(other, nanos);
+                    runs.put(other, other.run);
+                }
+                if (heardNanos.containsKey(other) && !removed.contains(other.id)) {
+                    long run = runs.get(other);
+                    members.put(other.id, new Standing(run, run != 0, nanos - heardNanos.get(other) < DETECTION));
+                } else {
+                    members.remove(other.id);
+                }
+            }
+            state.poll();
+        }
+    }
+
+    /** Starts a node for each set of rules. */
+    Fleet(Path directory, MessageSettings settings, String... rules) throws IOException {
+        for (int i = 1; i <= rules.length; i++) {
+            nodes.add(new Member(i, Files.createDirectories(directory.resolve("n" + i)), settings, rules[i - 1]));
+        }
+        nodes.forEach(Member::start);
+    }
+
+    static Draft draft(String topic, String text) {
+        return new Draft(topic, ByteString.copyFromUtf8(text));
+    }
+
+    Member node(int number) {
+        return nodes.get(number - 1);
+    }
+
+    List<Member> running() {
+        return nodes.stream().filter(node -> node.up).toList();
+    }
+
+    /** Lets time pass in which no node does anything. */
+    void skip(Duration time) {
+        nanos += time.toNanos();
+        nodes.forEach(node -> node.nanos = nanos);
+    }
+
+    void tick() {
+        skip(Duration.ofSeconds(1));
+        running().forEach(Member::tick);
+    }
+
+    /** Runs the stores and the network until nothing is left to do. */
+    void settle() {
+        for (boolean busy = true; busy; ) {
+            busy = false;
+            for (Member node : running()) {
+                busy |= node.state.store.runPending() | node.send();
+                for (Member source : nodes) {
+                    while (node.receive(source)) {
+                        busy = true;
+                    }
+                }
+            }
+        }
+    }
+
+    void run(int seconds) {
+        settle();
+        for (int i = 0; i < seconds; i++) {
+            tick();
+            settle();
+        }
+    }
+
+    @Override
+    public void close() {
+        running().forEach(Member::crash);
+    }
+}

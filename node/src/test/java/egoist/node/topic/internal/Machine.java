@@ -1,0 +1,163 @@
+package egoist.node.topic.internal;
+
+import egoist.node.identity.GlobalId;
+import egoist.node.stream.rule.Audience;
+import egoist.node.stream.rule.TopicRules;
+import egoist.node.topic.CatchUp;
+import egoist.node.topic.MessageSettings;
+import egoist.node.topic.TopicGap;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The {@link TopicState} of a node, without threads or a network. The member with the id 1 is called n1. */
+class Machine implements Surroundings, Store.Host {
+    final GlobalId id;
+    final Map<GlobalId, Standing> members = new HashMap<>();
+    final Set<GlobalId> removed = new HashSet<>();
+    TopicState state;
+    long nanos;
+    long sleptNanos;
+
+    /** The machine's clock when {@link #nanos} is 0. */
+    long wallMillis = 1_800_000_000_000L;
+
+    long incarnation;
+    long run;
+    boolean diskFails;
+    String problem = "";
+
+    Machine(int number) {
+        this.id = new GlobalId(0, number);
+    }
+
+    /** Begins a run. As on a node, its time is later than that of the previous one, whatever the clock says. */
+    void start(Path directory, MessageSettings settings, long memory, String rules) {
+        long earliest = state == null ? 0 : state.clock.steadyMillis() + 1;
+        long startMillis = Math.max(earliest, stampMillis());
+        incarnation = startMillis * 1000;
+        run = 0;
+        sleptNanos = 0;
+        diskFails = false;
+        problem = "";
+        state = new TopicState(
+                new TopicState.Limits(memory, memory, settings.retention(), 1 << 30, 16, settings.later()),
+                this,
+                new MessageClock(startMillis, () -> nanos, () -> sleptNanos),
+                new Store(directory, settings.storeBytes() > 0, this),
+                new MessageCounters());
+        state.load();
+        state.deliveries.follow(TopicRules.parse(rules));
+        state.wills.poll();
+    }
+
+    /** Ends the run, and loses all that is not committed. */
+    void crash() {
+        diskFails = true;
+        state.store.close();
+    }
+
+    void runStore() {
+        while (state.store.runPending()) {}
+    }
+
+    Feed subscribe(String... filters) {
+        return subscribe(CatchUp.RETAINED, filters);
+    }
+
+    Feed subscribe(CatchUp catchUp, String... filters) {
+        return state.deliveries.subscribe(List.of(filters), catchUp, true);
+    }
+
+    /** Reads all items. A star marks a retained message. */
+    static String read(Feed feed) {
+        List<String> items = new ArrayList<>();
+        for (Delivery item = feed.next(); item != null; item = feed.next()) {
+            items.add(text(item));
+        }
+        return String.join(", ", items);
+    }
+
+    static String text(Delivery item) {
+        TopicGap gap = item.gap();
+        return item.topic()
+                + (gap != null
+                        ? " " + gap.reason() + " " + gap.missed()
+                        : "=" + item.payload().toStringUtf8().strip()
+                                + (item.storedFor().isEmpty() ? "" : "*"));
+    }
+
+    @Override
+    public GlobalId self() {
+        return id;
+    }
+
+    @Override
+    public long incarnation() {
+        return incarnation;
+    }
+
+    @Override
+    public long announce() {
+        run = incarnation;
+        return run;
+    }
+
+    @Override
+    public Map<GlobalId, Standing> members() {
+        return members;
+    }
+
+    @Override
+    public boolean listens(GlobalId member) {
+        return false;
+    }
+
+    @Override
+    public boolean isRemoved(GlobalId member) {
+        return removed.contains(member);
+    }
+
+    @Override
+    public boolean admits(Audience audience, Origin source) {
+        return audience.admits(verifiedName(source.member())::equals);
+    }
+
+    @Override
+    public String verifiedName(GlobalId member) {
+        return "n" + member.low();
+    }
+
+    @Override
+    public long stampMillis() {
+        return wallMillis + nanos / 1_000_000;
+    }
+
+    @Override
+    public void warn(String reason, String text) {}
+
+    @Override
+    public void wake() {}
+
+    @Override
+    public void problem(String text) {
+        problem = text;
+    }
+
+    @Override
+    public boolean syncs() {
+        return false;
+    }
+
+    @Override
+    public void beforeCommit() throws IOException {
+        if (diskFails) {
+            throw new IOException("No space left on device");
+        }
+    }
+}

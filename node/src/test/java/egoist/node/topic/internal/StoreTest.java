@@ -1,0 +1,352 @@
+package egoist.node.topic.internal;
+
+import static egoist.node.topic.internal.Fleet.draft;
+import static egoist.node.topic.internal.Machine.read;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import egoist.node.topic.CatchUp;
+import egoist.node.topic.MessageSettings;
+import egoist.node.topic.Topics;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Single cases for the store: a hub that wants everything, a sensor without rules, and a second hub. */
+class StoreTest {
+    private static final String ALL = "+/# from all";
+
+    private Fleet fleet;
+    private Fleet.Member hub;
+    private Fleet.Member sensor;
+    private Fleet.Member other;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws IOException {
+        fleet = new Fleet(directory, MessageSettings.DEFAULT.withStore(5 << 20, Duration.ofDays(1)), ALL, "", ALL);
+        hub = fleet.node(1);
+        sensor = fleet.node(2);
+        other = fleet.node(3);
+    }
+
+    @AfterEach
+    void stop() {
+        fleet.close();
+    }
+
+    private static Draft durable(String topic, String text) {
+        return draft(topic, text).durable(true);
+    }
+
+    private static Path file(Fleet.Member node) {
+        return node.directory.resolve(Database.NAME);
+    }
+
+    private static StoredSession session(Fleet.Member node) {
+        StoredSession session = node.state.deliveries.session("s");
+        session.feed().add("#", CatchUp.NONE);
+        return session;
+    }
+
+    private String drain(StoredSession session) {
+        List<String> parts = new ArrayList<>();
+        for (int idle = 0; idle < 2; fleet.settle()) {
+            String part = read(session.feed());
+            idle = part.isEmpty() ? idle + 1 : 0;
+            parts.addAll(part.isEmpty() ? List.of() : List.of(part));
+        }
+        return String.join(", ", parts);
+    }
+
+    @Test
+    void plainMessagesCreateNoFileAndAnIdleNodeWritesNothing() throws IOException {
+        Feed feed = hub.subscribe("#");
+        sensor.publish(draft("a", "1"));
+        fleet.run(2);
+        assertEquals("a=1", read(feed));
+        assertFalse(Files.exists(file(hub)) || Files.exists(file(sensor)));
+
+        session(hub);
+        sensor.publish(durable("a", "2").retained(true));
+        sensor.state.wills.register("c", durable("w", "gone"), Duration.ZERO);
+        fleet.run(70);
+        for (Fleet.Member node : fleet.nodes) {
+            Path log = node.directory.resolve(Database.NAME + "-wal");
+            byte[] before = Files.readAllBytes(log);
+            fleet.run(130);
+            assertArrayEquals(before, Files.readAllBytes(log));
+        }
+    }
+
+    @Test
+    void anOutageWithARestartLosesNothingAndCausesNoGap() {
+        Feed feed = hub.subscribe("#");
+        sensor.publish(durable("a", "1"));
+        fleet.run(2);
+        sensor.cut = true;
+        sensor.publish(durable("a", "2").retained(true));
+        fleet.run(1);
+        sensor.restart();
+        sensor.publish(durable("a", "3").retained(true));
+        sensor.publish(new Draft("large", ByteString.copyFromUtf8(" ".repeat(Topics.MAX_MESSAGE_BYTES))).durable(true));
+        fleet.run(100);
+        sensor.cut = false;
+        fleet.run(15);
+        assertEquals("a=1, a=2, a=3, large=", read(feed));
+    }
+
+    @Test
+    void aLostPlainMessageIsAGapBesideDurableOnes() {
+        Feed feed = hub.subscribe("#");
+        sensor.publish(durable("a", "1"));
+        fleet.run(2);
+        sensor.cut = true;
+        sensor.publish(draft("a", "2"));
+        sensor.publish(durable("a", "3"));
+        fleet.run(100);
+        sensor.cut = false;
+        fleet.run(2);
+        assertEquals("a=1, # LOST -1, a=3", read(feed));
+    }
+
+    @Test
+    void messagesBeyondTheBoundsBecomeGapsWithCounts() {
+        StoredSession away = session(other);
+        away.detach();
+        Feed feed = hub.subscribe("a");
+        fleet.run(1);
+        hub.cut = true;
+        for (int i = 1; i <= 8; i++) {
+            sensor.publish(durable(i == 2 ? "b" : "a", i + " ".repeat(1_000_000)));
+            fleet.run(10);
+        }
+        fleet.run(70);
+        hub.cut = false;
+        fleet.run(5);
+        assertEquals("a LOST 2, a=4, a=5, a=6, a=7, a=8", read(feed));
+        StoredSession back = session(other);
+        assertEquals("a SLOW_SUBSCRIBER 2, b SLOW_SUBSCRIBER 1, a=4, a=5, a=6, a=7, a=8", drain(back));
+    }
+
+    @Test
+    void settingTheClockForwardDiscardsNoBacklog() {
+        Feed feed = hub.subscribe("#");
+        sensor.cut = true;
+        sensor.publish(durable("a", "1"));
+        fleet.run(70);
+        sensor.sleptNanos = Duration.ofDays(3).toNanos();
+        sensor.cut = false;
+        fleet.run(5);
+        assertEquals("a=1", read(feed));
+    }
+
+    @Test
+    void onlySessionsGetWhatWasPublishedWhileTheirNodeWasDown() {
+        session(hub);
+        fleet.run(1);
+        hub.crash();
+        sensor.publish(durable("a", "1").retained(true));
+        sensor.publish(durable("a", "2").retained(true));
+        sensor.publish(durable("b", "3"));
+        fleet.run(30);
+        hub.start();
+        Feed fresh = hub.subscribe("#");
+        fleet.run(3);
+        assertEquals("a=1, a=2, b=3", drain(session(hub)));
+        assertEquals("a=2*", read(fresh));
+    }
+
+    @Test
+    void aLogThatWasRestoredFromABackupGivesAGapAndGoesOn() throws IOException {
+        Feed feed = hub.subscribe("#");
+        sensor.publish(durable("a", "1"));
+        fleet.run(2);
+        sensor.crash();
+        byte[] backup = Files.readAllBytes(file(sensor));
+        sensor.start();
+        sensor.publish(durable("a", "2"));
+        fleet.run(2);
+        sensor.crash();
+        Files.write(file(sensor), backup);
+        sensor.start();
+        sensor.publish(durable("a", "3"));
+        fleet.run(5);
+        assertEquals("a=1, a=2, # LOST -1, a=3", read(feed));
+    }
+
+    @Test
+    void aFailingDiskAcknowledgesNothingUntilItWorksAgain() {
+        Feed feed = hub.subscribe("#");
+        hub.diskFails = true;
+        CompletableFuture<Void> refused = hub.publish(durable("a", "1").retained(true));
+        hub.publish(draft("b", "2"));
+        fleet.run(1);
+        assertTrue(refused.isCompletedExceptionally());
+        assertTrue(hub.problem.endsWith("messages.db: No space left on device"), hub.problem);
+        hub.diskFails = false;
+        fleet.run(6);
+        assertEquals("", hub.problem);
+        assertEquals("b=2", read(feed));
+        assertEquals("", read(other.subscribe("#")));
+    }
+
+    @Test
+    void aDamagedFileIsLeftAloneAndMembersKeepItsRetainedMessages() throws IOException {
+        sensor.publish(durable("a", "1").retained(true));
+        fleet.run(2);
+        sensor.crash();
+        Files.writeString(file(sensor), "damaged".repeat(1000));
+        sensor.start();
+        CompletableFuture<Void> refused = sensor.publish(durable("b", "2"));
+        sensor.publish(draft("c", "3").retained(true));
+        fleet.run(20);
+        assertTrue(refused.isCompletedExceptionally());
+        assertTrue(sensor.problem.contains("the file is damaged"), sensor.problem);
+        assertEquals("damaged".repeat(1000), Files.readString(file(sensor)));
+        assertEquals("a=1*, c=3*", read(hub.subscribe("#")));
+    }
+
+    @Test
+    void aDeletionOutlastsRestartsEvenIfTheRulesDoNotAcceptTheNodeItself() {
+        hub.rules = "a from n2";
+        hub.restart();
+        sensor.publish(draft("a", "1").retained(true));
+        fleet.run(3);
+        hub.publish(draft("a", "").retained(true));
+        fleet.run(1);
+        hub.restart();
+        sensor.restart();
+        fleet.run(10);
+        assertEquals("", read(hub.subscribe("a")) + read(other.subscribe("a")));
+    }
+
+    @Test
+    void anOutdatedRetainedMessageBecomesAGap() {
+        Feed valve = hub.subscribe("#");
+        other.cut = true;
+        other.publish(durable("valve", "open").retained(true));
+        fleet.run(5);
+        hub.publish(durable("valve", "closed").retained(true));
+        fleet.run(5);
+        other.cut = false;
+        fleet.run(5);
+        assertEquals("valve=closed, valve LOST 1", read(valve));
+        assertEquals("valve=closed*", read(other.subscribe("#")));
+    }
+
+    @Test
+    void expiryCountsFromPublicationAndFreesTheMemory() {
+        hub.cut = true;
+        Feed late = hub.subscribe("#");
+        sensor.wallMillis += 100_000;
+        sensor.publish(durable("door", "unlock").retained(true).lifetime(Duration.ofSeconds(5)));
+        sensor.publish(draft("bell", "ring").lifetime(Duration.ofSeconds(5)));
+        sensor.publish(draft("lamp", "on").retained(true).lifetime(Duration.ofSeconds(30)));
+        fleet.run(10);
+        hub.cut = false;
+        fleet.run(3);
+        assertEquals("lamp=on", read(late));
+        hub.restart();
+        assertEquals("lamp=on*", read(hub.subscribe("#")));
+        fleet.run(20);
+        assertEquals(0, hub.state.deliveries.retainedMessages());
+    }
+
+    private static Will connect(Fleet.Member node) {
+        Will will = node.state.wills.register("plug", durable("plug", "offline").retained(true), Duration.ZERO);
+        node.publish(durable("plug", "online").retained(true));
+        return will;
+    }
+
+    @Test
+    void membersDeliverAWillOnceAndTheTrueStateReturns() {
+        Feed feed = hub.subscribe("#");
+        connect(sensor);
+        fleet.run(3);
+        sensor.cut = true;
+        fleet.run(10);
+        sensor.cut = false;
+        fleet.run(10);
+        assertEquals("plug=online, plug=offline, plug=online*", read(feed));
+        sensor.crash();
+        fleet.run(10);
+        assertEquals("plug=offline", read(feed));
+        sensor.start();
+        fleet.run(20);
+        assertEquals("", read(feed));
+        assertEquals("plug=offline*", read(hub.subscribe("#")));
+    }
+
+    @Test
+    void aWillOutlastsAPowerCutOfAllMachines() {
+        connect(sensor);
+        fleet.run(3);
+        fleet.running().forEach(Fleet.Member::crash);
+        hub.start();
+        Feed feed = hub.subscribe("#");
+        fleet.run(40);
+        assertEquals("plug=online*, plug=offline", read(feed));
+    }
+
+    @Test
+    void aClientThatMovesDoesNotEndOffline() {
+        Feed feed = hub.subscribe("#");
+        Will old = connect(sensor);
+        fleet.run(3);
+        connect(other);
+        fleet.run(3);
+        old.publish(Duration.ofSeconds(4));
+        fleet.run(3);
+        assertEquals("plug=online, plug=online", read(feed));
+    }
+
+    /** {@code -Degoist.golden=write} writes the sample of a new format. That of a released one never changes. */
+    @Test
+    void theSampleOfVersion1Opens() throws IOException {
+        if ("write".equals(System.getProperty("egoist.golden")) && getClass().getResource("messages-1.db") == null) {
+            writeSample();
+            return;
+        }
+        hub.crash();
+        try (InputStream sample = getClass().getResourceAsStream("messages-1.db")) {
+            Files.copy(sample, file(hub));
+        }
+        hub.start();
+        Feed remote = other.subscribe("#");
+        StoredSession session = hub.state.deliveries.session("s");
+        assertEquals(Map.of("note", ByteString.copyFromUtf8("kept")), session.notes());
+        assertEquals("own=1, plug=online, own-will=gone", drain(session));
+        assertEquals("own=1*, plug=online*", read(hub.subscribe("#")));
+        assertFalse(hub.publish(durable("own", "again").attempt("key")).isCompletedExceptionally());
+        sensor.crash();
+        fleet.run(40);
+        assertEquals("plug=offline", drain(session));
+        assertEquals("own=1*, own-will=gone", read(remote));
+    }
+
+    private void writeSample() throws IOException {
+        session(hub).put("note", ByteString.copyFromUtf8("kept"));
+        hub.publish(durable("own", "1").retained(true).attempt("key"));
+        hub.state.wills.register("client", durable("own-will", "gone"), Duration.ZERO);
+        fleet.settle();
+        connect(sensor);
+        fleet.run(3);
+        hub.crash();
+        Path folder = Files.createDirectories(Path.of("src/test/resources/egoist/node/topic/internal"));
+        Files.copy(file(hub), folder.resolve("messages-1.db"), StandardCopyOption.REPLACE_EXISTING);
+    }
+}
