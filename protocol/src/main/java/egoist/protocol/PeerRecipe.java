@@ -5,6 +5,7 @@ import egoist.protocol.parameter.Parameters;
 import egoist.protocol.policy.Preference;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.Budgeted;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +68,10 @@ public record PeerRecipe(
         if (keys.choice("view").equals("partial")) {
             throw new IllegalArgumentException("'view' must be full: real nodes keep full views, and partial views"
                     + " exist only in simulations with 'mode: protocol'");
+        }
+        if (Budgeted.kbpsOf(wiring) > 0) {
+            throw new IllegalArgumentException("'budget-kbps' must be 0: only peers with partial views keep a budget,"
+                    + " and they exist only in simulations with 'mode: protocol'");
         }
         return PeerConfig.from(
                 keys,

@@ -1,6 +1,7 @@
 package egoist.protocol.message;
 
 import egoist.protocol.annotation.Internal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The messages that only peers with partial views exchange. Only the simulator runs such peers, so these messages have
@@ -114,6 +115,90 @@ public sealed interface ViewMessage extends Message {
     }
 
     /**
+     * The {@link Survey} of a peer with a budget, which gets a shorter reply.
+     *
+     * @param wanted {@link Survey#VECTOR} or 0, plus {@link #PARTNER} for each of the receiver's partners to name
+     * @param digest a digest of the landmarks that the sender knows; sent only with a request for the vector
+     * @hidden
+     */
+    @Internal
+    record BriefSurvey(long sentMicros, int wanted, int digest) implements ViewMessage {
+        /** Requests one partner. Its multiples request up to seven. */
+        public static final int PARTNER = 16;
+
+        public boolean wantsVector() {
+            return (wanted & Survey.VECTOR) != 0;
+        }
+
+        public int wantedPartners() {
+            return wanted / PARTNER % 8;
+        }
+
+        @Override
+        public int wireBytes() {
+            return WireSize.PROBE_DATAGRAM + 1 + (wantsVector() ? Integer.BYTES : 0);
+        }
+
+        @Override
+        public Kind kind() {
+            return Kind.SURVEY;
+        }
+    }
+
+    /**
+     * Answers a {@link BriefSurvey}. The components are those of a {@link SurveyReply}.
+     *
+     * @param vector null if it was not requested, or the sender keeps none
+     * @hidden
+     */
+    @Internal
+    record BriefReply(
+            long sentMicros,
+            int wanted,
+            int links,
+            boolean room,
+            boolean descends,
+            int[] partners,
+            @Nullable PackedVector vector)
+            implements ViewMessage {
+        /** The request, the flags with the length of the list, and the number of links. */
+        private static final int FIXED_BYTES = 1 + 1 + 2;
+
+        @Override
+        public int wireBytes() {
+            int rest = PEER_BYTES * partners.length + (vector == null ? 0 : vector.wireBytes());
+            return WireSize.PROBE_DATAGRAM + FIXED_BYTES + rest;
+        }
+
+        @Override
+        public Kind kind() {
+            return Kind.SURVEY_REPLY;
+        }
+    }
+
+    /**
+     * A vector with one byte for each distance.
+     *
+     * @param digest a digest of its landmarks
+     * @param landmarks their hashes, as entries with the distance 0; empty if the survey had the same digest
+     * @param toRoot the exact distance to the first landmark, which orders the peers by height
+     * @param step the unit of {@code steps}
+     * @param steps the distances, unsigned
+     * @hidden
+     */
+    @Internal
+    record PackedVector(int generation, int digest, long[] landmarks, int toRoot, int step, byte[] steps) {
+        /** The generation, the digest, the distance to the root, the unit, and the length with a flag for hashes. */
+        private static final int FIXED_BYTES = 4 + 4 + 4 + 3 + 2;
+
+        private static final int HASH_BYTES = 5;
+
+        int wireBytes() {
+            return FIXED_BYTES + HASH_BYTES * landmarks.length + steps.length;
+        }
+    }
+
+    /**
      * Reports to a partner the distances to landmarks that have fallen. It is a frame on their link.
      *
      * @param clockMicros the sender's clock for generations, which identifies the generation
@@ -128,6 +213,27 @@ public sealed interface ViewMessage extends Message {
         @Override
         public int wireBytes() {
             return WireSize.FRAME_HEADER + FIXED_BYTES + Long.BYTES * entries.length;
+        }
+
+        @Override
+        public Kind kind() {
+            return Kind.DISTANCES;
+        }
+    }
+
+    /**
+     * {@link Distances} whose hashes and distances are floating-point numbers of two bytes each.
+     *
+     * @hidden
+     */
+    @Internal
+    record BriefDistances(long clockMicros, long[] entries) implements ViewMessage {
+        /** The significant bits of such a number. The first is implied, which leaves five bits for the exponent. */
+        public static final int PRECISION = 12;
+
+        @Override
+        public int wireBytes() {
+            return WireSize.FRAME_HEADER + Distances.FIXED_BYTES + 2 * Short.BYTES * entries.length;
         }
 
         @Override

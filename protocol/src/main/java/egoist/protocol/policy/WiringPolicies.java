@@ -5,6 +5,7 @@ import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.Registry;
 import egoist.protocol.policy.bounded.internal.BoundedBestResponse;
 import egoist.protocol.policy.broadcast.BroadcastPolicies;
+import egoist.protocol.policy.internal.Budgeted;
 import egoist.protocol.policy.rival.RivalPolicies;
 import java.util.List;
 import java.util.stream.Stream;
@@ -106,8 +107,8 @@ public final class WiringPolicies {
                     "bounded-best-response",
                     "best response by distances to a few landmarks and a few probes, for overlays of any size;"
                             + " links carry traffic in both directions",
-                    BoundedBestResponse.PARAMETERS,
-                    BoundedBestResponse::of)
+                    Budgeted.with(BoundedBestResponse.PARAMETERS),
+                    p -> Budgeted.of(BoundedBestResponse.of(p), p))
             .add(
                     "topology-biased-best-response",
                     "BRtp: best response among sampled peers that are central in their neighbourhood",

@@ -40,6 +40,22 @@ public final class RandomMessages {
                 entries());
     }
 
+    private Message briefReply() {
+        long[] landmarks = entries();
+        byte[] steps = new byte[random.nextBoolean() ? landmarks.length : random.nextInt(8)];
+        random.nextBytes(steps);
+        var vector = new ViewMessage.PackedVector(
+                random.nextInt(3), random.nextInt(2), landmarks, natural(), natural(), steps);
+        return new ViewMessage.BriefReply(
+                number(),
+                random.nextInt(256),
+                natural(),
+                random.nextBoolean(),
+                random.nextBoolean(),
+                peers(),
+                random.nextBoolean() ? vector : null);
+    }
+
     public Message next(Message.Kind kind) {
         return switch (kind) {
             case ANNOUNCEMENT -> announcement();
@@ -69,9 +85,15 @@ public final class RandomMessages {
             case PATH_PROBE -> pathProbe();
             case PATH_ECHO -> new PathEcho(number());
             case SHUFFLE -> new ViewMessage.Shuffle(random.nextInt(9), random.nextBoolean(), entries(), number());
-            case SURVEY -> new ViewMessage.Survey(number(), random.nextInt(16), peers());
-            case SURVEY_REPLY -> surveyReply();
-            case DISTANCES -> new ViewMessage.Distances(number(), entries());
+            case SURVEY ->
+                random.nextBoolean()
+                        ? new ViewMessage.Survey(number(), random.nextInt(16), peers())
+                        : new ViewMessage.BriefSurvey(number(), random.nextInt(256), random.nextInt());
+            case SURVEY_REPLY -> random.nextBoolean() ? surveyReply() : briefReply();
+            case DISTANCES ->
+                random.nextBoolean()
+                        ? new ViewMessage.Distances(number(), entries())
+                        : new ViewMessage.BriefDistances(number(), entries());
         };
     }
 

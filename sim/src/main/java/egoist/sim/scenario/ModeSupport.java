@@ -12,7 +12,10 @@ import egoist.config.ConfigCodes;
 import egoist.config.Problem;
 import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.parameter.Durations;
+import egoist.protocol.parameter.Parameters;
+import egoist.protocol.partial.internal.PartialViews;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.Budgeted;
 import egoist.protocol.policy.internal.Discovering;
 import egoist.sim.engine.FloodWorkload;
 import egoist.sim.engine.Simulator;
@@ -211,6 +214,28 @@ final class ModeSupport {
                 .refused(
                         "it scores the messages of nodes, and none are published; set 'messages: {rate: 1, sources: 10, forwarding: flood, repair: true}'",
                         PARTIAL);
+        Row budget = row(
+                        "a policy with `budget-kbps`",
+                        uses -> uses.policies((policy, cell) -> Budgeted.kbpsOf(policy.made()) > 0))
+                .within(any)
+                .refused("'budget-kbps' needs 'mode: protocol' and 'protocol: {view: partial}'", GAME, PROTOCOL, LIVE)
+                .advice("remove 'budget-kbps', use partial views, or leave out these runs with 'where'");
+        row(
+                        "a `budget-kbps` below the traffic of an idle peer",
+                        uses -> uses.policies(
+                                (policy, cell) -> exceedsBudget(uses.scenario(), policy.made(), cell.degree())))
+                .within(budget)
+                .refused("its shuffles and keep-alives alone would exceed 'budget-kbps'", PARTIAL)
+                .advice("raise 'budget-kbps', or lengthen 'protocol.shuffle' or 'protocol.keep-alive'; by default, they"
+                        + " take 0.46 kbit/s plus 0.026 for each of the k links, and 'speed-up' multiplies that")
+                .code(ConfigCodes.NOT_TOGETHER);
+    }
+
+    private static boolean exceedsBudget(Scenario scenario, WiringPolicy policy, int degree) {
+        double budget = Budgeted.kbpsOf(policy);
+        Parameters protocol = scenario.protocol();
+        return budget > 0
+                && budget < PartialViews.upkeepKbps(degree, protocol.micros("shuffle"), protocol.micros("keep-alive"));
     }
 
     private void network() {

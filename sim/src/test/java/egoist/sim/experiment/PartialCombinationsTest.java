@@ -179,6 +179,9 @@ class PartialCombinationsTest {
         return oneOf(
                 "bounded-best-response",
                 "{policy: bounded-best-response, landmarks: 8, most-links: 9}",
+                "{policy: bounded-best-response, budget-kbps: 1}",
+                "{policy: bounded-best-response, budget-kbps: 4, redundancy: 0.02}",
+                "{policy: close-random, budget-kbps: 1}",
                 "k-random",
                 "k-closest",
                 "close-random",

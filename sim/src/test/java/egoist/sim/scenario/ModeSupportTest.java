@@ -54,6 +54,9 @@ class ModeSupportTest {
         all links          | groups.g={count: 1, policy: eclipse-attacker}
         all pairs          | policies=mercury
         scores deliveries  | policies=perigee-subset
+        with `budget-kbps` | policies={policy: close-random, budget-kbps: 1}
+        with `budget-kbps` | groups.g={count: 1, policy: {policy: bounded-best-response, budget-kbps: 1}}
+        below the traffic  | policies={policy: bounded-best-response, budget-kbps: 0.5}
         metrics other      | metric=load
         bandwidth          | metric=bandwidth
         `loss`             | network.loss=0.1
@@ -91,7 +94,8 @@ class ModeSupportTest {
                         case FLOOD -> "mode: protocol\nworkload: flood";
                     };
             // A game spreads messages only without repair.
-            boolean alone = kind == RunKind.GAME && setting.startsWith("messages") && !title.matches("pieces|the default");
+            boolean alone =
+                    kind == RunKind.GAME && setting.startsWith("messages") && !title.matches("pieces|the default");
             List<String> settings = alone ? List.of(setting, "messages.repair=false") : List.of(setting);
             Checked<Sweep> read = READER.readSweep(Path.of("s.yaml"), text, settings, Path.of(""));
             String said = read.ok()

@@ -17,12 +17,17 @@ final class AlignedVectors {
     private static final int RANGE = 4;
 
     private static final int SCALE_BITS = 24;
+    /** A vector with this many landmarks shows that vectors are common among the peers. So do a few short ones. */
+    private static final int MANY_LANDMARKS = 8;
+
+    private static final int SEVERAL_VECTORS = 3;
 
     private final int landmarks;
     private final int words;
     private long[] reference;
     private int generation;
     private long scale;
+    private int seen;
     /** The aligned vector of each slot of the inquiry plus one, after the peer's own; null until it is needed. */
     private long[][] aligned = new long[64][];
 
@@ -47,9 +52,15 @@ final class AlignedVectors {
         return generation;
     }
 
+    /** Returns whether enough peers send vectors to decide by them. */
+    boolean suffice() {
+        return reference.length >= MANY_LANDMARKS || seen >= SEVERAL_VECTORS;
+    }
+
     /** Makes the vector of a reply the reference if it is newer or has many better landmarks. */
     void consider(SurveyReply reply, int length) {
         long[] theirs = reply.vector();
+        seen += theirs.length > 0 ? 1 : 0;
         boolean newer = reply.generation() > generation && 2 * theirs.length > reference.length;
         if (theirs.length > 0 && (newer || (reply.generation() >= generation && isForeign(theirs)))) {
             reference = theirs.length > landmarks ? Arrays.copyOf(theirs, landmarks) : theirs;

@@ -1,13 +1,12 @@
 package egoist.protocol.partial.internal;
 
 import egoist.protocol.Timer;
+import egoist.protocol.message.ViewMessage.BriefReply;
 import egoist.protocol.message.ViewMessage.SurveyReply;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.ArrivalLog;
 import egoist.protocol.policy.internal.Discovery;
-import egoist.protocol.policy.internal.ForwardingPolicy;
-import egoist.protocol.policy.internal.LandmarkRule;
 import egoist.protocol.policy.rival.CloseAndRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +19,10 @@ final class Decisions {
     private static final long ROUND_MICROS = 1_000_000;
     /** The number of decisions between two keep-alives beyond one for each link. It bounds the rate of refused requests. */
     private static final int SPARE_ATTEMPTS = 2;
+    /** The peers next to a root that has left find no lower peer, so the search for one must end. */
+    private static final int MAX_DESCENTS = 3;
+    /** With a budget, one of so many probes goes to a random peer. */
+    private static final int PROBES_PER_RANDOM_PEER = 6;
 
     private final Self self;
     private final MemberSample view;
@@ -32,13 +35,18 @@ final class Decisions {
     private final Workspace workspace;
 
     private @Nullable Inquiry inquiry;
-    private @Nullable LandmarkSearch landmarkSearch;
+    private @Nullable VectorSearch landmarkSearch;
     private long deadlineMicros;
     private boolean timerPending;
     /** The slowest recent round trip. */
     private long slowestMicros;
 
     private boolean epochDue;
+    /** Whether the decision in progress makes all the surveys that the policy wants. */
+    private boolean full;
+    /** The number of searches for a way down to the root since this peer last had one. */
+    private int descents;
+
     private int attempts;
     /** The number of links that the policy leaves unused although it has candidates. */
     private int unused;
@@ -79,22 +87,35 @@ final class Decisions {
         // A policy that only draws random peers has nothing to decide while it has all its links.
         epochDue = needs.measures() || needs.deliveries();
         slowestMicros -= slowestMicros / 4;
+        if (self.budget != null) {
+            self.budget.nextEpoch();
+        }
         decideIfDue();
     }
 
     /** Called with every keep-alive. */
     void tick() {
         attempts = 0;
+        if (self.budget != null && vector != null) {
+            descents = vector.isStranded() ? descents : 0;
+            // A peer that may be cut off waits neither for credit nor for the next generation.
+            if (vector.isStranded() && descents < MAX_DESCENTS && isIdle() && view.size() > 0) {
+                descents++;
+                begin(true);
+            }
+        }
         decideIfDue();
     }
 
     void decideIfDue() {
         boolean lacks = lacksLinks() && attempts < maxAttempts();
-        if ((lacks || epochDue) && inquiry == null && !linker.isOpening() && degree() > 0) {
-            if (lacks ? view.size() > 0 : isReady()) {
-                begin(lacks);
-            }
+        if ((lacks || epochDue) && isIdle() && (lacks ? view.size() > 0 : isReady())) {
+            begin(lacks);
         }
+    }
+
+    private boolean isIdle() {
+        return inquiry == null && !linker.isOpening() && degree() > 0;
     }
 
     private boolean lacksLinks() {
@@ -105,8 +126,16 @@ final class Decisions {
         return self.config.degree() + SPARE_ATTEMPTS;
     }
 
+    /** Scoring deliveries takes next to no surveys, so it does not wait for credit. */
     private boolean isReady() {
-        return vector != null ? vector.isSteady() : !needs.deliveries() || arrivals.hasMessages(self.now());
+        if (needs.deliveries()) {
+            return arrivals.hasMessages(self.now());
+        }
+        return canAfford() && (vector == null || vector.isSteady());
+    }
+
+    private boolean canAfford() {
+        return self.budget == null || self.budget.allowsSearch(self.now());
     }
 
     /** Returns the number of links that the policy chooses. */
@@ -115,18 +144,20 @@ final class Decisions {
     }
 
     private void begin(boolean lacks) {
-        attempts++;
+        boolean hurried = ++attempts == 1 && table.carrying().length == 0;
         epochDue &= lacks;
-        int sampled = lacks ? Math.max(needs.sampled(), Math.max(Discovery.SAMPLED, 2 * degree())) : needs.sampled();
-        int[] sample = view.drawPeers(needs.measures() ? sampled : view.size(), self.random);
-        boolean hurried = attempts == 1 && table.carrying().length == 0;
+        full = lacks || canAfford();
+        int[] sample = view.drawPeers(needs.measures() ? sampled(lacks, hurried) : view.size(), self.random);
         Inquiry started = new Inquiry(self, sample, hurried);
         inquiry = started;
         if (vector == null) {
-            policySearch.begin(started);
+            policySearch.begin(started, full);
         } else {
             vector.advance();
-            landmarkSearch = new LandmarkSearch(self, table, vector, started, rule().landmarks());
+            landmarkSearch = self.budget == null
+                    ? new LandmarkSearch(self, table, vector, started)
+                    : new FrugalSearch(
+                            self, table, vector, started, Math.max(sample.length, probes(self.budget)), lacks);
         }
         if (started.awaitsReplies()) {
             await(hurried ? self.config.joining().bootDelayMicros() : roundMicros());
@@ -135,8 +166,20 @@ final class Decisions {
         }
     }
 
-    private LandmarkRule rule() {
-        return (LandmarkRule) ForwardingPolicy.unwrap(self.policy());
+    /** Returns the number of random peers to survey. */
+    private int sampled(boolean lacks, boolean hurried) {
+        if (self.budget != null && vector != null && !hurried) {
+            return Math.max(degree(), probes(self.budget) / PROBES_PER_RANDOM_PEER);
+        }
+        if (lacks) {
+            return Math.max(needs.sampled(), Math.max(Discovery.SAMPLED, 2 * degree()));
+        }
+        return full ? needs.sampled() : degree();
+    }
+
+    /** Brief surveys are cheap, so a search with a budget may have half as many probes again. */
+    private int probes(Budget budget) {
+        return Math.min(3 * self.rule().probes() / 2, Math.max(2 * degree(), budget.probes()));
     }
 
     private long roundMicros() {
@@ -157,8 +200,14 @@ final class Decisions {
         if (inquiry != null && self.now() < deadlineMicros) {
             await(deadlineMicros - self.now());
         } else if (inquiry != null) {
-            inquiry.stopWaiting();
+            inquiry.stopWaiting(true);
             resume(inquiry);
+        }
+    }
+
+    void onReply(int from, BriefReply reply) {
+        if (inquiry != null) {
+            onReply(from, inquiry.expand(from, reply));
         }
     }
 
@@ -170,24 +219,36 @@ final class Decisions {
             linker.measured(row, cost);
         }
         if (landmarkSearch != null) {
-            landmarkSearch.onReply(reply, cost);
+            landmarkSearch.vectors().consider(reply, cost);
         }
-        if (inquiry != null && inquiry.onReply(from, reply, cost)) {
+        if (inquiry != null && (inquiry.onReply(from, reply, cost) || isEnough(inquiry))) {
+            inquiry.stopWaiting(false);
             resume(inquiry);
         }
     }
 
+    /** A newcomer with a budget links to the first peers that answer, because its real search follows at once. */
+    private boolean isEnough(Inquiry current) {
+        return current.hurried
+                && current.answered() >= degree()
+                && landmarkSearch instanceof FrugalSearch search
+                && search.vectors().suffice();
+    }
+
     private void resume(Inquiry current) {
-        if (landmarkSearch != null && !landmarkSearch.hasVectors()) {
+        if (landmarkSearch != null && !landmarkSearch.vectors().suffice()) {
             landmarkSearch = null;
             if (!current.hurried) {
-                policySearch.begin(current);
+                policySearch.begin(current, true);
             }
         }
         Wiring next = current.awaitsReplies() ? null : search(current);
         if (next == null) {
             await(roundMicros());
             return;
+        }
+        if (self.budget != null) {
+            record(self.budget, current, next);
         }
         cancel();
         // A user's policy may want fewer links than it is allowed. It is asked again in the next epoch.
@@ -201,9 +262,19 @@ final class Decisions {
         }
     }
 
+    /** Reports a finished search. One by vectors may be followed by another in this epoch, if the budget allows. */
+    private void record(Budget budget, Inquiry finished, Wiring next) {
+        boolean byVectors = landmarkSearch != null;
+        boolean changed = !next.equals(table.wiring(PartnerTable.OPEN));
+        budget.searched(full && !finished.hurried && (byVectors || vector == null), changed);
+        // A newcomer has linked in a hurry, and looks for better links at once.
+        epochDue |=
+                byVectors && (finished.hurried ? self.config.rewiring().epochMicros() > 0 : budget.hasSearchesLeft());
+    }
+
     private @Nullable Wiring search(Inquiry current) {
         if (landmarkSearch != null) {
-            return landmarkSearch.resume(workspace.search(rule(), self.config.degree()), degree());
+            return landmarkSearch.resume(workspace, degree());
         }
         // Without vectors, a peer knows only its own link costs, so it follows a rule that needs no more.
         WiringPolicy policy = vector == null ? self.policy() : new CloseAndRandom(0.5);
@@ -226,6 +297,6 @@ final class Decisions {
             return slowestMicros;
         }
         return (inquiry == null ? 0 : inquiry.prefetch(depth))
-                + (landmarkSearch == null ? 0 : landmarkSearch.prefetch(depth));
+                + (landmarkSearch instanceof LandmarkSearch search ? search.prefetch(depth) : 0);
     }
 }

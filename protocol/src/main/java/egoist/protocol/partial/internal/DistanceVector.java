@@ -1,10 +1,14 @@
 package egoist.protocol.partial.internal;
 
 import egoist.protocol.Timer;
+import egoist.protocol.message.Message;
+import egoist.protocol.message.ViewMessage.BriefDistances;
 import egoist.protocol.message.ViewMessage.Distances;
+import egoist.protocol.message.ViewMessage.PackedVector;
 import egoist.protocol.policy.bounded.internal.LandmarkVectors;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Elects the landmarks and finds a peer's distances to them, in one distance-vector protocol. The landmarks are the
@@ -27,6 +31,10 @@ final class DistanceVector {
     private static final int BATCHES = 40;
     /** A peer stands for election only if its hash is at most this multiple of the last winner's. */
     private static final double NOMINATION = 1.5;
+    /** A peer with a budget builds a generation in one of so many periods. Its searches correct the vector in between. */
+    private static final int FRUGAL_PERIODS = 5;
+    /** A peer with a budget does not report that a distance has fallen by less than this share. */
+    private static final double MINOR_FALL = 0.15;
 
     private final Self self;
     private final PartnerTable table;
@@ -37,6 +45,8 @@ final class DistanceVector {
 
     private long[] frozen = Self.NO_ENTRIES;
     private int frozenGeneration;
+    /** The vector in use as brief replies carry it; null until one is needed. */
+    private @Nullable PackedVector packed;
     /** The greatest entry with which this peer stands for election. */
     private long threshold = Long.MAX_VALUE;
 
@@ -53,7 +63,7 @@ final class DistanceVector {
     DistanceVector(Self self, PartnerTable table, int landmarks) {
         this.self = self;
         this.table = table;
-        this.landmarks = landmarks;
+        this.landmarks = self.budget == null ? landmarks : (landmarks + 1) / 2;
         // A short epoch alone does not shorten the building time, but a run whose periods are all shortened does.
         long least = Math.min(
                 2 * MAX_BUILD_MICROS,
@@ -68,6 +78,22 @@ final class DistanceVector {
 
     static long height(long[] vector) {
         return vector.length == 0 ? PartnerTable.NO_HEIGHT : vector[0];
+    }
+
+    static boolean isRoot(long[] vector) {
+        return vector.length > 0 && (vector[0] & MAX_DISTANCE) == 0;
+    }
+
+    int landmarks() {
+        return landmarks;
+    }
+
+    /** Returns the vector in use for a peer whose landmarks have the given digest. */
+    PackedVector packedFor(int digest) {
+        if (packed == null) {
+            packed = PackedVectors.pack(frozen, frozenGeneration);
+        }
+        return PackedVectors.addressed(packed, digest);
     }
 
     /** Returns the vector in use, which is never modified. */
@@ -94,10 +120,15 @@ final class DistanceVector {
         }
         int current = (int) (clock / periodMicros) + 1;
         long end = (current - 1) * periodMicros + buildMicros;
-        if (clock < end) {
+        if (clock < end && takesPartIn(current)) {
             start(current);
         }
         nextMicros = clock < end ? end : current * periodMicros;
+    }
+
+    /** The first generation of a run begins before there are links, so the rare ones are counted from the second. */
+    private boolean takesPartIn(int current) {
+        return self.budget == null || current == 1 || current % FRUGAL_PERIODS == 2;
     }
 
     private void start(int current) {
@@ -106,6 +137,7 @@ final class DistanceVector {
         size = 0;
         long salt = SplitMix64.mix(current / LandmarkVectors.PERIOD);
         long own = SplitMix64.mix(salt + self.id + 1) >>> (Long.SIZE - HASH_BITS) << DISTANCE_BITS;
+        own = self.budget == null ? own : PackedVectors.rounded(own);
         // A peer without links has yet to learn the threshold. It would flood a hopeless entry.
         if (own <= threshold && table.size() > 0) {
             building[size++] = own << 1 | 1;
@@ -127,8 +159,17 @@ final class DistanceVector {
     /** Puts a vector into use until the next generation is frozen. */
     void use(long[] vector, int ofGeneration) {
         frozen = vector;
+        packed = null;
         frozenGeneration = ofGeneration;
         threshold = vector.length < landmarks ? Long.MAX_VALUE : (long) (NOMINATION * vector[landmarks - 1]);
+    }
+
+    /** Takes newer distances to the same landmarks. The height stays, because the partners rely on it. */
+    void correct(long[] vector) {
+        if (vector.length > 0 && vector.length == frozen.length && hash(vector[0]) == hash(frozen[0])) {
+            vector[0] = frozen[0];
+            use(vector, frozenGeneration);
+        }
     }
 
     /** Returns whether a decision can start. If a freeze fell into it, it would mix two generations. */
@@ -138,17 +179,16 @@ final class DistanceVector {
         return sinceFreeze < -5 * margin || sinceFreeze >= margin;
     }
 
-    void onDistances(int from, Distances message) {
+    void onDistances(int from, long sent, long[] entries) {
         int row = table.find(from);
         if (!table.has(row, PartnerTable.CARRYING) || table.cost(row) < 0) {
             return;
         }
-        offsetMicros += Math.max(0, message.clockMicros() - clock());
+        offsetMicros += Math.max(0, sent - clock());
         advance();
-        long sent = message.clockMicros();
         if (building.length > 0 && sent >= nextMicros - buildMicros) {
-            table.lowerNextHeight(row, height(message.entries()));
-            merge(message.entries(), Math.max(1, table.cost(row)));
+            table.lowerNextHeight(row, height(entries));
+            merge(entries, Math.max(1, table.cost(row)));
         }
     }
 
@@ -158,6 +198,9 @@ final class DistanceVector {
         int at = 0;
         for (long theirs : entries) {
             long entry = theirs + Math.min(length, MAX_DISTANCE - (theirs & MAX_DISTANCE));
+            if (self.budget != null) {
+                entry = (entry & ~MAX_DISTANCE) | PackedVectors.rounded(entry & MAX_DISTANCE);
+            }
             long first = (entry & ~MAX_DISTANCE) << 1;
             while (at < size && mine[at] < first) {
                 at++;
@@ -170,6 +213,9 @@ final class DistanceVector {
                 System.arraycopy(mine, at, mine, at + 1, size - 1 - at);
             } else if (mine[at] >>> 1 <= entry) {
                 continue;
+            } else if (isMinor(at, entry)) {
+                mine[at] = entry << 1 | (mine[at] & 1);
+                continue;
             }
             mine[at] = entry << 1 | 1;
             changed = true;
@@ -177,6 +223,11 @@ final class DistanceVector {
         if (changed) {
             scheduleFlush();
         }
+    }
+
+    /** Returns whether a distance falls too little to be reported. That to the root is a height, and must be exact. */
+    private boolean isMinor(int at, long entry) {
+        return self.budget != null && at > 0 && (building[at] >>> 1) - entry < MINOR_FALL * (entry & MAX_DISTANCE);
     }
 
     private void scheduleFlush() {
@@ -203,10 +254,17 @@ final class DistanceVector {
             at += (int) (building[i] & 1);
             building[i] &= ~1L;
         }
-        Distances message = new Distances(clock(), changes);
+        Message message = report(changes);
         for (int peer : table.carrying()) {
-            self.environment.send(peer, message);
+            self.send(peer, message);
         }
+    }
+
+    /** The hash of a landmark without a budget does not fit a brief message. */
+    private Message report(long[] entries) {
+        return self.budget != null && Arrays.stream(entries).allMatch(entry -> entry == PackedVectors.rounded(entry))
+                ? new BriefDistances(clock(), entries)
+                : new Distances(clock(), entries);
     }
 
     /** Sends a new partner what has been built so far. */
@@ -215,8 +273,13 @@ final class DistanceVector {
         if (size > 0) {
             long[] entries = new long[size];
             Arrays.setAll(entries, i -> building[i] >>> 1);
-            self.environment.send(peer, new Distances(clock(), entries));
+            self.send(peer, report(entries));
         }
+    }
+
+    /** Returns whether this peer has lost its way down to the root. The lowest peer of a part that is cut off has. */
+    boolean isStranded() {
+        return frozen.length > 0 && !isRoot(frozen) && !descendsWithout(self.id);
     }
 
     /** Returns whether this peer has a link to a lower peer other than {@code excluded}. */

@@ -1,5 +1,8 @@
 package egoist.protocol.partial.internal;
 
+import egoist.protocol.message.ViewMessage.BriefReply;
+import egoist.protocol.message.ViewMessage.BriefSurvey;
+import egoist.protocol.message.ViewMessage.PackedVector;
 import egoist.protocol.message.ViewMessage.Survey;
 import egoist.protocol.message.ViewMessage.SurveyReply;
 import java.util.Arrays;
@@ -10,6 +13,9 @@ final class Inquiry {
     private static final int INITIAL_SLOTS = 64;
     /** Marks a slot whose reply the current round awaits. */
     private static final int AWAITED = 1 << 8;
+
+    /** Marks a request of {@link #askBriefly}, and is copied to its reply. */
+    private static final int BRIEF = 1 << 7;
 
     /** The random peers of this decision. */
     final int[] sample;
@@ -30,6 +36,10 @@ final class Inquiry {
 
     private int size;
     private int awaited;
+    /** The landmarks that replies to brief surveys need not name, and their digest. */
+    private long[] known = Self.NO_ENTRIES;
+
+    private int digest;
 
     Inquiry(Self self, int[] sample, boolean hurried) {
         this.self = self;
@@ -83,8 +93,44 @@ final class Inquiry {
                 send(add(peer), wanted, offered);
             }
         } else if ((wanted & ~states[slot]) != 0 && (replies[slot] != null || (states[slot] & AWAITED) != 0)) {
+            if ((states[slot] & BRIEF) != 0) {
+                states[slot] &= AWAITED;
+            }
             send(slot, wanted, offered);
         }
+    }
+
+    /** Lets later brief surveys say that this peer knows the landmarks of a vector. */
+    void expect(long[] vector) {
+        if (vector != known) {
+            known = vector;
+            digest = PackedVectors.digest(vector);
+        }
+    }
+
+    /** Sends a brief survey for a peer's vector, for some of its partners, or for both. */
+    void askBriefly(int peer, boolean vector, int partners) {
+        int slot = slot(peer) < 0 ? add(peer) : slot(peer);
+        states[slot] = (states[slot] & AWAITED) | BRIEF | (vector ? Survey.VECTOR : 0) | partners * BriefSurvey.PARTNER;
+        send(slot, 0, Self.NO_PEERS);
+    }
+
+    /** Returns a brief reply as a full one. It keeps the vector of an earlier reply if it has none. */
+    SurveyReply expand(int from, BriefReply brief) {
+        SurveyReply earlier = reply(slot(from));
+        PackedVector packed = brief.vector();
+        long[] kept = earlier == null ? Self.NO_ENTRIES : earlier.vector();
+        return new SurveyReply(
+                brief.sentMicros(),
+                brief.wanted(),
+                brief.links(),
+                brief.room(),
+                brief.descends(),
+                brief.partners(),
+                Self.NO_PEERS,
+                Self.NO_PEERS,
+                packed == null ? 0 : packed.generation(),
+                packed == null ? kept : PackedVectors.unpack(packed, known, digest));
     }
 
     /** Repeats the survey of a peer that has not answered. */
@@ -115,7 +161,12 @@ final class Inquiry {
         awaited += (states[slot] & AWAITED) == 0 ? 1 : 0;
         states[slot] |= wanted | AWAITED;
         self.surveysSent++;
-        self.environment.send(peers[slot], new Survey(self.now(), states[slot] & ~AWAITED, offered));
+        int parts = states[slot] & ~AWAITED;
+        // With a budget, every policy gets the shorter reply to a survey that only measures.
+        boolean brief = (parts & BRIEF) != 0 || (parts == 0 && self.budget != null);
+        self.send(
+                peers[slot],
+                brief ? new BriefSurvey(self.now(), parts, digest) : new Survey(self.now(), parts, offered));
     }
 
     /** Stores a reply, and returns whether it completes the round. */
@@ -137,9 +188,18 @@ final class Inquiry {
         return awaited > 0;
     }
 
-    /** Ends a round whose time is over. Replies that arrive later are still stored. */
-    void stopWaiting() {
-        self.surveysLost += awaited;
+    /** Returns the number of peers from which no reply is awaited. */
+    int answered() {
+        return size - awaited;
+    }
+
+    /**
+     * Ends a round. Replies that arrive later are still stored.
+     *
+     * @param overdue whether its time is over, so that the missing replies count as lost
+     */
+    void stopWaiting(boolean overdue) {
+        self.surveysLost += overdue ? awaited : 0;
         awaited = 0;
         for (int slot = 0; slot < size; slot++) {
             states[slot] &= ~AWAITED;

@@ -17,13 +17,10 @@ import org.jspecify.annotations.Nullable;
  * <p>That search expects immediate answers. It is therefore run again after each round of replies, from its last
  * complete stage. A run that meets unknown peers surveys them and stops. The first run that asks nothing new decides.
  */
-final class LandmarkSearch implements Surroundings {
+final class LandmarkSearch implements Surroundings, VectorSearch {
     /** Links that change during a decision change its walks, so the number of rounds needs a bound. */
     private static final int MAX_ROUNDS = 12;
-    /** A vector with this many landmarks shows that vectors are common among the peers. So do a few short ones. */
-    private static final int MANY_LANDMARKS = 8;
 
-    private static final int SEVERAL_VECTORS = 3;
     private static final int FULL = Survey.PARTNERS | Survey.VECTOR;
 
     private final Self self;
@@ -42,13 +39,12 @@ final class LandmarkSearch implements Surroundings {
 
     private int pricedDegree;
     private int rounds;
-    private int vectorsSeen;
     private int drawn;
     /** Whether the rest of this run depends on replies that are awaited, so that its questions may be the wrong ones. */
     private boolean blocked;
 
     /** Starts the decision with a survey of the partners and the random peers. */
-    LandmarkSearch(Self self, PartnerTable table, DistanceVector own, Inquiry inquiry, int landmarks) {
+    LandmarkSearch(Self self, PartnerTable table, DistanceVector own, Inquiry inquiry) {
         this.self = self;
         this.table = table;
         this.own = own;
@@ -63,24 +59,16 @@ final class LandmarkSearch implements Surroundings {
         for (int peer : inquiry.sample) {
             inquiry.ask(peer, FULL);
         }
-        this.vectors = new AlignedVectors(landmarks, ownVector, own.frozenGeneration(), longest);
+        this.vectors = new AlignedVectors(own.landmarks(), ownVector, own.frozenGeneration(), longest);
     }
 
-    void onReply(SurveyReply reply, int cost) {
-        if (reply.vector().length > 0) {
-            vectorsSeen++;
-            vectors.consider(reply, cost);
-        }
+    @Override
+    public AlignedVectors vectors() {
+        return vectors;
     }
 
-    /** Returns whether enough peers send vectors to decide by them. */
-    boolean hasVectors() {
-        return vectors.reference().length >= MANY_LANDMARKS || vectorsSeen >= SEVERAL_VECTORS;
-    }
-
-    /** Continues after a round. Returns the next wiring, or null if another round has been sent. */
-    @Nullable
-    Wiring resume(BoundedSearch search, int degree) {
+    @Override
+    public @Nullable Wiring resume(Workspace workspace, int degree) {
         if (partners != table.carrying() || pricedBy != vectors.reference() || degree != pricedDegree) {
             partners = table.carrying();
             pricedBy = vectors.reference();
@@ -98,7 +86,8 @@ final class LandmarkSearch implements Surroundings {
         }
         drawn = 0;
         blocked = false;
-        BoundedSearch.Change change = search.decide(this, self.id, degree, progress);
+        BoundedSearch.Change change =
+                workspace.search(self.rule(), self.config.degree()).decide(this, self.id, degree, progress);
         if (inquiry.awaitsReplies()) {
             return null;
         }

@@ -112,7 +112,7 @@ final class Linker {
     private void open(int peer, boolean donated, long height) {
         table.set(table.findOrAdd(peer), donated ? OPENING | DONATED : OPENING);
         askedMicros = self.now();
-        self.environment.send(peer, new LinkOpen(donated, height));
+        self.send(peer, new LinkOpen(donated, height));
         if (!timerPending) {
             timerPending = true;
             self.environment.wake(Timer.EXPIRE, self.config.probing().timeoutMicros());
@@ -128,7 +128,7 @@ final class Linker {
             return;
         }
         for (int peer : table.peers(OPENING)) {
-            self.environment.send(peer, new LinkClose(true));
+            self.send(peer, new LinkClose(true));
             lose(table.find(peer));
         }
     }
@@ -138,7 +138,7 @@ final class Linker {
         if (!isOpening()) {
             for (int row = table.size() - 1; row >= 0; row--) {
                 if (table.has(row, REPLACED)) {
-                    self.environment.send(table.peer(row), new LinkClose(true));
+                    self.send(table.peer(row), new LinkClose(true));
                     table.clear(row, OWN | DONATED | REPLACED);
                 }
             }
@@ -175,7 +175,7 @@ final class Linker {
     boolean onLinkOpen(int from, LinkOpen request, long height) {
         boolean known = table.has(table.find(from), INCOMING);
         if (!known && !hasRoom(request.donated())) {
-            self.environment.send(from, new Nack(Nack.Reason.FULL, ""));
+            self.send(from, new Nack(Nack.Reason.FULL, ""));
             return false;
         }
         int row = table.findOrAdd(from);
@@ -184,9 +184,9 @@ final class Linker {
         table.setHeight(row, request.digest());
         // The ping goes first, so that the cost is known when the partner's first distances arrive.
         if (table.cost(row) < 0) {
-            self.environment.send(from, new Ping(self.now()));
+            self.send(from, new Ping(self.now()));
         }
-        self.environment.send(from, new LinkAccept(height));
+        self.send(from, new LinkAccept(height));
         refresh();
         return !known;
     }
@@ -195,7 +195,7 @@ final class Linker {
     boolean onLinkAccept(int from, LinkAccept accept) {
         int row = table.find(from);
         if (!table.has(row, OWN)) {
-            self.environment.send(from, new LinkClose(true));
+            self.send(from, new LinkClose(true));
         }
         if (!table.has(row, OPENING)) {
             return false;
@@ -245,9 +245,9 @@ final class Linker {
     int onKeepAlive(int from, KeepAlive alive) {
         int row = table.find(from);
         if (alive.linked() && !table.has(row, INCOMING)) {
-            self.environment.send(from, new LinkClose(false));
+            self.send(from, new LinkClose(false));
         } else if (!alive.linked() && !table.has(row, OWN)) {
-            self.environment.send(from, new LinkClose(true));
+            self.send(from, new LinkClose(true));
         }
         if (!alive.linked() && table.has(row, INCOMING)) {
             onLinkClose(from, new LinkClose(true));
@@ -269,11 +269,11 @@ final class Linker {
                 continue;
             }
             int misses = table.miss(row);
-            self.environment.send(table.peer(row), table.has(row, OWN) ? linked : accepting);
+            self.send(table.peer(row), table.has(row, OWN) ? linked : accepting);
             if (misses > allowed + 1) {
                 table.set(row, PartnerTable.SILENT);
             } else if (misses > allowed || table.cost(row) < 0) {
-                self.environment.send(table.peer(row), new Ping(self.now()));
+                self.send(table.peer(row), new Ping(self.now()));
             }
         }
         if (table.count(PartnerTable.SILENT) > 0) {
@@ -292,10 +292,10 @@ final class Linker {
     void leave() {
         for (int row = table.size() - 1; row >= 0; row--) {
             if (table.has(row, OWN)) {
-                self.environment.send(table.peer(row), new LinkClose(true));
+                self.send(table.peer(row), new LinkClose(true));
             }
             if (table.has(row, INCOMING)) {
-                self.environment.send(table.peer(row), new LinkClose(false));
+                self.send(table.peer(row), new LinkClose(false));
             }
             table.clear(row, OWN | INCOMING);
         }

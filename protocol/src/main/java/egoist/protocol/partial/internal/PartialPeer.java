@@ -13,6 +13,9 @@ import egoist.protocol.message.Message;
 import egoist.protocol.message.Nack;
 import egoist.protocol.message.Ping;
 import egoist.protocol.message.Pong;
+import egoist.protocol.message.ViewMessage.BriefDistances;
+import egoist.protocol.message.ViewMessage.BriefReply;
+import egoist.protocol.message.ViewMessage.BriefSurvey;
 import egoist.protocol.message.ViewMessage.Distances;
 import egoist.protocol.message.ViewMessage.Shuffle;
 import egoist.protocol.message.ViewMessage.Survey;
@@ -66,7 +69,7 @@ public final class PartialPeer implements OverlayPeer {
      */
     public PartialPeer(
             int id, PeerConfig config, Environment environment, RandomGenerator random, Workspace workspace) {
-        this.self = new Self(id, config, environment, random);
+        this.self = new Self(id, config, environment, random, table);
         WiringPolicy policy = self.policy();
         Discovering discovering = Discovering.in(policy);
         if (discovering == null || PartialViews.refusal(config).isPresent()) {
@@ -101,13 +104,20 @@ public final class PartialPeer implements OverlayPeer {
         if (gone || from == self.id) {
             return;
         }
+        if (self.budget != null) {
+            self.budget.charge(from, message, false, self.now());
+        }
         if (message instanceof Shuffle shuffle) {
             onShuffle(from, shuffle);
         } else if (from < 0) {
             return;
         } else if (message instanceof Distances distances) {
             if (vector != null) {
-                vector.onDistances(from, distances);
+                vector.onDistances(from, distances.clockMicros(), distances.entries());
+            }
+        } else if (message instanceof BriefDistances distances) {
+            if (vector != null) {
+                vector.onDistances(from, distances.clockMicros(), distances.entries());
             }
         } else if (message instanceof KeepAlive alive) {
             int row = linker.onKeepAlive(from, alive);
@@ -115,6 +125,10 @@ public final class PartialPeer implements OverlayPeer {
         } else if (message instanceof Survey survey) {
             answer(from, survey);
         } else if (message instanceof SurveyReply reply) {
+            decisions.onReply(from, reply);
+        } else if (message instanceof BriefSurvey survey) {
+            answer(from, survey);
+        } else if (message instanceof BriefReply reply) {
             decisions.onReply(from, reply);
         } else {
             onLinkMessage(from, message);
@@ -141,7 +155,7 @@ public final class PartialPeer implements OverlayPeer {
         } else if (message instanceof Nack) {
             linker.onNack(from);
         } else if (message instanceof Ping ping) {
-            self.environment.send(from, new Pong(ping.sentMicros(), 0));
+            self.send(from, new Pong(ping.sentMicros(), 0));
         } else if (message instanceof Pong pong) {
             linker.onPong(from, pong);
         }
@@ -182,7 +196,7 @@ public final class PartialPeer implements OverlayPeer {
         if (sent != null) {
             sent.advance();
         }
-        self.environment.send(
+        self.send(
                 from,
                 new SurveyReply(
                         survey.sentMicros(),
@@ -197,6 +211,23 @@ public final class PartialPeer implements OverlayPeer {
                         near,
                         sent == null ? 0 : sent.frozenGeneration(),
                         sent == null ? Self.NO_ENTRIES : sent.frozen()));
+    }
+
+    private void answer(int from, BriefSurvey survey) {
+        int links = table.carrying().length;
+        if (vector != null) {
+            vector.advance();
+        }
+        self.send(
+                from,
+                new BriefReply(
+                        survey.sentMicros(),
+                        survey.wanted(),
+                        links,
+                        linker.hasRoom(false),
+                        vector == null ? links > 1 : vector.descendsWithout(from),
+                        table.draw(survey.wantedPartners(), from, self.random),
+                        vector == null || !survey.wantsVector() ? null : vector.packedFor(survey.digest())));
     }
 
     @Override
@@ -288,6 +319,8 @@ public final class PartialPeer implements OverlayPeer {
         long read = depth == 0 ? self.id + table.size() : depth == 1 ? table.prefetch() : 0;
         if (message instanceof SurveyReply reply) {
             return read + decisions.prefetch(depth) + (depth == 1 ? Prefetch.ends(reply.vector()) : 0);
+        } else if (message instanceof BriefReply) {
+            return read + decisions.prefetch(depth);
         } else if (message instanceof Shuffle shuffle) {
             return read + shuffler.prefetch(depth) + (depth == 1 ? Prefetch.of(shuffle.entries()) : 0);
         } else if (message instanceof KeepAlive) {
@@ -298,7 +331,10 @@ public final class PartialPeer implements OverlayPeer {
             read += linker.prefetch()
                     + (message == null ? roots.prefetch() + shuffler.prefetch(0) + decisions.prefetch(0) : 0);
         }
-        return read + (vector == null ? 0 : vector.prefetch(depth, !(message instanceof Survey)));
+        return read
+                + (vector == null
+                        ? 0
+                        : vector.prefetch(depth, !(message instanceof Survey || message instanceof BriefSurvey)));
     }
 
     public int id() {

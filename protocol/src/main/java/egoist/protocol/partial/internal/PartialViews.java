@@ -1,6 +1,9 @@
 package egoist.protocol.partial.internal;
 
 import egoist.protocol.PeerConfig;
+import egoist.protocol.message.KeepAlive;
+import egoist.protocol.message.MessageCodec;
+import egoist.protocol.message.ViewMessage.Shuffle;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.Discovering;
 import java.util.Optional;
@@ -33,6 +36,15 @@ public final class PartialViews {
             return needsAnnouncements(config.coordinates().decides() ? "source" : "filter");
         }
         return Optional.empty();
+    }
+
+    /** Returns the traffic of a peer's shuffles and keep-alives in kbit/s, below which no budget can be kept. */
+    public static double upkeepKbps(int links, long shuffleMicros, long keepAliveMicros) {
+        // A peer sends one request in a period, and answers one on average.
+        double shuffles = new Shuffle(0, true, new long[Shuffler.EXCHANGED - 1], 0).wireBytes()
+                + new Shuffle(0, true, new long[Shuffler.EXCHANGED], 0).wireBytes();
+        double keepAlives = (double) links * MessageCodec.wireBytes(new KeepAlive(true, 1));
+        return 8_000 * (shuffles / shuffleMicros + (keepAliveMicros == 0 ? 0 : keepAlives / keepAliveMicros));
     }
 
     private static Optional<String> needsAnnouncements(String key) {

@@ -3,6 +3,7 @@ package egoist.protocol.partial.internal;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Wiring;
 import java.util.Arrays;
+import java.util.random.RandomGenerator;
 
 /** The links between a peer and each of its partners, as the rows of one array. Removing a row moves the later ones. */
 final class PartnerTable {
@@ -158,6 +159,26 @@ final class PartnerTable {
         boolean changed = !Arrays.equals(now, carrying);
         carrying = changed ? now : carrying;
         return changed;
+    }
+
+    /** Draws up to {@code count} of the peers of {@link #carrying}, except one. */
+    int[] draw(int count, int excluded, RandomGenerator random) {
+        if (count <= 0) {
+            return Self.NO_PEERS;
+        }
+        int[] peers = new int[carrying.length];
+        int size = 0;
+        for (int peer : carrying) {
+            peers[size] = peer;
+            size += peer == excluded ? 0 : 1;
+        }
+        int[] drawn = new int[Math.min(count, size)];
+        for (int i = 0; i < drawn.length; i++) {
+            int other = random.nextInt(i, size);
+            drawn[i] = peers[other];
+            peers[other] = peers[i];
+        }
+        return drawn;
     }
 
     /** Returns the partners whose rows have any of the flags. */

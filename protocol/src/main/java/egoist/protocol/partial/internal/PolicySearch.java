@@ -46,11 +46,19 @@ final class PolicySearch {
         return needs.links() ? Survey.PARTNERS | Survey.COSTS : 0;
     }
 
-    /** Sends the first round of surveys. */
-    void begin(Inquiry inquiry) {
-        exchanges = 0;
+    /**
+     * Sends the first round of surveys.
+     *
+     * @param full false to survey only the random peers, and not to look for nearer ones
+     */
+    void begin(Inquiry inquiry, boolean full) {
+        exchanges = full ? 0 : MAX_EXCHANGES;
         exchanging = NO_PEER;
         if (!needs.measures()) {
+            return;
+        }
+        if (!full) {
+            Arrays.stream(inquiry.sample).forEach(peer -> inquiry.ask(peer, wanted()));
             return;
         }
         if (needs.foremost() > 0 && nearest.size() > 0) {

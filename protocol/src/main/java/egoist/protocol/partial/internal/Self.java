@@ -3,9 +3,14 @@ package egoist.protocol.partial.internal;
 import egoist.protocol.Environment;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerStatus;
+import egoist.protocol.message.Message;
 import egoist.protocol.metric.LinkSample;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.Budgeted;
+import egoist.protocol.policy.internal.ForwardingPolicy;
+import egoist.protocol.policy.internal.LandmarkRule;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /** What all components of one peer share: its identity, its services and its counters. */
 final class Self {
@@ -20,6 +25,8 @@ final class Self {
     final boolean listed;
 
     final boolean bothWays;
+    /** Null if the peer may send as much as its policy needs. */
+    final @Nullable Budget budget;
 
     long surveysSent;
     long surveysLost;
@@ -30,18 +37,32 @@ final class Self {
     long refusals;
     long joins;
 
-    Self(int id, PeerConfig config, Environment environment, RandomGenerator random) {
+    Self(int id, PeerConfig config, Environment environment, RandomGenerator random, PartnerTable table) {
         this.id = id;
         this.config = config;
         this.environment = environment;
         this.random = random;
         this.listed = config.policy().acceptsLinks(id);
         this.bothWays = config.policy().forPeer(id).linkUse() == WiringPolicy.LinkUse.BOTH_WAYS;
+        double kbps = Budgeted.kbpsOf(policy());
+        this.budget = kbps > 0 ? new Budget(kbps, config, table, environment.nowMicros()) : null;
+    }
+
+    void send(int to, Message message) {
+        if (budget != null) {
+            budget.charge(to, message, true, now());
+        }
+        environment.send(to, message);
     }
 
     /** Returns this peer's own policy. That of the configuration may be a mixture, which needs global ids. */
     WiringPolicy policy() {
         return config.policy().forPeer(id);
+    }
+
+    /** Returns the rule of a peer that follows bounded best response. */
+    LandmarkRule rule() {
+        return (LandmarkRule) ForwardingPolicy.unwrap(policy());
     }
 
     long now() {

@@ -17,7 +17,7 @@ final class Shuffler {
     /** The mean time between two requests of a member to its contact. */
     static final long RENEWAL_MICROS = 300_000_000;
 
-    private static final int EXCHANGED = 8;
+    static final int EXCHANGED = 8;
     private static final int RENEWED = 4;
 
     private final Self self;
@@ -49,7 +49,7 @@ final class Shuffler {
             List<Integer> contacts = joining.contacts();
             asked = contacts.get((int) (self.joins++ % contacts.size()));
             int wanted = sparse ? view.capacity() : RENEWED;
-            self.environment.send(asked, new Shuffle(wanted, self.listed, Self.NO_ENTRIES, 0));
+            self.send(asked, new Shuffle(wanted, self.listed, Self.NO_ENTRIES, 0));
             nextRenewalMicros = self.now() + RENEWAL_MICROS / 2 + self.random.nextLong(RENEWAL_MICROS);
         }
         self.environment.wake(Timer.JOIN, pauseMicros / 2 + self.random.nextLong(pauseMicros / 2 + 1));
@@ -80,14 +80,14 @@ final class Shuffler {
 
     private void shuffleWith(int other, long roots) {
         long[] offered = view.drawEntries(EXCHANGED - 1, self.random);
-        self.environment.send(other, new Shuffle(EXCHANGED, self.listed, offered, roots));
+        self.send(other, new Shuffle(EXCHANGED, self.listed, offered, roots));
     }
 
     void onShuffle(int from, Shuffle shuffle, long roots) {
         boolean request = shuffle.wanted() > 0;
         if (request) {
             long[] offered = view.drawEntries(shuffle.wanted(), self.random);
-            self.environment.send(from, new Shuffle(0, self.listed, offered, roots));
+            self.send(from, new Shuffle(0, self.listed, offered, roots));
         }
         // In a small overlay, a view would run empty if the peers that replied stayed out of it.
         boolean enters = shuffle.listed() && (request || 2 * view.size() < view.capacity());
@@ -104,7 +104,7 @@ final class Shuffler {
 
     void leave() {
         if (self.config.joining().contacts().contains(Bootstrap.ID)) {
-            self.environment.send(Bootstrap.ID, new Leave());
+            self.send(Bootstrap.ID, new Leave());
         }
     }
 

@@ -7,11 +7,13 @@
  * <ol>
  *   <li>{@code MemberSample} and {@code Shuffler}: the view, and the exchanges that keep it random.
  *   <li>{@code PartnerTable} and {@code Linker}: the links, their handshakes and their keep-alives.
+ *   <li>{@code Budget}: the account of a peer that limits its traffic.
  *   <li>{@code Roots}: detects that the overlay has split.
- *   <li>{@code DistanceVector}: the distances to the landmarks, for bounded best response.
+ *   <li>{@code DistanceVector}: the distances to the landmarks, for bounded best response. {@code PackedVectors} shortens them.
  *   <li>{@code NearestPeers}: the nearest peers found so far, for the policies that link to such peers.
  *   <li>{@code Inquiry}: the surveys of one decision and their replies.
- *   <li>{@code LocalProblems} and {@code PolicySearch} run any policy; {@code LandmarkSearch} runs bounded best response.
+ *   <li>{@code LocalProblems} and {@code PolicySearch} run any policy; {@code LandmarkSearch} runs bounded best response,
+ *       and {@code LinkPlan} and {@code FrugalSearch} do so within a budget.
  *   <li>{@code Decisions}: when a decision starts, and how long it waits for replies.
  * </ol>
  *

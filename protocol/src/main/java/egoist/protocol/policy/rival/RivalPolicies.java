@@ -7,6 +7,7 @@ import egoist.protocol.policy.CountedHops;
 import egoist.protocol.policy.LimitedLinks;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.Budgeted;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -64,8 +65,9 @@ public final class RivalPolicies {
                         "close-random",
                         "CougaR: some links to the closest peers, the others to random ones;"
                                 + " links carry traffic in both directions",
-                        LimitedLinks.with(Parameter.number("close", 0.5, 0, 1, "share of the links to the closest")),
-                        p -> LimitedLinks.of(new CloseAndRandom(p.number("close")), p))
+                        Budgeted.with(LimitedLinks.with(
+                                Parameter.number("close", 0.5, 0, 1, "share of the links to the closest"))),
+                        p -> Budgeted.of(LimitedLinks.of(new CloseAndRandom(p.number("close")), p), p))
                 .add(
                         "x-bot",
                         "X-BOT over HyParView: cheaper links replace random ones, one at a time;"
@@ -133,11 +135,12 @@ public final class RivalPolicies {
                         "scramble",
                         "SCRamble: the closest peers, and scored ones of which the worst are replaced;"
                                 + " links carry traffic in both directions",
-                        judging(
+                        Budgeted.with(judging(
                                 Parameter.number("close", 0.34, 0, 1, "share of the links to the closest"),
                                 Parameter.number("random", 0.33, 0, 1, "share of the links of which half are replaced"),
-                                blocks),
-                        p -> judged(new Scramble(p.number("close"), p.number("random"), p.integer("blocks")), p))
+                                blocks)),
+                        p -> Budgeted.of(
+                                judged(new Scramble(p.number("close"), p.number("random"), p.integer("blocks")), p), p))
                 .add(
                         "gossipsub",
                         "a tuned GossipSub 1.1 with scores: keeps the neighbours that deliver first;"

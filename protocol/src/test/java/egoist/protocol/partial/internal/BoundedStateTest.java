@@ -20,7 +20,7 @@ class BoundedStateTest {
     private record Usage(double stateBytes, double sentBytes, int largestMessage) {}
 
     @ParameterizedTest
-    @ValueSource(strings = {"bounded-best-response", "close-random"})
+    @ValueSource(strings = {"bounded-best-response", PartialWorld.LOWEST_BUDGET, "close-random"})
     void fourTimesThePeersCostAPeerAboutTheSame(String policy) {
         Usage small = usage(policy, 100);
         Usage large = usage(policy, 400);

@@ -7,6 +7,7 @@ import egoist.protocol.Effort;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,10 +22,12 @@ class HealingTest {
             "t-man",
             "perigee-subset",
             "x-bot",
-            "k-closest");
+            "k-closest",
+            PartialWorld.LOWEST_BUDGET,
+            "close-random 0.56");
 
     static IntStream seeds() {
-        return IntStream.range(0, Integer.getInteger("egoist.healing.seeds", Effort.cases(8, 400)));
+        return IntStream.range(0, Integer.getInteger("egoist.healing.seeds", Effort.cases(10, 500)));
     }
 
     @ParameterizedTest
@@ -68,8 +71,33 @@ class HealingTest {
         }
     }
 
+    @Test
+    void theLowestBudgetReconnectsNoMoreSlowlyAfterHalfOfThePeersCrash() {
+        int seeds = Effort.cases(1, 40);
+        int without = IntStream.range(0, seeds)
+                .map(seed -> secondsApart("bounded-best-response", seed))
+                .sum();
+        int with = IntStream.range(0, seeds)
+                .map(seed -> secondsApart(PartialWorld.LOWEST_BUDGET, seed))
+                .sum();
+        // Most of the time passes until the keep-alives are missed, which varies by a few seconds in any one crash.
+        assertTrue(with <= without + 3 * Math.sqrt(seeds), with + " s against " + without + " s without a budget");
+    }
+
+    /** Returns the time after which the survivors of a crash are connected. */
+    private static int secondsApart(String policy, int seed) {
+        PartialWorld world =
+                PartialWorld.of(policy, Effort.cases(100, 300), seed).run(240 + 7L * seed);
+        Arrays.stream(world.present()).filter(id -> id % 2 == 0).forEach(world::crash);
+        int seconds = 0;
+        for (; seconds < 900 && world.parts() > 1; seconds++) {
+            world.run(1);
+        }
+        return seconds;
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"bounded-best-response", "bitcoin"})
+    @ValueSource(strings = {"bounded-best-response", PartialWorld.LOWEST_BUDGET, "bitcoin"})
     void healsAPartitionThatOutlastsEveryView(String policy) {
         PartialWorld world = PartialWorld.of(policy, 40, 1).run(60);
         // The roster is on the side of the odd ids, and forgets the others too.
@@ -88,7 +116,7 @@ class HealingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"bounded-best-response", "bitcoin"})
+    @ValueSource(strings = {"bounded-best-response", PartialWorld.LOWEST_BUDGET, "bitcoin"})
     void aConnectedOverlayDonatesNoLinksWhenItsRootsLeave(String policy) {
         PartialWorld world = PartialWorld.of(policy, 40, 2).run(100);
         int[] byHash = IntStream.range(0, 40)

@@ -68,7 +68,8 @@ class PartialPeerTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 5})
     void aTinyOverlayConnectsAndComesToRest(int peers) {
-        for (String policy : new String[] {"bounded-best-response", "k-random", "close-random"}) {
+        for (String policy :
+                new String[] {"bounded-best-response", "bounded-best-response 2", "k-random", "close-random"}) {
             PartialWorld world = PartialWorld.of(policy, peers, 3).run(200);
             assertEquals(1, world.parts(), policy);
             world.bytes.clear();
@@ -77,7 +78,7 @@ class PartialPeerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"bounded-best-response", "t-man", "scramble"})
+    @ValueSource(strings = {"bounded-best-response", "bounded-best-response 5", "t-man", "scramble", "scramble 1"})
     void randomMessagesNeverBreakAPeer(String policy) {
         PartialWorld world = PartialWorld.of(policy, 12, 4).run(100);
         RandomMessages messages = new RandomMessages(4);

@@ -37,6 +37,8 @@ import org.jgrapht.graph.SimpleDirectedWeightedGraph;
 /** Peers with partial views at random points of a plane, on a virtual clock. JGraphT judges the overlay that they build. */
 final class PartialWorld {
     static final long SECOND = 1_000_000;
+    /** Bounded best response with the lowest budget that a scenario may set at k = 4, which leaves nothing for searches. */
+    static final String LOWEST_BUDGET = "bounded-best-response 0.56";
 
     private record Event(long micros, long order, Runnable action) implements Comparable<Event> {
         @Override
@@ -87,8 +89,12 @@ final class PartialWorld {
         return new PartialWorld(peers, seed, id -> config).joinAll();
     }
 
+    /** Returns a policy by its name, which may be followed by a space and a budget in kbit/s. */
     static WiringPolicy policy(String name) {
-        return WiringPolicies.registry().get(name).create(Map.of());
+        String[] words = name.split(" ", -1);
+        return WiringPolicies.registry()
+                .get(words[0])
+                .create(words.length == 1 ? Map.of() : Map.of("budget-kbps", words[1]));
     }
 
     static PeerConfig config(WiringPolicy policy, int k) {

@@ -32,13 +32,19 @@ public record BoundedBestResponse(int landmarks, int probes, int limit, double e
     public static final int BY_DEGREE = -1;
 
     public static final List<Parameter> PARAMETERS = List.of(
-            Parameter.integer("landmarks", 64, 1, 1_024, "number of peers to which every peer knows its distance"),
+            Parameter.integer(
+                    "landmarks",
+                    64,
+                    1,
+                    1_024,
+                    "number of peers to which every peer knows its distance; half as many with a budget"),
             Parameter.integer(
                     "probes",
                     40,
                     1,
                     10_000,
-                    "greatest number of peers probed for a decision; repeated draws and partners are skipped"),
+                    "greatest number of peers probed for a decision; repeated draws and partners are skipped;"
+                            + " up to 1.5 times as many with a budget"),
             Parameter.integer(
                     "most-links",
                     BY_DEGREE,
