@@ -23,6 +23,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -39,6 +41,8 @@ public final class ScriptProgram {
      * that path is faster than resolving the interpreter's command again.
      */
     public static final String EXECUTABLE = "executable";
+
+    private static final String WARNINGS = "warnings";
 
     /** Version of the program protocol between Egoist and a script. */
     static final int VERSION = 1;
@@ -194,6 +198,12 @@ public final class ScriptProgram {
                 ? WiringPolicy.LinkUse.BOTH_WAYS
                 : WiringPolicy.LinkUse.ONE_WAY;
         String about = hello.path("about").asString("");
+        Map<String, String> facts = new TreeMap<>(Map.of("language", by));
+        if (isPython()) {
+            facts.put(EXECUTABLE, hello.path("executable").asString(python));
+        }
+        hello.path(WARNINGS)
+                .forEach(warning -> facts.merge(WARNINGS, file + " " + warning.asString(""), (a, b) -> a + "\n" + b));
         return new Program(
                 new Registry.Entry<>(
                         entry,
@@ -204,13 +214,12 @@ public final class ScriptProgram {
                                 : new ScriptPolicy(pool, json(parameters, given), ring, use, ticks)),
                 files,
                 identity,
-                isPython()
-                        ? Map.of(
-                                "language",
-                                by,
-                                EXECUTABLE,
-                                hello.path("executable").asString(python))
-                        : Map.of("language", by));
+                facts);
+    }
+
+    /** Returns the warnings in the facts of programs, such as those about misspelt variables. */
+    public static Stream<String> warnings(Stream<Map<String, String>> facts) {
+        return facts.flatMap(each -> each.getOrDefault(WARNINGS, "").lines()).distinct();
     }
 
     private String hash() {

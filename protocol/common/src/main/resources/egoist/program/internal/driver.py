@@ -5,7 +5,9 @@ Each line of standard input is a request in JSON, and each line of standard outp
 
 from __future__ import annotations
 
+import ast
 import base64
+import difflib
 import hashlib
 import inspect
 import io
@@ -345,6 +347,20 @@ def described(name: str, parameter: inspect.Parameter, about: str) -> dict[str, 
     return {**entry, "kind": kind}
 
 
+def misspelt(module: types.ModuleType, role: str) -> list[str]:
+    """Warns of each top-level name that the script never uses, and that resembles a variable which Egoist would read."""
+    valid = ["ring", "both_ways"] if role == "choose" else ["needs_overlay", "mesh_degree", "forwards_chunks", "wait_micros", "piece_settings"]
+    with open(path, "rb") as file:
+        used = {node.id for node in ast.walk(ast.parse(file.read())) if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Load)}
+    unset = [name for name in valid if not hasattr(module, name)]
+    return [
+        f"sets '{name}', which Egoist does not read; did you mean '{near}'?"
+        for name, value in vars(module).items()
+        if name not in {*used, *valid, role} and not name.startswith("_") and not isinstance(value, (type, types.ModuleType))
+        for near in difflib.get_close_matches(name.lower(), unset, n=1, cutoff=0.6)
+    ]
+
+
 def describe(module: types.ModuleType, role: str) -> dict[str, Any]:
     """Describes the script and its parameters, in answer to the first request."""
     text = inspect.getdoc(getattr(module, role)) or module.__doc__ or ""
@@ -378,6 +394,7 @@ def describe(module: types.ModuleType, role: str) -> dict[str, Any]:
         "egoist": WIRE,
         "about": text.strip().split("\n")[0].rstrip("."),
         **traits,
+        "warnings": misspelt(module, role),
         "by": "python " + sys.version.split()[0],
         "executable": sys.executable,
         "beside": dict(sorted(beside.items())),
