@@ -1,6 +1,7 @@
 package egoist.sim.check;
 
 import egoist.protocol.annotation.Internal;
+import egoist.sim.check.internal.Doubts;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Question;
 import egoist.sim.sweep.Point;
@@ -224,6 +225,11 @@ public final class Assertion {
      * @param mode that of the findings whose setting has no axis of modes; empty if unknown
      */
     public Outcome check(List<Finding> findings, String mode) {
+        return check(findings, mode, Doubts.NONE);
+    }
+
+    /** Checks the assertion, which must also hold whatever the doubtful means have left out. */
+    public Outcome check(List<Finding> findings, String mode, Doubts doubts) {
         Function<Finding, String> modeOf =
                 finding -> finding.setting.point.values().getOrDefault("mode", mode);
         List<String> modes = findings.stream().map(modeOf).distinct().toList();
@@ -256,6 +262,14 @@ public final class Assertion {
                     if (!holds(leftValue, rightValue)) {
                         failures.add("at " + setting.getKey() + scope + ": " + digits(leftValue) + " against "
                                 + digits(rightValue));
+                    } else {
+                        scope.doubts(doubts).forEach((doubted, doubt) -> {
+                            ToDoubleFunction<Reference> worst =
+                                    term -> term.equals(doubted) ? doubt.worst() : scope.applyAsDouble(term);
+                            if (!holds(left.value(worst), right.value(worst))) {
+                                reasons.add(doubt.reason());
+                            }
+                        });
                     }
                 } catch (IllegalArgumentException e) {
                     reasons.add(String.valueOf(e.getMessage()));

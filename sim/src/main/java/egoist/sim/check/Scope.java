@@ -2,7 +2,9 @@ package egoist.sim.check;
 
 import egoist.config.Nearest;
 import egoist.sim.check.Assertion.Finding;
+import egoist.sim.check.internal.Doubts;
 import egoist.sim.result.internal.GroupColumns;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,6 +56,18 @@ record Scope(Map<Reference, List<Finding>> findings, List<String> policies, List
                 .filter(finding ->
                         finding.policy().equals(policy) && finding.group().equals(group))
                 .findFirst();
+    }
+
+    /** Returns the terms whose values may be too good. */
+    Map<Reference, Doubts.Doubt> doubts(Doubts source) {
+        Map<Reference, Doubts.Term> terms = new LinkedHashMap<>();
+        findings.keySet()
+                .forEach(term ->
+                        find(term).ifPresent(finding -> terms.put(term, new Doubts.Term(term.figure(), finding))));
+        Map<Reference, Doubts.Doubt> doubts = new LinkedHashMap<>();
+        terms.forEach((reference, term) ->
+                source.about(term, terms.values()).ifPresent(doubt -> doubts.put(reference, doubt)));
+        return doubts;
     }
 
     /** @throws IllegalArgumentException if the term has no value */

@@ -38,8 +38,9 @@ final class CellArguments {
             names = "--until-ci",
             paramLabel = "SHARE",
             converter = ShareConverter.class,
-            description = "add seeds until the 95 %% confidence interval of every mean cost is within plus or minus"
-                    + " this share, like 2%%; uses at least 5 seeds")
+            description =
+                    "add seeds until the 95 %% confidence interval of every mean that the scenario compares is within plus or minus"
+                            + " this share, like 2%%; uses at least 5 seeds")
     private @Nullable Double untilCi;
 
     @Option(

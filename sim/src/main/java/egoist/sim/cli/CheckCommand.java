@@ -4,6 +4,7 @@ import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.config.InvalidProgramException;
 import egoist.config.Program;
+import egoist.program.internal.ScriptProgram;
 import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.program.OwnPrograms;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -58,6 +60,7 @@ final class CheckCommand implements Callable<Integer> {
         try {
             Program program = OwnPrograms.all().open(file, rule ? ForwardingRule.class : WiringPolicy.class);
             out.println(file.getFileName() + ": " + program.entry().description());
+            ScriptProgram.warnings(Stream.of(program.facts())).forEach(line -> out.println("warning: " + line));
             if (rule) {
                 double rate = RuleTrial.run((ForwardingRule) program.entry().create(Map.of()));
                 out.println(

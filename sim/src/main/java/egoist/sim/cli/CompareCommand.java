@@ -3,21 +3,19 @@ package egoist.sim.cli;
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.sim.report.ResultTable;
-import egoist.sim.report.compare.Comparison;
 import egoist.sim.report.compare.ComparisonTable;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.AnswerTable;
+import egoist.sim.report.compare.internal.Beside;
 import egoist.sim.report.results.InvalidResultsException;
-import egoist.sim.report.results.MeasuredFigure;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.internal.FolderModes;
 import egoist.sim.result.ResultColumn;
-import egoist.sim.result.internal.GroupColumns;
 import egoist.sim.result.internal.Question;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +30,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "compare",
         description =
-                "Compares run B with run A, or the policies or the values of another axis of one run. Without options, it answers"
-                        + " the question of the run's scenario. Uses t-tests paired by seed with Holm's correction.",
+                "Compares run B with run A, or the policies or the values of another axis of one run. What the options leave open"
+                        + " comes from the question of the run's scenario. Uses t-tests paired by seed with Holm's correction.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
@@ -66,7 +64,11 @@ final class CompareCommand implements Callable<Integer> {
     @Mixin
     private QuestionArguments asked = new QuestionArguments();
 
-    private ResultColumn quantity = ResultColumn.COST;
+    @Option(
+            names = "--ranking",
+            description =
+                    "print a row for each compared value, with its mean and verdict, instead of a row for each difference")
+    private boolean ranking;
 
     @Option(
             names = "--level",
@@ -107,180 +109,110 @@ final class CompareCommand implements Callable<Integer> {
             throw new UserError("--tolerance must be 0 or more, not " + tolerance);
         }
         try {
-            if (isQuestion()) {
-                return answer();
-            }
-            quantity = asked.measure != null
-                    ? MeasuredFigure.named(asked.measure, asked.moreIsBetter)
-                    : Objects.requireNonNullElse(asked.figure, ResultColumn.COST);
-            resolveGroupFigure();
-            Comparison comparison = compared();
-            if (comparison.rows().isEmpty()) {
-                throw new UserError(
-                        "the runs have no policy, k, n, metric and seed in common with a value of " + quantity);
-            }
-            spec.commandLine().getOut().print(ComparisonTable.of(comparison, names(), output.format()));
-            spec.commandLine().getOut().flush();
-            printNotes();
-            boolean failed = failOn == Outcome.WORSE ? comparison.regressed() : comparison.outdone();
-            return failed ? SimExitCodes.FAILED : ExitCodes.OK;
+            return compare(ResultFolder.open(before));
         } catch (InvalidResultsException e) {
             throw new UserError(String.valueOf(e.getMessage()), e);
         }
     }
 
-    /** Returns whether to print a ranking. Two runs, and a bare policy, mode or group, get the table of differences. */
-    private boolean isQuestion() {
-        boolean selects = asked.among != null || asked.where != null;
-        if (after != null) {
-            if (selects) {
-                throw new UserError("--among and --where compare within one run; give one folder");
-            }
-            return false;
+    private int compare(ResultFolder first) {
+        boolean differences = asksForDifferences(first);
+        ResultFolder second = after == null ? null : ResultFolder.open(after);
+        Answer answer = second == null
+                ? asked.answer(first, question -> Answer.of(first, question, level, tolerance), differences)
+                : asked.answer(
+                        Answer.storedQuestion(first).isPresent()
+                                        || Answer.storedQuestion(second).isEmpty()
+                                ? first
+                                : second,
+                        question -> Answer.between(first, second, question, level, tolerance),
+                        true);
+        if (differences
+                && answer.settings().stream()
+                        .allMatch(setting -> setting.entries().size() < 2)) {
+            throw new UserError(
+                    "the runs have no policy, k, n, metric and seed in common with a value of " + answer.outcome());
         }
-        ResultFolder run = ResultFolder.open(before);
-        String against = asked.against;
-        if (against == null) {
-            return asked.given() || Answer.storedQuestion(run).isPresent();
-        }
-        return selects
-                || !(QuestionArguments.axesWith(run, against).contains(Question.POLICY)
-                        || againstMode()
-                        || againstGroup());
-    }
-
-    private int answer() {
-        Answer answer = asked.answer(ResultFolder.open(before), level, tolerance);
-        spec.commandLine()
-                .getOut()
-                .print(
-                        switch (output.format()) {
-                            case TABLE, MARKDOWN ->
-                                new AnswerTable(answer).print(output.format() == ResultTable.Format.MARKDOWN, true);
-                            case CSV, JSON -> ComparisonTable.of(answer.changes(), output.format());
-                        });
-        spec.commandLine().getOut().flush();
+        print(answer, differences);
         // Without a reference, the tests are against the best, so a worse row is no failure.
-        if (asked.against == null && !spec.commandLine().getParseResult().hasMatchedOption("--fail-on")) {
+        if (second == null
+                && asked.against == null
+                && !spec.commandLine().getParseResult().hasMatchedOption("--fail-on")) {
             return ExitCodes.OK;
         }
-        if (answer.changes().rows().isEmpty() || answer.question().against().isEmpty()) {
-            throw new UserError("nothing was tested: --against must name one of several values that have "
-                    + answer.outcome() + " in every seed");
+        if (!answer.question().against().isEmpty()
+                && (failOn == Outcome.WORSE ? answer.hasWorse() : answer.hasBetter())) {
+            return SimExitCodes.FAILED;
         }
-        return (failOn == Outcome.WORSE ? answer.hasWorse() : answer.hasBetter()) ? SimExitCodes.FAILED : ExitCodes.OK;
+        if (answer.question().against().isEmpty() || answer.entries().allMatch(entry -> entry.change() == null)) {
+            throw new UserError(
+                    "nothing was tested: that needs a reference (--against, or run A) and another value that both have "
+                            + answer.outcome() + " in every seed");
+        }
+        return ExitCodes.OK;
     }
 
-    /** Makes {@code quantity} a column of {@code groups.csv} if a group is compared, and rejects one otherwise. */
-    private void resolveGroupFigure() {
-        if (asked.group != null) {
-            quantity = GroupColumns.called(quantity.name())
-                    .orElseThrow(() -> new UserError(
-                            "a group has no figure " + quantity.name() + "; there are " + GroupColumns.names()));
-        } else if (asked.measure == null && !ResultColumn.ALL.contains(quantity)) {
-            throw new UserError("only a group has the figure " + quantity.name() + "; add --group, or see --measure");
+    /** Two runs, and a bare policy, mode or group, get the table of differences. Anything else gets a ranking. */
+    private boolean asksForDifferences(ResultFolder run) {
+        String against = asked.against;
+        boolean hasQuestion = asked.among != null
+                || asked.where != null
+                || Answer.storedQuestion(run).isPresent();
+        if (after != null ? against != null || asked.among != null : !asked.given() && !hasQuestion && !ranking) {
+            throw new UserError("give two folders, or one folder and --against POLICY or --among AXIS");
         }
+        if (against == null || asked.among != null || asked.where != null) {
+            return after != null;
+        }
+        List<String> axes = QuestionArguments.axesWith(run, against);
+        if (axes.equals(List.of(Question.GROUP)) && run.groups().contains(against)) {
+            if (asked.group == null && !hasQuestion) {
+                throw new UserError("'" + against + "' is a group; add --group to name the group to compare with it");
+            }
+            return asked.group != null;
+        }
+        return axes.contains(Question.POLICY) || FolderModes.swept(run).contains(against);
     }
 
-    /**
-     * Prints a note if the compared quantity includes something that its name does not show, such as the penalty that
-     * a cost includes for pairs of peers without a path.
-     */
-    private void printNotes() {
+    private void print(Answer answer, boolean differences) {
+        ResultTable.Format format = output.format();
+        boolean forPeople = format == ResultTable.Format.TABLE || format == ResultTable.Format.MARKDOWN;
+        AnswerTable table = new AnswerTable(answer);
+        PrintWriter out = spec.commandLine().getOut();
+        if (forPeople && (ranking || !differences)) {
+            out.print(table.print(format == ResultTable.Format.MARKDOWN, true));
+        } else if (ranking && format == ResultTable.Format.CSV) {
+            out.print(table.data().csv());
+        } else {
+            out.print(ComparisonTable.of(answer, names(answer.question()), format, !differences));
+        }
+        out.flush();
         PrintWriter err = spec.commandLine().getErr();
-        if (after != null) {
-            Comparison.notes(new ResultFolder(before), new ResultFolder(after))
-                    .forEach(note -> err.println("note: " + note));
+        err.print(forPeople ? "" : table.notes(false));
+        if (differences
+                && answer.entries()
+                        .anyMatch(entry -> !entry.treatment().widerIsBetter()
+                                && entry.candidate().mean(Beside.NO_PATH) > 0)) {
+            err.println(
+                    "note: the cost includes a penalty for pairs without a path; --figure path-cost and --figure unreachable-share compare the two parts separately");
         }
-        if (quantity.equals(ResultColumn.COST) && (hasPenalty(before) || (after != null && hasPenalty(after)))) {
-            err.println("note: the cost includes a penalty for pairs without a path; --figure path-cost and --figure"
-                    + " unreachable-share compare the two parts separately");
-        }
-        if (asked.measure == null && asked.figure == null) {
-            Answer.storedQuestion(new ResultFolder(before))
-                    .filter(question -> !question.by().equals(quantity.name()))
-                    .ifPresent(question -> err.println(
-                            "note: this compares the cost; without options, the command compares " + question.by()));
-        }
-        if (after == null
-                && asked.group == null
-                && asked.measure != null
-                && asked.measure.matches(".*(messages|propagation)-.*-ms.*")) {
-            err.println("note: this table ignores what was not delivered; add --among "
-                    + (againstMode() ? "mode" : "policy") + " to take it into account");
-        }
-        if (quantity.equals(ResultColumn.BITS)) {
-            err.println("note: every policy runs inside Egoist's protocol, so its traffic includes link state and pings"
-                    + " that other systems do not send");
+        if (differences && answer.question().by().equals(ResultColumn.BITS.name())) {
+            err.println(
+                    "note: every policy runs inside Egoist's protocol, so its traffic includes link state and pings that other systems do not send");
         }
         err.flush();
     }
 
-    private static boolean hasPenalty(Path folder) {
-        return ResultFolder.open(folder).runs().stream()
-                .filter(run -> !run.treatment().widerIsBetter())
-                .anyMatch(run -> run.value(ResultColumn.PENALTY_SHARE) > 0 || run.value(ResultColumn.UNREACHABLE) > 0);
-    }
-
-    private ComparisonTable.Names names() {
+    private ComparisonTable.Names names(Question question) {
         if (after == null) {
             return new ComparisonTable.Names(
-                    String.valueOf(asked.against), againstGroup() ? String.valueOf(asked.group) : "other");
+                    question.against(), question.among().equals(Question.GROUP) ? question.group() : "other");
         }
         ComparisonTable.Names names = ComparisonTable.Names.of(before, after);
         return new ComparisonTable.Names(
                 names.a(),
                 names.b(),
                 Stream.of(before, after).map(ResultFolder::new).anyMatch(FolderModes::isRecording));
-    }
-
-    /** Returns whether {@code --against} names a mode of the run. A policy of the same name takes precedence. */
-    private boolean againstMode() {
-        ResultFolder run = ResultFolder.open(before);
-        return FolderModes.swept(run).contains(String.valueOf(asked.against))
-                && run.runs().stream().noneMatch(row -> row.treatment().policy().equals(asked.against));
-    }
-
-    /** Returns whether {@code --against} names a group. A policy of the same name takes precedence. */
-    private boolean againstGroup() {
-        ResultFolder run = ResultFolder.open(before);
-        return run.groups().contains(String.valueOf(asked.against))
-                && run.runs().stream().noneMatch(row -> row.treatment().policy().equals(asked.against));
-    }
-
-    private Comparison compared() {
-        ResultFolder first = open(before);
-        Path second = after;
-        String policy = asked.against;
-        if (policy != null && second == null) {
-            if (againstGroup()) {
-                if (asked.group == null) {
-                    throw new UserError(
-                            "'" + policy + "' is a group; add --group to name the group to compare with it");
-                }
-                return Comparison.ofGroups(first.ofGroup(policy), first, quantity, level, tolerance);
-            }
-            if (againstMode()) {
-                return Comparison.ofModes(first, policy, quantity, level, tolerance);
-            }
-            try {
-                return Comparison.within(first, policy, quantity, level, tolerance);
-            } catch (IllegalArgumentException e) {
-                throw new UserError(String.valueOf(e.getMessage()), e);
-            }
-        }
-        if (second == null || policy != null) {
-            throw new UserError("give two folders, or one folder and --against POLICY");
-        }
-        return Comparison.of(first, open(second), quantity, level, tolerance);
-    }
-
-    private ResultFolder open(Path folder) {
-        ResultFolder run = ResultFolder.open(folder);
-        if (asked.group != null) {
-            return run.ofGroup(asked.group);
-        }
-        return asked.measure == null ? run : MeasuredFigure.open(run, quantity);
     }
 
     /** The outcome of a comparison that makes the command exit with a failure. */

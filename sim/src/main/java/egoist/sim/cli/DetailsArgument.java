@@ -1,11 +1,14 @@
 package egoist.sim.cli;
 
 import egoist.sim.report.ResultTable;
+import egoist.sim.report.Summary;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.AnswerTable;
 import egoist.sim.report.results.ResultFolder;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -16,23 +19,37 @@ final class DetailsArgument {
             description = "after the answer to the scenario's question ('compare'), print all other tables and notes")
     private boolean details;
 
-    /** Prints the answer, if the run has one and the format is for people. Returns whether the other tables should follow. */
-    boolean printAnswer(Path directory, ResultTable.Format format, PrintWriter out, RunMessages messages) {
+    /**
+     * Prints the answer to the question of a run, and the summary of its costs if that should follow.
+     *
+     * @return whether the other tables should follow too
+     */
+    boolean print(
+            Path directory,
+            List<Summary.Row> rows,
+            List<String> policyNotes,
+            ResultTable.Format format,
+            PrintWriter out,
+            RunMessages messages) {
+        Optional<AnswerTable> answer = Answer.stored(
+                        new ResultFolder(directory), note -> messages.always("note: " + note + "\n"))
+                .map(AnswerTable::new);
         boolean markdown = format == ResultTable.Format.MARKDOWN;
-        if (!markdown && format != ResultTable.Format.TABLE) {
-            return true;
+        if (answer.isPresent() && (markdown || format == ResultTable.Format.TABLE)) {
+            out.print(answer.get().print(markdown, details || markdown) + (details ? "\n" : ""));
+            out.flush();
+            if (!details) {
+                messages.info(
+                        "--details prints all rows, the path costs, the other measures and the notes on the policies");
+                return false;
+            }
+        } else {
+            answer.ifPresent(table -> messages.always(table.notes(false)));
         }
-        ResultFolder folder = new ResultFolder(directory);
-        Optional<Answer> answer = Answer.stored(folder, note -> messages.info("note: " + note));
-        if (answer.isEmpty()) {
-            return true;
-        }
-        out.print(new AnswerTable(answer.get()).print(markdown, details || markdown) + (details ? "\n" : ""));
-        out.flush();
-        if (!details) {
-            messages.info(
-                    "--details prints all rows, the path costs, the other measures and the notes on the policies");
-        }
-        return details;
+        out.print(
+                format == ResultTable.Format.JSON
+                        ? ResultTable.json(rows, answer.map(AnswerTable::json).orElse(Map.of()))
+                        : ResultTable.of(rows, format, policyNotes));
+        return true;
     }
 }

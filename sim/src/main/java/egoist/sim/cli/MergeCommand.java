@@ -9,7 +9,6 @@ import egoist.sim.experiment.ExperimentRunner;
 import egoist.sim.experiment.Grid;
 import egoist.sim.program.KeptProgram;
 import egoist.sim.program.OwnPrograms;
-import egoist.sim.report.ResultTable;
 import egoist.sim.report.Summary;
 import egoist.sim.report.internal.ModeTables;
 import egoist.sim.report.results.InvalidResultsException;
@@ -237,8 +236,13 @@ final class MergeCommand implements Callable<Integer> {
             List<Summary.Row> rows = folder.summary(reference);
             folder.finish(reference, rows, 0, false);
             RunMessages messages = new RunMessages(err, quiet);
-            if (details.printAnswer(out, output.format(), spec.commandLine().getOut(), messages)) {
-                spec.commandLine().getOut().print(ResultTable.of(rows, output.format(), whole.policyNotes(sweep)));
+            if (details.print(
+                    out,
+                    rows,
+                    whole.policyNotes(sweep),
+                    output.format(),
+                    spec.commandLine().getOut(),
+                    messages)) {
                 spec.commandLine().getOut().print(ModeTables.of(folder.modes(), output.format()));
             }
             spec.commandLine().getOut().flush();

@@ -11,7 +11,7 @@ import egoist.sim.report.results.ResultFolder;
 import egoist.sim.run.RunFolder;
 import egoist.sim.sweep.Condition;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 /** {@code egoist sim plot}: writes the figures of a run as image files. */
 @Command(
         name = "plot",
-        description = "Writes the figures of a run as image files, one of each kind, and its summary as a LaTeX table."
+        description = "Writes the figures of a run as image files, one of each kind, and its answer as a LaTeX table."
                 + " With --all, --at, --map, --panels or --epoch, writes every figure: those of each point"
                 + " of a sweep, heat maps over two varied settings, and the links of each policy.",
         mixinStandardHelpOptions = true,
@@ -123,9 +123,12 @@ final class PlotCommand implements Callable<Integer> {
             for (Path file : PlotFiles.write(folder, target, format, choice(condition), answer)) {
                 spec.commandLine().getOut().println(file);
             }
-            Path table = target.resolve("summary.tex");
-            Files.writeString(table, LatexTable.of(folder), StandardCharsets.UTF_8);
-            spec.commandLine().getOut().println(table);
+            PrintWriter listed = spec.commandLine().getOut();
+            listed.println(Files.writeString(
+                    target.resolve("summary.tex"), answer.map(LatexTable::of).orElseGet(() -> LatexTable.of(folder))));
+            if (answer.isPresent()) {
+                listed.println(Files.writeString(target.resolve("path-costs.tex"), LatexTable.of(folder)));
+            }
             return ExitCodes.OK;
         } catch (IllegalArgumentException e) {
             throw new UserError("plot: " + e.getMessage(), e);

@@ -9,14 +9,18 @@ import egoist.sim.report.results.ResultRows;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.GroupColumns;
 import egoist.sim.result.internal.Question;
+import egoist.sim.sweep.Condition;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +65,7 @@ final class QuestionArguments {
     @Option(
             names = "--group",
             paramLabel = "GROUP",
-            description = "compare only the peers of this group, by a figure of groups.csv")
+            description = "compare only the peers of this group; an empty name stands for all peers")
     @Nullable
     String group;
 
@@ -82,27 +86,41 @@ final class QuestionArguments {
     /** Answers the options' question, or else that of the run, if it has one. */
     Optional<Answer> answer(ResultFolder folder, PrintWriter err) {
         return given()
-                ? Optional.of(answer(folder, Ranking.LEVEL, 0))
+                ? Optional.of(answer(folder, asked -> Answer.of(folder, asked, Ranking.LEVEL, 0), false))
                 : Answer.stored(folder, note -> {
                     err.println("note: " + note);
                     err.flush();
                 });
     }
 
-    /** Answers the question of the run, as the options change it. */
-    Answer answer(ResultFolder folder, double level, double tolerance) {
+    /**
+     * Answers the question of a run, as the options change it. If the results cannot satisfy a part that no option names, it is
+     * left out with a note.
+     *
+     * @param orByCost whether that also holds for the scenario's measure
+     */
+    Answer answer(ResultFolder folder, Function<Question, Answer> ask, boolean orByCost) {
+        Map<String, Boolean> optional = new HashMap<>(Map.of(
+                "by",
+                orByCost && measure == null && figure == null,
+                "against",
+                against == null,
+                "where",
+                where == null,
+                Question.GROUP,
+                group == null));
+        optional.values().removeIf(may -> !may);
+        List<String> notes = new ArrayList<>();
         try {
-            return Answer.of(folder, question(folder), level, tolerance);
+            return Answer.asFarAsPossible(ask, question(folder, notes), optional.keySet())
+                    .noting(notes);
         } catch (Question.InvalidException e) {
             throw new UserError("in " + folder.directory() + ", " + e.getMessage(), e);
         }
     }
 
-    private Question question(ResultFolder folder) {
-        Question stored = Answer.stored(folder, note -> {})
-                .map(Answer::question)
-                .or(() -> Answer.storedQuestion(folder))
-                .orElse(Question.DEFAULT);
+    private Question question(ResultFolder folder, List<String> notes) {
+        Question stored = Answer.storedQuestion(folder).orElse(Question.DEFAULT);
         String by = measure != null ? measure : figure != null ? figure.name() : stored.by();
         String axis = Objects.requireNonNullElse(among, stored.among());
         String value = against;
@@ -119,14 +137,18 @@ final class QuestionArguments {
         if (among != null && !among.equals(axis)) {
             throw new UserError("--among " + among + " and --against " + against + " name different axes");
         }
-        Question kept = axis.equals(stored.among()) ? stored : Question.DEFAULT;
+        boolean sameAxis = axis.equals(stored.among());
+        String condition = Objects.requireNonNullElse(where, stored.where());
+        if (where == null && !sameAxis && Condition.parse(condition).names().contains(axis)) {
+            notes.add("'compare.where' is ignored, because it selects by " + axis + ", which is now compared");
+            condition = "";
+        }
         return new Question(
                 by,
                 axis,
-                Objects.requireNonNullElse(value, kept.against()),
-                Objects.requireNonNullElse(
-                        group, GroupColumns.called(by).isEmpty() || axis.equals(Question.GROUP) ? "" : stored.group()),
-                Objects.requireNonNullElse(where, kept.where()),
+                Objects.requireNonNullElse(value, sameAxis ? stored.against() : ""),
+                Objects.requireNonNullElse(group, axis.equals(Question.GROUP) ? "" : stored.group()),
+                condition,
                 moreIsBetter || (by.equals(stored.by()) && stored.moreIsBetter()));
     }
 

@@ -2,9 +2,12 @@ package egoist.sim.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.program.internal.ScriptProgram;
 import egoist.protocol.parameter.Durations;
+import egoist.sim.check.internal.Doubts;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
+import egoist.sim.program.KeptProgram;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.report.Findings;
 import egoist.sim.report.MeasureSummary;
@@ -12,6 +15,7 @@ import egoist.sim.report.MeasureTable;
 import egoist.sim.report.ResultTable;
 import egoist.sim.report.Summary;
 import egoist.sim.report.compare.internal.AnswerText;
+import egoist.sim.report.compare.internal.AssertionDoubts;
 import egoist.sim.report.internal.GroupTable;
 import egoist.sim.report.internal.ModeTables;
 import egoist.sim.report.results.ResultFolder;
@@ -163,6 +167,10 @@ final class RunCommand implements Callable<Integer> {
             return ExitCodes.USAGE;
         }
         own.notes().forEach(line -> spec.commandLine().getErr().println("note: " + line));
+        if (dryRun || sweep.question().isEmpty()) {
+            ScriptProgram.warnings(own.opened().stream().map(KeptProgram::facts))
+                    .forEach(line -> spec.commandLine().getErr().println("warning: " + line));
+        }
         Path directory = out == null
                 ? FolderNames.defaultFolder(Path.of("results"), sweep.base().name())
                 : out;
@@ -277,9 +285,8 @@ final class RunCommand implements Callable<Integer> {
             List<MeasureSummary.Row> measures = folder.measures(run.reference());
 
             ModeSummary modes = folder.modes();
-            if (details.printAnswer(job.directory, output.format(), out, messages)) {
-                List<String> notes = job.asked.policyNotes(job.sweep);
-                out.print(ResultTable.of(rows, output.format(), notes));
+            List<String> notes = job.asked.policyNotes(job.sweep);
+            if (details.print(job.directory, rows, notes, output.format(), out, messages)) {
                 if (output.format() == ResultTable.Format.TABLE) {
                     out.print(GroupTable.of(GroupSummary.shown(new ResultFolder(job.directory))));
                     out.print(MeasureTable.of(measures));
@@ -291,7 +298,10 @@ final class RunCommand implements Callable<Integer> {
                 AnswerText.hint(new ResultFolder(job.directory)).ifPresent(hint -> messages.info("note: " + hint));
             }
             messages.close(job.sweep, folder, run, watch.seconds(), failFast, interrupted);
-            boolean holds = messages.check(Findings.check(job.sweep.base(), rows, groups, measures, modes));
+            // A part lacks seeds by design.
+            Doubts doubts =
+                    job.asked.shard() == null ? new AssertionDoubts(new ResultFolder(job.directory)) : Doubts.NONE;
+            boolean holds = messages.check(Findings.check(job.sweep.base(), rows, groups, measures, modes, doubts));
             int outcome = interrupted ? ExitCodes.INTERRUPTED : outcome(folder, run.complete(), messages);
             return outcome == ExitCodes.OK && !holds ? SimExitCodes.FAILED : outcome;
         } finally {

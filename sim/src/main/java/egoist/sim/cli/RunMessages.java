@@ -49,6 +49,12 @@ final class RunMessages {
         }
     }
 
+    /** Prints lines even with {@code --quiet}. */
+    void always(String lines) {
+        err.print(lines);
+        err.flush();
+    }
+
     /**
      * Prints the opening lines of a run.
      *

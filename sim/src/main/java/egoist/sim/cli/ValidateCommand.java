@@ -2,11 +2,14 @@ package egoist.sim.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.program.internal.ScriptProgram;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.MemoryEstimate;
 import egoist.sim.experiment.TimeEstimate;
+import egoist.sim.program.KeptProgram;
 import egoist.sim.program.OwnPrograms;
+import egoist.sim.result.internal.Limit;
 import egoist.sim.run.DryRun;
 import egoist.sim.run.Engine;
 import egoist.sim.scenario.ScenarioCodes;
@@ -14,6 +17,7 @@ import egoist.sim.scenario.Sweep;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -70,6 +74,12 @@ final class ValidateCommand implements Callable<Integer> {
         RunMessages.data(read).forEach(line -> spec.commandLine().getOut().println(line));
         RunMessages.notes(read).forEach(line -> spec.commandLine().getOut().println(line));
         own.notes().forEach(line -> spec.commandLine().getOut().println("note: " + line));
+        Stream.concat(
+                        read.limits().stream()
+                                .filter(limit -> !limit.points().isEmpty())
+                                .map(Limit::note),
+                        ScriptProgram.warnings(own.opened().stream().map(KeptProgram::facts)))
+                .forEach(line -> spec.commandLine().getOut().println("warning: " + line));
         return ExitCodes.OK;
     }
 }

@@ -4,9 +4,10 @@ import egoist.protocol.annotation.Internal;
 import egoist.sim.check.Assertion;
 import egoist.sim.check.Assertion.Finding;
 import egoist.sim.check.Assertion.Setting;
+import egoist.sim.check.internal.Doubts;
+import egoist.sim.report.compare.internal.ComparedAxis;
 import egoist.sim.report.compare.internal.Verdict;
 import egoist.sim.report.results.Treatment;
-import egoist.sim.report.results.internal.FolderModes;
 import egoist.sim.report.results.internal.GroupSummary;
 import egoist.sim.report.results.internal.ModeSummary;
 import egoist.sim.scenario.Mode;
@@ -48,14 +49,26 @@ public final class Findings {
             List<GroupSummary> groups,
             List<MeasureSummary.Row> measures,
             ModeSummary modes) {
+        return check(scenario, rows, groups, measures, modes, Doubts.NONE);
+    }
+
+    /** Returns the outcome of each assertion, given what the means have left out. */
+    public static List<Assertion.Outcome> check(
+            Scenario scenario,
+            List<Summary.Row> rows,
+            List<GroupSummary> groups,
+            List<MeasureSummary.Row> measures,
+            ModeSummary modes,
+            Doubts doubts) {
         Map<Treatment, Map<String, Double>> ratios = new HashMap<>();
         modes.rows()
                 .forEach(row -> ratios.computeIfAbsent(
-                                FolderModes.in(Mode.LIVE.toString(), row.treatment()), live -> new HashMap<>())
+                                new ComparedAxis(Mode.KEY).with(Mode.LIVE.toString(), row.treatment()),
+                                live -> new HashMap<>())
                         .put(Assertion.liveRatio(row.figure()), row.ratio().mean()));
         List<Finding> findings = findings(rows, groups, measures, ratios);
         return scenario.assertions().stream()
-                .map(assertion -> assertion.check(findings, scenario.mode().toString()))
+                .map(assertion -> assertion.check(findings, scenario.mode().toString(), doubts))
                 .toList();
     }
 
@@ -64,9 +77,8 @@ public final class Findings {
             List<GroupSummary> groups,
             List<MeasureSummary.Row> measures,
             Map<Treatment, Map<String, Double>> ratios) {
-        Map<Treatment, List<MeasureSummary.Row>> measured = measures.stream()
-                .collect(Collectors.groupingBy(
-                        row -> new Treatment(row.policy(), row.degree(), row.peers(), row.metric(), row.point())));
+        Map<Treatment, List<MeasureSummary.Row>> measured =
+                measures.stream().collect(Collectors.groupingBy(MeasureSummary::treatment));
         return Stream.concat(
                         rows.stream()
                                 .map(row -> of(

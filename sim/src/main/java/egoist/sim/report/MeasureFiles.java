@@ -1,9 +1,7 @@
 package egoist.sim.report;
 
-import de.siegmar.fastcsv.writer.CsvWriter;
-import egoist.sim.data.SpreadsheetText;
 import egoist.sim.experiment.Replication;
-import java.util.ArrayList;
+import egoist.sim.report.internal.Table;
 import java.util.List;
 
 /**
@@ -20,31 +18,16 @@ final class MeasureFiles {
                 .toList();
     }
 
-    /**
-     * Writes {@code measures-summary.csv}, with its header.
-     *
-     * @param axes names of the swept settings, which become the last columns
-     */
-    static void writeSummary(CsvWriter out, List<String> axes, List<MeasureSummary.Row> rows) {
-        List<String> header = new ArrayList<>(List.of(
-                "policy", "k", "n", "metric", "measure", "at", "seeds", "mean", "ci95", "ratio_to_br", "ratio_ci95"));
-        header.addAll(axes);
-        out.writeRecord(SpreadsheetText.of(header));
-        for (MeasureSummary.Row row : rows) {
-            List<String> fields = new ArrayList<>(List.of(
-                    row.policy(),
-                    Integer.toString(row.degree()),
-                    Integer.toString(row.peers()),
-                    row.metric(),
-                    row.measure(),
-                    row.at(),
-                    Integer.toString(row.value().count()),
-                    Numbers.text(row.value().mean()),
-                    Numbers.text(row.value().halfWidth()),
-                    Numbers.text(row.ratio().mean()),
-                    Numbers.text(row.ratio().halfWidth())));
-            axes.forEach(axis -> fields.add(row.point().values().getOrDefault(axis, "")));
-            out.writeRecord(SpreadsheetText.of(fields));
-        }
+    /** Returns {@code measures-summary.csv}, whose last columns are the given axes. */
+    static String summary(List<String> axes, List<MeasureSummary.Row> rows) {
+        Table<MeasureSummary.Row> table = new Table<>(rows);
+        table.addTreatment(MeasureSummary::treatment);
+        table.add("measure", MeasureSummary.Row::measure);
+        table.add("at", MeasureSummary.Row::at);
+        table.add("seeds", row -> row.value().count());
+        table.addInterval("mean", "ci95", MeasureSummary.Row::value);
+        table.addInterval("ratio_to_br", "ratio_ci95", MeasureSummary.Row::ratio);
+        table.addAxes(axes, MeasureSummary.Row::point);
+        return table.csv();
     }
 }

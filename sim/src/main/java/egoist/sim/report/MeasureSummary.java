@@ -4,6 +4,8 @@ import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Replication;
 import egoist.sim.measure.Measured;
+import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.SeedValues;
 import egoist.sim.sweep.Point;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,7 +27,7 @@ public final class MeasureSummary {
      * The summary of one measure for one policy and setting.
      *
      * @param value mean over the seeds in which the measure has a value
-     * @param ratio ratio to the reference policy; {@link Interval#NONE} if there is no reference or its value is 0
+     * @param ratio ratio to the reference policy; {@link Interval#NONE} if there is no reference or its value is 0 for any seed
      * @param point the values of the swept settings
      * @param seeds number of seeds that were run, with or without a value
      * @hidden
@@ -57,48 +59,42 @@ public final class MeasureSummary {
         }
     }
 
-    private record Setting(Point point, String metric, int peers, int degree) {}
+    private record Key(Treatment treatment, String measure, String at) {}
 
-    private record Key(Setting setting, String policy, String measure, String at) {}
+    static Treatment treatment(Row row) {
+        return new Treatment(row.policy, row.degree, row.peers, row.metric, row.point);
+    }
 
     /** Summarizes the replications. Rows are in order of first appearance. */
     public static List<Row> of(Collection<Replication> replications, String reference) {
         Map<Key, Map<Integer, Double>> values = new LinkedHashMap<>();
         for (Replication replication : replications) {
             Cell cell = replication.cell();
-            Setting setting = new Setting(cell.point(), cell.metric(), cell.peers(), cell.degree());
+            Treatment treatment = Summary.treatment(cell, cell.label());
             for (Measured measured : replication.measures()) {
-                Key key = new Key(setting, cell.label(), measured.name(), measured.at());
+                Key key = new Key(treatment, measured.name(), measured.at());
                 values.computeIfAbsent(key, ignored -> new LinkedHashMap<>()).put(cell.seed(), measured.value());
             }
         }
         List<Row> rows = new ArrayList<>();
         values.forEach((key, bySeed) -> {
-            Key base = new Key(key.setting, reference, key.measure, key.at);
-            rows.add(row(key, bySeed, values.getOrDefault(base, Map.of())));
+            Treatment of = key.treatment;
+            Key base = new Key(
+                    new Treatment(reference, of.degree(), of.peers(), of.metric(), of.point()), key.measure, key.at);
+            SeedValues own = new SeedValues(bySeed);
+            Interval ratio = own.ratioTo(new SeedValues(values.getOrDefault(base, Map.of())));
+            rows.add(new Row(
+                    of.policy(),
+                    of.degree(),
+                    of.peers(),
+                    of.metric(),
+                    key.measure,
+                    key.at,
+                    own.mean(),
+                    ratio,
+                    of.point(),
+                    bySeed.size()));
         });
         return rows;
-    }
-
-    private static Row row(Key key, Map<Integer, Double> bySeed, Map<Integer, Double> base) {
-        double[] applied = bySeed.values().stream()
-                .filter(value -> !value.isNaN())
-                .mapToDouble(Double::doubleValue)
-                .toArray();
-        double[] ratios = bySeed.entrySet().stream()
-                .mapToDouble(entry -> entry.getValue() / base.getOrDefault(entry.getKey(), Double.NaN))
-                .filter(Double::isFinite)
-                .toArray();
-        return new Row(
-                key.policy,
-                key.setting.degree,
-                key.setting.peers,
-                key.setting.metric,
-                key.measure,
-                key.at,
-                Interval.of(applied),
-                Interval.of(ratios),
-                key.setting.point,
-                bySeed.size());
     }
 }

@@ -1,12 +1,11 @@
 package egoist.sim.report;
 
-import com.github.freva.asciitable.AsciiTable;
-import com.github.freva.asciitable.Column;
-import com.github.freva.asciitable.HorizontalAlign;
 import egoist.protocol.annotation.Internal;
+import egoist.sim.report.internal.Table;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Formats the measurements other than costs as a terminal table. Measures with many values, such as distributions,
@@ -16,7 +15,7 @@ import java.util.Map;
  */
 @Internal
 public final class MeasureTable {
-    private static final int COLUMNS = 8;
+
     private static final int DIGITS = 4;
     private static final int MAX_DECIMALS = 6;
 
@@ -29,21 +28,17 @@ public final class MeasureTable {
                 .toList();
         Map<String, Double> greatest = new HashMap<>();
         shown.forEach(row -> greatest.merge(row.measure(), Math.abs(row.value().mean()), Math::max));
-        String[][] data = shown.stream()
-                .map(row -> cells(row, decimals(greatest.getOrDefault(row.measure(), 0.0))))
-                .toArray(String[][]::new);
-        if (data.length == 0) {
-            return "";
-        }
-        String[] headers = {"measure", "n", "k", "policy", "mean", "+-95 %", "ratio to BR", "+-95 %"};
-        Column[] columns = new Column[COLUMNS];
-        for (int i = 0; i < COLUMNS; i++) {
-            columns[i] = new Column()
-                    .header(headers[i])
-                    .headerAlign(HorizontalAlign.CENTER)
-                    .dataAlign(i == 0 || i == 3 ? HorizontalAlign.LEFT : HorizontalAlign.RIGHT);
-        }
-        return AsciiTable.getTable(AsciiTable.BASIC_ASCII_NO_DATA_SEPARATORS, columns, data) + "\n";
+        Function<MeasureSummary.Row, Integer> decimals = row -> decimals(greatest.getOrDefault(row.measure(), 0.0));
+        Table<MeasureSummary.Row> table = new Table<>(shown);
+        table.addLeft("measure", MeasureSummary.Row::measure);
+        table.add("n", MeasureSummary.Row::peers);
+        table.add("k", MeasureSummary.Row::degree);
+        table.addLeft("policy", MeasureTable::policy);
+        table.add("mean", row -> Numbers.fixed(row.value().mean(), decimals.apply(row)));
+        table.add("+-95 %", row -> Numbers.fixed(row.value().halfWidth(), decimals.apply(row)));
+        table.add("ratio to BR", row -> Numbers.fixed(row.ratio().mean(), 3));
+        table.add("+-95 %", row -> Numbers.fixed(row.ratio().halfWidth(), 3));
+        return shown.isEmpty() ? "" : table.terminal();
     }
 
     /** Returns the number of decimals that gives the largest mean of a measure four significant digits. */
@@ -52,20 +47,11 @@ public final class MeasureTable {
         return Math.max(0, Math.min(MAX_DECIMALS, DIGITS - 1 - before));
     }
 
-    private static String[] cells(MeasureSummary.Row row, int decimals) {
-        return new String[] {
-            row.measure(),
-            Integer.toString(row.peers()),
-            Integer.toString(row.degree()),
-            row.policy()
-                    + (row.point().values().isEmpty() ? "" : " (" + row.point() + ")")
-                    + (row.value().count() < row.seeds()
-                            ? " (" + row.value().count() + " of " + row.seeds() + " seeds)"
-                            : ""),
-            Numbers.fixed(row.value().mean(), decimals),
-            Numbers.fixed(row.value().halfWidth(), decimals),
-            Numbers.fixed(row.ratio().mean(), 3),
-            Numbers.fixed(row.ratio().halfWidth(), 3)
-        };
+    private static String policy(MeasureSummary.Row row) {
+        return row.policy()
+                + (row.point().values().isEmpty() ? "" : " (" + row.point() + ")")
+                + (row.value().count() < row.seeds()
+                        ? " (" + row.value().count() + " of " + row.seeds() + " seeds)"
+                        : "");
     }
 }

@@ -6,8 +6,10 @@ import egoist.protocol.annotation.Internal;
 import egoist.sim.data.SpreadsheetText;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Replication;
+import egoist.sim.report.compare.internal.Verdict;
 import egoist.sim.report.internal.GroupFiles;
 import egoist.sim.report.internal.PackedRows;
+import egoist.sim.report.internal.Table;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.sweep.Point;
 import java.io.IOException;
@@ -20,7 +22,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToDoubleFunction;
+import java.util.function.Function;
 
 /**
  * Writes the CSV files of a run. Each has a header, RFC 4180 quoting and LF line endings. Rows follow the order of the
@@ -53,9 +55,6 @@ import java.util.function.ToDoubleFunction;
 public final class ResultFiles implements AutoCloseable {
     /** Number of peers of the largest full mesh whose links are written to {@code wirings.csv}. */
     static final int MESH_PEERS = 100;
-
-    private static final List<String> SUMMARY_COLUMNS = List.of("policy", "k", "n", "metric", "seeds");
-    private static final List<String> COST_COLUMNS = List.of("cost_mean", "cost_ci95", "ratio_to_br", "ratio_ci95");
 
     private static final List<String> PEER_COLUMNS =
             List.of("peer", "row", "n", "place", "longitude", "latitude", "popularity");
@@ -281,41 +280,36 @@ public final class ResultFiles implements AutoCloseable {
 
     /** Writes {@code summary.csv}. */
     public void writeSummary(List<Summary.Row> rows) throws IOException {
-        try (CsvWriter summary = open("summary.csv")) {
-            writeSummary(summary, axes, rows);
-        }
+        Files.writeString(directory.resolve("summary.csv"), summary(axes, rows));
     }
 
     /** Writes {@code measures-summary.csv}. */
     public void writeMeasures(List<MeasureSummary.Row> rows) throws IOException {
-        try (CsvWriter summary = open("measures-summary.csv")) {
-            MeasureFiles.writeSummary(summary, axes, rows);
-        }
+        Files.writeString(directory.resolve("measures-summary.csv"), MeasureFiles.summary(axes, rows));
     }
 
-    /** Writes the summary as CSV, header first. */
-    static void writeSummary(CsvWriter out, List<String> axes, List<Summary.Row> rows) {
-        Map<String, ToDoubleFunction<Summary.Row>> figures = summaryFigures(Summary.columns(rows));
-        List<String> header = joined(SUMMARY_COLUMNS, COST_COLUMNS, List.copyOf(figures.keySet()));
-        int lastReleased = header.indexOf(ResultColumn.BITS.intervalColumn());
-        int firstAxis = lastReleased < 0 ? header.size() : lastReleased + 1;
-        header.addAll(firstAxis, axes);
-        record(out, header);
-        for (Summary.Row row : rows) {
-            List<String> fields = new ArrayList<>(List.of(
-                    row.policy(),
-                    Integer.toString(row.degree()),
-                    Integer.toString(row.peers()),
-                    row.metric(),
-                    Integer.toString(row.cost().count()),
-                    Numbers.text(row.cost().mean()),
-                    Numbers.text(row.cost().halfWidth()),
-                    Numbers.text(row.ratio().mean()),
-                    Numbers.text(row.ratio().halfWidth())));
-            figures.values().forEach(figure -> fields.add(Numbers.text(figure.applyAsDouble(row))));
-            fields.addAll(firstAxis, values(axes, row.point()));
-            record(out, fields);
+    /** Returns the summary as CSV. The axes follow the columns of the first release. */
+    static String summary(List<String> axes, List<Summary.Row> rows) {
+        Table<Summary.Row> table = new Table<>(rows);
+        table.addTreatment(Verdict::treatment);
+        addCosts(table);
+        Map<String, Function<Summary.Row, Double>> figures = summaryFigures(Summary.columns(rows));
+        figures.forEach((name, figure) -> {
+            table.add(name, figure);
+            if (name.equals(ResultColumn.BITS.intervalColumn())) {
+                table.addAxes(axes, Summary.Row::point);
+            }
+        });
+        if (!figures.containsKey(ResultColumn.BITS.intervalColumn())) {
+            table.addAxes(axes, Summary.Row::point);
         }
+        return table.csv();
+    }
+
+    static void addCosts(Table<Summary.Row> table) {
+        table.add("seeds", row -> row.cost().count());
+        table.addInterval("cost_mean", "cost_ci95", Summary.Row::cost);
+        table.addInterval("ratio_to_br", "ratio_ci95", Summary.Row::ratio);
     }
 
     /**
@@ -323,9 +317,9 @@ public final class ResultFiles implements AutoCloseable {
      * come first and then all confidence intervals. Each newer quantity follows as a mean and an interval, so that no
      * released column moves.
      */
-    private static Map<String, ToDoubleFunction<Summary.Row>> summaryFigures(List<ResultColumn> figures) {
+    private static Map<String, Function<Summary.Row, Double>> summaryFigures(List<ResultColumn> figures) {
         int grouped = figures.indexOf(ResultColumn.UNCONVERGED) + 1;
-        Map<String, ToDoubleFunction<Summary.Row>> columns = new LinkedHashMap<>();
+        Map<String, Function<Summary.Row, Double>> columns = new LinkedHashMap<>();
         figures.subList(0, grouped).forEach(figure -> columns.put(figure.summaryColumn(), row -> row.value(figure)));
         for (ResultColumn figure : figures) {
             columns.putIfAbsent(figure.summaryColumn(), row -> row.value(figure));

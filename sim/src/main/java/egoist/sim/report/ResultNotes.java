@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Writes notes on what the summary's means hide: penalties for missing paths, unequal numbers of links, and games that
@@ -52,19 +51,6 @@ final class ResultNotes {
         }
         groups(rows.stream().filter(ResultNotes::isPenalised).toList(), Summary.Row::metric)
                 .forEach((metric, penalised) -> notes.add(penalty(metric, penalised)));
-        if (rows.stream().noneMatch(ResultNotes::isDisconnected)) {
-            return;
-        }
-        List<Verdict> byCost = Verdict.of(rows, ResultColumn.COST);
-        List<Verdict> byPaths = Verdict.of(rows, ResultColumn.PATH_COST);
-        String others = IntStream.range(0, rows.size())
-                .filter(i -> byPaths.get(i) == Verdict.BEST && byCost.get(i) != Verdict.BEST)
-                .mapToObj(i -> rows.get(i).policy() + " ("
-                        + Verdict.treatment(rows.get(i)).setting() + ")")
-                .collect(Collectors.joining("; "));
-        if (!others.isEmpty()) {
-            notes.add("Significantly best by paths only: " + others + ".");
-        }
     }
 
     private static String penalty(String metric, List<Summary.Row> rows) {

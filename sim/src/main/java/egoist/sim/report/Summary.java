@@ -3,15 +3,17 @@ package egoist.sim.report;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Replication;
+import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.SeedValues;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.ResultColumn.OverSeeds;
 import egoist.sim.sweep.Point;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Summarizes a run with one row per policy and setting: means over the seeds with confidence intervals, and the ratio
@@ -212,10 +214,8 @@ public final class Summary {
                 .toList();
     }
 
-    private record Key(Point point, String metric, int peers, int degree, String policy) {
-        static Key of(Cell cell, String policy) {
-            return new Key(cell.point(), cell.metric(), cell.peers(), cell.degree(), policy);
-        }
+    static Treatment treatment(Cell cell, String policy) {
+        return new Treatment(policy, cell.degree(), cell.peers(), cell.metric(), cell.point());
     }
 
     /**
@@ -226,34 +226,18 @@ public final class Summary {
      */
     @Internal
     public static List<Row> of(Collection<Replication> replications, String reference) {
-        Map<Key, List<Replication>> groups = new LinkedHashMap<>();
-        Map<Key, Map<Integer, Double>> referenceCosts = new LinkedHashMap<>();
-        for (Replication replication : replications) {
-            Cell cell = replication.cell();
-            groups.computeIfAbsent(Key.of(cell, cell.label()), key -> new ArrayList<>())
-                    .add(replication);
-            if (cell.label().equals(reference)) {
-                referenceCosts
-                        .computeIfAbsent(Key.of(cell, ""), key -> new LinkedHashMap<>())
-                        .put(cell.seed(), replication.value(ResultColumn.COST));
-            }
-        }
-        List<Row> rows = new ArrayList<>();
-        for (List<Replication> group : groups.values()) {
-            Map<Integer, Double> base =
-                    referenceCosts.getOrDefault(Key.of(group.get(0).cell(), ""), Map.of());
-            rows.add(row(group, base));
-        }
-        return rows;
+        Map<Treatment, List<Replication>> groups = replications.stream()
+                .collect(Collectors.groupingBy(
+                        run -> treatment(run.cell(), run.cell().label()), LinkedHashMap::new, Collectors.toList()));
+        return groups.values().stream()
+                .map(group ->
+                        row(group, groups.getOrDefault(treatment(group.get(0).cell(), reference), List.of())))
+                .toList();
     }
 
-    private static Row row(List<Replication> group, Map<Integer, Double> base) {
+    private static Row row(List<Replication> group, List<Replication> reference) {
         Cell cell = group.get(0).cell();
-        double[] ratios = group.stream()
-                .filter(replication -> base.containsKey(replication.cell().seed()))
-                .mapToDouble(replication -> replication.value(ResultColumn.COST)
-                        / base.getOrDefault(replication.cell().seed(), Double.NaN))
-                .toArray();
+        SeedValues costs = values(group, ResultColumn.COST);
         Map<ResultColumn, Interval> figures = new LinkedHashMap<>();
         beside(group.get(0).figures().keySet()).forEach(column -> figures.put(column, summed(column, group)));
         Map<Integer, Map<ResultColumn, Double>> runs = new LinkedHashMap<>();
@@ -263,25 +247,22 @@ public final class Summary {
                 cell.degree(),
                 cell.peers(),
                 cell.metric(),
-                Interval.of(values(group, ResultColumn.COST)),
-                Interval.of(ratios),
+                costs.mean(),
+                costs.ratioTo(values(reference, ResultColumn.COST)),
                 figures,
                 cell.point(),
                 runs);
     }
 
     private static Interval summed(ResultColumn column, List<Replication> group) {
-        double[] values = values(group, column);
-        if (column.overSeeds() == OverSeeds.ZEROS && !Double.isNaN(values[0])) {
-            long zeros = Arrays.stream(values).filter(value -> value == 0).count();
-            return new Interval(values.length, zeros, Double.NaN);
-        }
-        return Interval.of(values);
+        SeedValues values = values(group, column);
+        return column.overSeeds() == OverSeeds.ZEROS && values.isComplete()
+                ? new Interval(
+                        group.size(), Collections.frequency(values.bySeed().values(), 0.0), Double.NaN)
+                : values.mean();
     }
 
-    private static double[] values(List<Replication> group, ResultColumn column) {
-        return group.stream()
-                .mapToDouble(replication -> replication.value(column))
-                .toArray();
+    private static SeedValues values(List<Replication> group, ResultColumn column) {
+        return SeedValues.of(group, run -> run.cell().seed(), run -> run.value(column));
     }
 }

@@ -2,14 +2,19 @@ package egoist.sim.run;
 
 import egoist.cli.UserError;
 import egoist.cli.Version;
+import egoist.program.internal.ScriptProgram;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.data.FileSummary;
 import egoist.sim.data.Understood;
+import egoist.sim.experiment.Cell;
 import egoist.sim.program.KeptProgram;
 import egoist.sim.report.internal.PolicyNotes;
 import egoist.sim.report.results.ResultFolder;
+import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.FolderModes;
 import egoist.sim.report.results.internal.ManifestPaths;
+import egoist.sim.report.results.internal.ObservationTable;
+import egoist.sim.result.internal.Limit;
 import egoist.sim.result.internal.Question;
 import egoist.sim.scenario.Mode;
 import egoist.sim.scenario.Scenario;
@@ -51,6 +56,8 @@ public final class Manifest {
     private final Set<String> notes = new LinkedHashSet<>();
     private final Map<String, String> digests = new LinkedHashMap<>();
     private List<Map<String, Object>> programs = List.of();
+    private final Set<Limit> limits = new LinkedHashSet<>();
+    private final Set<Treatment> failed = new LinkedHashSet<>();
     private String engine = "";
     private boolean recorded;
     private String version = Version.text();
@@ -62,6 +69,7 @@ public final class Manifest {
         this.sweep = sweep;
         this.keys = keys;
         this.paths = new ManifestPaths(directory);
+        limits.addAll(sweep.limits());
         keys.data().forEach((file, digest) -> digests.put(paths.record(Path.of(file)), digest));
     }
 
@@ -70,9 +78,20 @@ public final class Manifest {
         notes.addAll(sentences);
     }
 
+    /** Adds a note that every answer shows. */
+    void limit(String sentence) {
+        limits.add(new Limit(sentence));
+    }
+
+    /** Records a failed cell, so that its treatment has a row in every answer even if it has no result at all. */
+    void failed(Cell cell) {
+        failed.add(new Treatment(cell.label(), cell.degree(), cell.peers(), cell.metric(), cell.point()));
+    }
+
     /** Copies the user's programs into the result folder and records them. */
     void programs(List<KeptProgram> opened) throws IOException {
         programs = ProgramCopies.keep(directory, opened);
+        ScriptProgram.warnings(opened.stream().map(KeptProgram::facts)).forEach(this::limit);
     }
 
     /** Records where the run is executed, for example on local threads or on a cluster. */
@@ -149,6 +168,8 @@ public final class Manifest {
         document.put("wall_seconds", Math.round(seconds * 100) / 100.0);
         document.put("data", data(sweep));
         document.put("notes", notes);
+        document.put(Limit.FIELD, limits);
+        document.put(ObservationTable.FAILED, failed);
         document.put("policy_notes", recorded ? List.of() : spec.policyNotes(sweep));
         if (sweep.scenarios().values().stream().anyMatch(PolicyNotes::weighted)) {
             document.put("weighted_peers", true);

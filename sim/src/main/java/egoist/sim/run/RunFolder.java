@@ -213,8 +213,9 @@ public final class RunFolder implements AutoCloseable {
         manifest.ranBy(other);
     }
 
-    /** Adds a sentence to the {@link #notes} for readers of the results. */
+    /** Adds a sentence to the {@link #notes} and to every answer. */
     void note(String sentence) {
+        manifest.limit(sentence);
         manifest.note(List.of(sentence));
     }
 
@@ -320,6 +321,8 @@ public final class RunFolder implements AutoCloseable {
         files.writeMeasures(measures);
         manifest.note(MeasureNotes.of(measures));
         manifest.note(LiveNotes.of(finished));
+        manifest.notes().stream().filter(LiveNotes::isWarning).forEach(manifest::limit);
+        failures.forEach(failure -> manifest.failed(failure.cell()));
         files.close();
         if (grouped) {
             GroupFiles.writeSummary(directory, axes, groups());

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param directory the base of relative paths in overrides
  * @param only a condition that selects the cells to run; empty for all
  * @param shard the part of the cells to run; null for all
- * @param untilCi the target half width of the 95 % confidence interval of every mean cost, as a share of the mean; 0
+ * @param untilCi the target half width of the 95 % confidence interval of every compared mean, as a share of the mean; 0
  *     to run the scenario's number of seeds
  * @param mostSeeds the maximum number of seeds for {@code untilCi}
  * @hidden

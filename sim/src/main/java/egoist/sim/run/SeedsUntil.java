@@ -3,15 +3,17 @@ package egoist.sim.run;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Grid;
 import egoist.sim.report.Interval;
-import egoist.sim.report.Summary;
+import egoist.sim.report.compare.internal.Answer;
+import egoist.sim.report.results.Treatment;
 import egoist.sim.scenario.Scenario;
+import egoist.sim.sweep.Point;
 import java.util.HashMap;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Decides, for {@code --until-ci}, how many seeds a setting needs until the confidence intervals of all its policies'
- * mean costs are narrow enough. All policies of a setting get the same seeds (0, 1, 2, ...), so ratios stay paired.
+ * Decides, for {@code --until-ci}, how many seeds a setting needs until the confidence intervals of the answer are
+ * narrow enough. All values that are compared with each other get the same seeds (0, 1, 2, ...), so they stay paired.
  * The number depends only on results, never on time.
  *
  * @param target the half width of the 95 % interval as a share of the mean
@@ -30,15 +32,30 @@ public record SeedsUntil(double target, int most) {
      * Returns how many seeds each setting should have after the next round of runs. The result equals {@code seeds} if
      * the confidence intervals of all settings are already narrow enough.
      */
-    Map<Grid.Setting, Integer> next(Grid grid, List<Summary.Row> rows, Map<Grid.Setting, Integer> seeds) {
+    Map<Grid.Setting, Integer> next(Grid grid, Answer answer, Map<Grid.Setting, Integer> seeds) {
         Map<Grid.Setting, Integer> next = new HashMap<>(seeds);
-        for (Summary.Row row : rows) {
-            Grid.Setting setting = new Grid.Setting(row.point(), row.peers(), row.metric(), row.degree());
-            int now = seeds.getOrDefault(setting, scenarioSeeds(grid, setting));
-            next.merge(setting, Math.max(now, wanted(row.cost(), now)), Math::max);
+        for (Answer.Setting compared : answer.settings()) {
+            int needed = 0;
+            for (Answer.Entry entry : compared.entries()) {
+                Grid.Setting setting = setting(grid, entry.treatment());
+                int now = seeds.getOrDefault(setting, scenarioSeeds(grid, setting));
+                // More seeds cannot complete a value that lacks some.
+                needed = Math.max(needed, entry.mean().count() == 0 ? now : Math.max(now, wanted(entry.mean(), now)));
+            }
+            for (Answer.Entry entry : compared.entries()) {
+                next.merge(setting(grid, entry.treatment()), needed, Math::max);
+            }
         }
         next.entrySet().removeIf(entry -> entry.getValue() == scenarioSeeds(grid, entry.getKey()));
         return next;
+    }
+
+    /** Leaves out the axes that only an answer has, such as that of the applications. */
+    private static Grid.Setting setting(Grid grid, Treatment treatment) {
+        Map<String, String> point = new LinkedHashMap<>(treatment.point().values());
+        point.keySet()
+                .retainAll(grid.scenarios().keySet().iterator().next().values().keySet());
+        return new Grid.Setting(new Point(point), treatment.peers(), treatment.metric(), treatment.degree());
     }
 
     private static int scenarioSeeds(Grid grid, Grid.Setting setting) {
@@ -53,14 +70,14 @@ public record SeedsUntil(double target, int most) {
      * Returns the number of seeds to use next. It grows with the square of the interval's width relative to the
      * target, at most twofold per round.
      */
-    private int wanted(Interval cost, int now) {
+    private int wanted(Interval mean, int now) {
         if (now < MIN_SEEDS) {
             return Math.min(most, MIN_SEEDS);
         }
-        if (narrow(cost) || now >= most) {
+        if (narrow(mean) || now >= most) {
             return now;
         }
-        double missing = cost.halfWidth() / Math.abs(cost.mean()) / target;
+        double missing = mean.halfWidth() / Math.abs(mean.mean()) / target;
         double estimate = Double.isNaN(missing) ? 2.0 * now : Math.min(2.0 * now, Math.ceil(now * missing * missing));
         return Math.min(most, Math.max(now + 1, (int) estimate));
     }
@@ -69,7 +86,7 @@ public record SeedsUntil(double target, int most) {
      * Returns whether a confidence interval is narrow enough: its half width must not exceed the requested share of
      * the mean.
      */
-    boolean narrow(Interval cost) {
-        return cost.count() > 1 && (cost.halfWidth() == 0 || cost.halfWidth() <= target * Math.abs(cost.mean()));
+    boolean narrow(Interval mean) {
+        return mean.count() > 1 && (mean.halfWidth() == 0 || mean.halfWidth() <= target * Math.abs(mean.mean()));
     }
 }

@@ -7,6 +7,10 @@ import egoist.sim.experiment.CellWatch;
 import egoist.sim.experiment.Grid;
 import egoist.sim.realtime.internal.LiveModule;
 import egoist.sim.report.Summary;
+import egoist.sim.report.compare.internal.Answer;
+import egoist.sim.report.compare.internal.Ranking;
+import egoist.sim.report.results.ResultFolder;
+import egoist.sim.result.internal.Question;
 import egoist.sim.run.internal.LivePlan;
 import egoist.sim.run.internal.LiveVerification;
 import egoist.sim.store.CellKeys;
@@ -121,9 +125,12 @@ public final class SweepRun {
                     || !folder.failures().isEmpty()) {
                 return;
             }
-            Map<Grid.Setting, Integer> more = until.next(grid, rows, seeds);
+            ResultFolder results = new ResultFolder(folder.directory());
+            Answer answer = Answer.stored(results, note -> {})
+                    .orElseGet(() -> Answer.of(results, Question.DEFAULT, Ranking.LEVEL, 0));
+            Map<Grid.Setting, Integer> more = until.next(grid, answer, seeds);
             if (more.equals(seeds)) {
-                noteWide(until);
+                noteWide(until, answer);
                 return;
             }
             seeds = more;
@@ -163,10 +170,12 @@ public final class SweepRun {
         }
     }
 
-    private void noteWide(SeedsUntil until) {
-        long wide = rows.stream().filter(row -> !until.narrow(row.cost())).count();
+    private void noteWide(SeedsUntil until, Answer answer) {
+        long wide = answer.entries()
+                .filter(entry -> entry.mean().count() > 0 && !until.narrow(entry.mean()))
+                .count();
         if (wide > 0) {
-            folder.note(wide + " of " + rows.size() + " means have a wider interval than requested after "
+            folder.note(wide + " of " + answer.entries().count() + " means have a wider interval than requested after "
                     + spec.mostSeeds() + " seeds (--max-seeds)");
         }
     }

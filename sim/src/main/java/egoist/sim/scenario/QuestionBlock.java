@@ -129,7 +129,13 @@ final class QuestionBlock {
             if (asked.readsGroups(sweep.axes())) {
                 List<String> groups = all(scenario -> scenario.groups().names().stream()).stream()
                         .toList();
-                var unused = asked.groupFigure(groups, offered);
+                asked.checkGroups(groups, offered);
+                axes.putIfAbsent(
+                        asked.labelAxis(),
+                        offered.stream()
+                                .filter(name -> name.endsWith("-copies"))
+                                .map(Question::application)
+                                .collect(Collectors.toSet()));
                 if (asked.isAmong(Question.GROUP, sweep.axes())) {
                     axes.put(Question.GROUP, new LinkedHashSet<>(groups));
                 }

@@ -3,6 +3,7 @@ package egoist.sim.scenario;
 import egoist.config.Axis;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.data.FileSummary;
+import egoist.sim.result.internal.Limit;
 import egoist.sim.result.internal.Question;
 import egoist.sim.sweep.Point;
 import java.util.ArrayList;
@@ -39,6 +40,11 @@ public record Sweep(Scenario base, Map<Point, Scenario> scenarios) {
     /** Returns a note for each part of the question that overrides have made meaningless. */
     public List<String> questionNotes() {
         return new QuestionBlock(this).notes();
+    }
+
+    /** Returns what limits the answers of a run, as far as the scenario shows it. */
+    public List<Limit> limits() {
+        return AnswerLimits.of(this);
     }
 
     /** Returns whether any point has the mode. */

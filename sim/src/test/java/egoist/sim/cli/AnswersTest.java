@@ -112,7 +112,7 @@ class AnswersTest {
         add("lossy", "1 1 1 1", "0.9 0.91 0.9 0.9");
         String out = ranking("messages-delivered-share");
 
-        assertTrue(out.startsWith("gossip and 2 others are tied"), out);
+        assertTrue(out.startsWith("gossip, tree and flood are tied"), out);
         assertTrue(out.matches(".*\\| lossy \\|[^|]*\\| worse .*"), out);
     }
 

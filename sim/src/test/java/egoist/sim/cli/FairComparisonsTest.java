@@ -217,7 +217,7 @@ class FairComparisonsTest {
         }
         result.assertSays("cost with penalty");
         result.assertSays("The cost includes a penalty of");
-        result.assertSays("Significantly best by paths only: best-response");
+
         assertFalse(result.text.contains("*"), result.text);
         String out = result.files.directory().toString();
         assertTrue(Run.egoist("compare", out, "--against", "close-random").err().contains("includes a penalty"));

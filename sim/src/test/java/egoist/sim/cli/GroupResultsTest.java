@@ -123,17 +123,21 @@ class GroupResultsTest {
         Run checked = run(SWEEP + """
             assert: |
               path-cost.k-random.adopters < path-cost.k-random.home
-              links-in.home <= 0
+                  path-cost.k-random.adopters < 1000
+                  links-in.home <= 0
               links_out.others > 3
             """, "out").expect(SimExitCodes.FAILED);
         List<String> outcomes =
                 checked.err().lines().filter(line -> line.matches("[✓✗].*")).toList();
+        // No path leads to the peers at home, so the adopters reach fewer peers than those do.
+        assertTrue(
+                outcomes.get(0).matches("✗ path-cost.* covers only the 73.33 % that were delivered.*"), checked.err());
         assertEquals(
                 List.of(
-                        "✓ path-cost.k-random.adopters < path-cost.k-random.home (in all 2 settings)",
+                        "✓ path-cost.k-random.adopters < 1000 (in all 2 settings)",
                         "✓ links-in.home <= 0 (in all 6 settings)",
                         "✗ links_out.others > 3 (not in 2 of 4: at delay, n = 16, k = 4, groups.adopters.share = 0%, gossipsub: 2 against 3)"),
-                outcomes);
+                outcomes.subList(1, outcomes.size()));
 
         String groups = Run.egoist(
                         "compare",

@@ -73,7 +73,7 @@ class QuestionsInRunsTest {
         TradeOff.of(answer, answer.settings().get(1))
                 .orElseThrow()
                 .points()
-                .forEach(point -> assertTrue(point.traffic() > 400, point.toString()));
+                .forEach(point -> assertTrue(point.y().mean() > 400, point.toString()));
         Answer copies = Answer.of(results, answer.question().with("by", "propagation-copies"), 0.05, 0);
         assertTrue(TradeOff.of(copies, copies.settings().get(0)).isEmpty());
     }
@@ -135,7 +135,7 @@ class QuestionsInRunsTest {
                 .out();
         assertTrue(groups.contains("| home") && groups.contains("| others"), groups);
         assertTrue(
-                egoist("run", question, out, "--only=size=1").expect(0).err().contains("'compare.against' is ignored"));
+                egoist("run", question, out, "--only=size=1").expect(0).out().contains("'compare.against' is ignored"));
     }
 
     @Test
@@ -168,7 +168,7 @@ class QuestionsInRunsTest {
                 "compare: {against: best-respons}; did you mean 'best-response'",
                 "compare: {group: hom}; did you mean 'home'",
                 "compare: {where: size = 1|50}; did you mean '500'",
-                "compare: {by: messages-p90-ms, group: home}; messages-reception-p90-ms:group-home",
+                "compare: {by: reception-p68-ms, group: home}; did you mean 'reception-p67-ms'",
                 "compare: {among: metric}; under each metric",
                 "assert: cost[size=50] < 1; did you mean '500'"
             })

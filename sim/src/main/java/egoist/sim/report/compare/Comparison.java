@@ -2,20 +2,17 @@ package egoist.sim.report.compare;
 
 import egoist.protocol.annotation.Internal;
 import egoist.sim.report.Interval;
-import egoist.sim.report.compare.internal.ComparedAxis;
+import egoist.sim.report.compare.internal.Answer;
+import egoist.sim.report.compare.internal.Changes;
+import egoist.sim.report.compare.internal.ModeChoice;
 import egoist.sim.report.results.ResultFolder;
-import egoist.sim.report.results.ResultRows.Run;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
-import egoist.sim.result.internal.Outcomes;
+import egoist.sim.result.internal.Question;
 import egoist.sim.scenario.Mode;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
-import org.apache.commons.math3.stat.inference.TTest;
+import java.util.function.Supplier;
 
 /**
  * Compares run B with run A, or the values B of any axis of a run with one value A. For each treatment (a policy in a setting)
@@ -46,8 +43,18 @@ public record Comparison(
         SAME("no difference"),
         TOO_FEW("too few seeds"),
         OTHER_NETWORK("on another network"),
-        /** B has the better value, but it leaves out more of what should be delivered. */
-        DELIVERS_LESS("delivers less");
+        /** B leaves out more of what should be delivered, and its value is not significantly worse. */
+        DELIVERS_LESS("delivers less"),
+        /** A leaves out more of what should be delivered, and B's value is not significantly better. */
+        DELIVERS_MORE("delivers more"),
+        /** B lacks a value for some seeds. The numbers are those of the other seeds. */
+        INCOMPLETE("incomplete"),
+        /** A lacks a value for some seeds. The numbers are those of the other seeds. */
+        REFERENCE_INCOMPLETE("reference incomplete"),
+        /** A time is only a lower bound, which leaves the comparison open. */
+        CUT_OFF("cut off"),
+        /** The setting in which the sides differ has no effect. */
+        CANNOT_DIFFER("cannot differ");
 
         private final String words;
 
@@ -90,50 +97,13 @@ public record Comparison(
     }
 
     /**
-     * The values that one policy has in one setting, one value per seed, in each of the two runs. If {@code paired} is
-     * true, values at the same index belong to the same seed.
-     */
-    private record Sides(
-            Treatment treatment, double[] a, double[] b, boolean paired, boolean sameNetwork, boolean recorded) {
-        private Welch unpaired() {
-            return recorded ? Welch.ofOne(a, b) : Welch.of(a, b);
-        }
-
-        Interval difference() {
-            return paired ? Interval.of(differences()) : unpaired().difference();
-        }
-
-        double pValue() {
-            if (!sameNetwork) {
-                return Double.NaN;
-            }
-            return paired ? Comparison.pValue(differences()) : unpaired().pValue();
-        }
-
-        private double[] differences() {
-            return IntStream.range(0, a.length).mapToDouble(i -> b[i] - a[i]).toArray();
-        }
-    }
-
-    /**
      * Compares two runs.
      *
      * @param level significance level for the adjusted p-values, from 0 to 1
      * @param tolerance differences up to this share of A's mean count as no difference; at least 0
      */
     public static Comparison of(ResultFolder a, ResultFolder b, ResultColumn quantity, double level, double tolerance) {
-        Map<Treatment, Map<Integer, Double>> valuesA = ModeChoice.only(ModeChoice.of(a, b), values(a, quantity));
-        Map<Treatment, Map<Integer, Double>> valuesB = ModeChoice.only(ModeChoice.of(b, a), values(b, quantity));
-        RunWorlds worldsA = new RunWorlds(a);
-        RunWorlds worldsB = new RunWorlds(b);
-        return of(
-                valuesA,
-                valuesB,
-                quantity,
-                level,
-                tolerance,
-                (treatment, ofA, ofB) -> sides(treatment, ofA, ofB, worldsA, worldsB),
-                worldsA.sameSeed(worldsB));
+        return of(quantity, () -> Answer.between(a, b, question(a, quantity, Question.POLICY, ""), level, tolerance));
     }
 
     /** Returns notes on which modes {@link #of} compares for two runs, and on settings that make them hard to compare. */
@@ -144,9 +114,7 @@ public record Comparison(
     /** Compares each policy in the other modes of a run (B) with the same policy in one mode (A). */
     public static Comparison ofModes(
             ResultFolder run, String against, ResultColumn quantity, double level, double tolerance) {
-        Map<Treatment, Map<Integer, Double>> values = values(run, quantity);
-        return paired(
-                values, new ComparedAxis(Mode.KEY).references(values.keySet(), against), quantity, level, tolerance);
+        return of(quantity, () -> Answer.of(run, question(run, quantity, Mode.KEY, against), level, tolerance));
     }
 
     /**
@@ -156,11 +124,7 @@ public record Comparison(
      */
     public static Comparison ofGroups(
             ResultFolder a, ResultFolder b, ResultColumn quantity, double level, double tolerance) {
-        Map<Treatment, Map<Integer, Double>> valuesA = values(a, quantity);
-        Map<Treatment, Map<Integer, Double>> valuesB = values(b, quantity);
-        valuesA.keySet().retainAll(valuesB.keySet());
-        valuesB.keySet().retainAll(valuesA.keySet());
-        return of(valuesA, valuesB, quantity, level, tolerance, Comparison::pairs, true);
+        return of(quantity, () -> Answer.of(b, question(b, quantity, Question.GROUP, a.group()), level, tolerance));
     }
 
     /**
@@ -171,13 +135,7 @@ public record Comparison(
      */
     public static Comparison within(
             ResultFolder run, String against, ResultColumn quantity, double level, double tolerance) {
-        Map<Treatment, Map<Integer, Double>> values = values(run, quantity);
-        List<String> policies =
-                values.keySet().stream().map(Treatment::policy).distinct().toList();
-        if (!policies.contains(against)) {
-            throw new IllegalArgumentException("no policy '" + against + "' in the run; there are " + policies);
-        }
-        return paired(values, ComparedAxis.POLICY.references(values.keySet(), against), quantity, level, tolerance);
+        return of(quantity, () -> Answer.of(run, question(run, quantity, Question.POLICY, against), level, tolerance));
     }
 
     /**
@@ -192,47 +150,24 @@ public record Comparison(
             ResultColumn quantity,
             double level,
             double tolerance) {
-        Map<Treatment, Map<Integer, Double>> valuesA = new LinkedHashMap<>();
-        Map<Treatment, Map<Integer, Double>> valuesB = new LinkedHashMap<>();
-        references.forEach((treatment, reference) -> {
-            valuesA.put(treatment, values.getOrDefault(reference, Map.of()));
-            valuesB.put(treatment, values.getOrDefault(treatment, Map.of()));
-        });
-        return of(valuesA, valuesB, quantity, level, tolerance, Comparison::pairs, true);
+        return Changes.paired(values, references, quantity, level, tolerance);
     }
 
-    /** Selects the seeds of both sides that enter a test. */
-    private interface Pairing {
-        Sides of(Treatment treatment, Map<Integer, Double> a, Map<Integer, Double> b);
+    private static Question question(ResultFolder run, ResultColumn quantity, String among, String against) {
+        return new Question(quantity.name(), among, against, run.group(), "", quantity.moreIsBetter());
     }
 
-    private static Comparison of(
-            Map<Treatment, Map<Integer, Double>> valuesA,
-            Map<Treatment, Map<Integer, Double>> valuesB,
-            ResultColumn quantity,
-            double level,
-            double tolerance,
-            Pairing pairing,
-            boolean sameSeed) {
-        List<Sides> both = new ArrayList<>();
-        List<Treatment> onlyA = new ArrayList<>();
-        for (Map.Entry<Treatment, Map<Integer, Double>> entry : valuesA.entrySet()) {
-            Sides found = pairing.of(entry.getKey(), entry.getValue(), valuesB.getOrDefault(entry.getKey(), Map.of()));
-            if (found.a.length > 0 && found.b.length > 0) {
-                both.add(found);
-            } else {
-                onlyA.add(entry.getKey());
+    /** Returns the tests of an answer. There are none if the quantity has no value, or a mode or group does not exist. */
+    private static Comparison of(ResultColumn quantity, Supplier<Answer> answer) {
+        try {
+            Comparison tests = answer.get().differences();
+            return new Comparison(quantity, tests.rows, tests.onlyA, tests.onlyB, tests.sameSeed);
+        } catch (Question.InvalidException e) {
+            if (String.valueOf(e.getMessage()).startsWith("there is no policy")) {
+                throw e;
             }
+            return new Comparison(quantity, List.of(), List.of(), List.of(), true);
         }
-        List<Treatment> onlyB = valuesB.keySet().stream()
-                .filter(treatment -> !valuesA.containsKey(treatment))
-                .toList();
-        double[] p = holm(both.stream().mapToDouble(Sides::pValue).toArray());
-        List<Row> rows = new ArrayList<>();
-        for (int i = 0; i < p.length; i++) {
-            rows.add(row(both.get(i), quantity, p[i], level, tolerance));
-        }
-        return new Comparison(quantity, rows, onlyA, onlyB, sameSeed);
     }
 
     /**
@@ -245,103 +180,11 @@ public record Comparison(
                         && !Treatment.isMesh(row.treatment().policy()));
     }
 
-    /** Returns whether side B is significantly worse than side A for any policy in any setting. */
+    /** Returns whether side B is significantly worse than side A, or leaves out more, for any policy in any setting. */
     public boolean regressed() {
-        return rows.stream().anyMatch(row -> row.verdict == Verdict.WORSE);
-    }
-
-    static Map<Treatment, Map<Integer, Double>> values(ResultFolder folder, ResultColumn quantity) {
-        Map<Treatment, Map<Integer, Double>> values = new LinkedHashMap<>();
-        for (Run run : folder.runs()) {
-            double value = run.value(quantity);
-            if (!Double.isNaN(value)) {
-                values.computeIfAbsent(run.treatment(), treatment -> new LinkedHashMap<>())
-                        .put(run.seed(), value);
-            }
-        }
-        return values;
-    }
-
-    private static Sides pairs(Treatment treatment, Map<Integer, Double> a, Map<Integer, Double> b) {
-        List<Integer> common = a.keySet().stream().filter(b::containsKey).toList();
-        return new Sides(treatment, values(a, common), values(b, common), true, true, false);
-    }
-
-    private static Sides sides(
-            Treatment treatment, Map<Integer, Double> a, Map<Integer, Double> b, RunWorlds worldsA, RunWorlds worldsB) {
-        List<Integer> common = a.keySet().stream().filter(b::containsKey).toList();
-        // A recording has no seed, so it is compared with all seeds of the other run.
-        boolean recorded = worldsA.recorded() || worldsB.recorded();
-        boolean paired =
-                !recorded && common.stream().allMatch(replication -> worldsA.same(worldsB, treatment, replication));
-        return new Sides(
-                treatment,
-                paired ? values(a, common) : values(a, a.keySet()),
-                paired ? values(b, common) : values(b, b.keySet()),
-                paired,
-                worldsA.sameNetwork(worldsB),
-                recorded);
-    }
-
-    private static double[] values(Map<Integer, Double> bySeed, Collection<Integer> replications) {
-        return replications.stream()
-                .mapToDouble(replication -> bySeed.getOrDefault(replication, Double.NaN))
-                .toArray();
-    }
-
-    /**
-     * Returns the two-sided p-value of a paired t-test. If all differences are equal, the result is 1 if they are zero
-     * and 0 otherwise.
-     */
-    static double pValue(double[] differences) {
-        if (differences.length < 2) {
-            return Double.NaN;
-        }
-        double first = differences[0];
-        for (double difference : differences) {
-            if (difference != first) {
-                return new TTest().tTest(0, differences);
-            }
-        }
-        return first == 0 ? 1 : 0;
-    }
-
-    /** Adjusts p-values by Holm's step-down method. NaN values stay NaN and do not count as tests. */
-    static double[] holm(double[] p) {
-        int[] order = IntStream.range(0, p.length)
-                .filter(i -> !Double.isNaN(p[i]))
-                .boxed()
-                .sorted((i, j) -> Double.compare(p[i], p[j]))
-                .mapToInt(Integer::intValue)
-                .toArray();
-        double[] adjusted = p.clone();
-        double largest = 0;
-        for (int rank = 0; rank < order.length; rank++) {
-            largest = Math.max(largest, Math.min(1, (order.length - rank) * p[order[rank]]));
-            adjusted[order[rank]] = largest;
-        }
-        return adjusted;
-    }
-
-    private static Row row(Sides sides, ResultColumn quantity, double p, double level, double tolerance) {
-        double meanA = Interval.of(sides.a).mean();
-        Interval difference = sides.difference();
-        double relative = meanA == 0 ? Double.NaN : difference.mean() / Math.abs(meanA);
-        boolean large = Double.isNaN(relative) ? difference.mean() != 0 : Math.abs(relative) > tolerance;
-        Verdict verdict;
-        if (!sides.sameNetwork) {
-            verdict = Verdict.OTHER_NETWORK;
-        } else if (difference.mean() == 0) {
-            verdict = Verdict.SAME;
-        } else if (Double.isNaN(p)) {
-            verdict = Verdict.TOO_FEW;
-        } else if (p < level && large) {
-            boolean more = difference.mean() > 0;
-            verdict =
-                    more == Outcomes.moreIsBetter(quantity, sides.treatment.metric()) ? Verdict.BETTER : Verdict.WORSE;
-        } else {
-            verdict = Verdict.SAME;
-        }
-        return new Row(sides.treatment, meanA, Interval.of(sides.b).mean(), difference, relative, p, verdict);
+        return rows.stream()
+                .anyMatch(row -> row.verdict == Verdict.WORSE
+                        || row.verdict == Verdict.DELIVERS_LESS
+                        || row.verdict == Verdict.INCOMPLETE);
     }
 }

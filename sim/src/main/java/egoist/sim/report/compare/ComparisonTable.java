@@ -1,30 +1,21 @@
 package egoist.sim.report.compare;
 
-import com.github.freva.asciitable.AsciiTable;
-import com.github.freva.asciitable.Column;
-import com.github.freva.asciitable.HorizontalAlign;
-import de.siegmar.fastcsv.writer.CsvWriter;
-import de.siegmar.fastcsv.writer.LineDelimiter;
 import egoist.protocol.annotation.Internal;
-import egoist.sim.data.SpreadsheetText;
-import egoist.sim.report.MarkdownText;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.ResultTable.Format;
+import egoist.sim.report.compare.internal.Answer;
+import egoist.sim.report.compare.internal.AnswerTable;
+import egoist.sim.report.compare.internal.AnswerText;
+import egoist.sim.report.internal.Table;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.internal.Outcomes;
-import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
-import java.math.BigDecimal;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Stream;
-import tools.jackson.databind.json.JsonMapper;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
 
 /**
  * Formats a comparison as a terminal table, CSV, JSON or Markdown.
@@ -33,20 +24,6 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @Internal
 public final class ComparisonTable {
-    private static final String[] COLUMNS = {
-        "metric",
-        "n",
-        "k",
-        "policy",
-        "pairs",
-        "mean_a",
-        "mean_b",
-        "difference",
-        "difference_ci95",
-        "relative",
-        "p",
-        "verdict"
-    };
 
     private ComparisonTable() {}
 
@@ -80,22 +57,124 @@ public final class ComparisonTable {
     /** Formats a comparison, using the given names for A and B in terminal and Markdown tables. */
     public static String of(Comparison comparison, Names names, Format format) {
         return switch (format) {
-            case TABLE -> table(comparison, names);
-            case CSV -> csv(comparison);
-            case JSON -> json(comparison);
-            case MARKDOWN -> markdown(comparison, names);
+            case TABLE, MARKDOWN -> text(comparison, names, format, (row, isA) -> false);
+            case CSV -> csv(comparison).csv();
+            case JSON -> json(comparison, comparison.regressed(), Map.of());
         };
     }
 
     /**
-     * Returns the distinct units of the compared values. If all rows have the same unit, the column headers show it;
-     * otherwise each row shows its own unit.
+     * Formats the tests of an answer. People get its notes below them, and JSON has the whole answer too.
+     *
+     * @param explained whether CSV gets further columns for the reference and the notes
      */
-    private static List<String> units(Comparison comparison) {
-        return comparison.rows().stream()
+    public static String of(Answer answer, Names names, Format format, boolean explained) {
+        Comparison tests = answer.differences();
+        AnswerTable whole = new AnswerTable(answer);
+        Table<Comparison.Row> csv = csv(tests);
+        if (explained) {
+            Map<Treatment, String> leaders = new HashMap<>();
+            answer.settings()
+                    .forEach(setting -> setting.entries()
+                            .forEach(entry -> leaders.put(
+                                    entry.treatment(), setting.entries().get(0).name())));
+            String against = answer.question().against();
+            String notes = String.join("; ", new AnswerText(answer).notes());
+            csv.add("compare.against", row -> against.isEmpty() ? leaders.getOrDefault(row.treatment(), "") : against);
+            csv.add("compare.notes", row -> notes);
+        }
+        return switch (format) {
+            case TABLE -> text(tests, names, format, answer.cutOffSides()) + whole.notes(false);
+            case MARKDOWN ->
+                text(tests, names, format, answer.cutOffSides())
+                        + whole.notes(true).replaceFirst("(?s)(.+)\n$", "\n$1");
+            case CSV -> csv.csv();
+            case JSON -> json(tests, answer.hasWorse(), whole.json());
+        };
+    }
+
+    /**
+     * If all rows have the same unit, the headings show it; otherwise each row shows its own.
+     *
+     * @param cutOff tells whether side A of a row, or else side B, is only a lower bound
+     */
+    private static String text(
+            Comparison comparison, Names names, Format format, BiPredicate<Comparison.Row, Boolean> cutOff) {
+        List<String> units = comparison.rows().stream()
                 .map(row -> unit(comparison, row.treatment()))
                 .distinct()
                 .toList();
+        String unit = units.size() == 1 ? units.get(0) : "";
+        Table<Comparison.Row> table = new Table<>(comparison.rows());
+        table.addLeft(
+                "metric",
+                row -> row.treatment().metric() + (units.size() > 1 ? unit(comparison, row.treatment()) : ""));
+        table.add("n", row -> row.treatment().peers());
+        table.add("k", row -> row.treatment().degree());
+        table.addLeft("policy", row -> row.treatment().policy() + place(row.treatment()));
+        table.add(names.a + unit, row -> (cutOff.test(row, true) ? "over " : "") + decimals(row.meanA()));
+        table.add(names.b + unit, row -> (cutOff.test(row, false) ? "over " : "") + decimals(row.meanB()));
+        table.add("difference" + unit, row -> decimals(row.difference().mean()));
+        table.add("+-95 %", row -> decimals(row.difference().halfWidth()));
+        table.add("change %", row -> Numbers.fixed(row.relative() * 100, 2));
+        table.add("p", row -> row.pValue() < 0.0005 ? "<0.001" : Numbers.fixed(row.pValue(), 3));
+        table.addLeft(names.b + " is", Comparison.Row::verdict);
+        return (format == Format.MARKDOWN ? table.markdown() + "\n" : table.terminal()) + footer(comparison, names);
+    }
+
+    private static Table<Comparison.Row> csv(Comparison comparison) {
+        Table<Comparison.Row> table = identified(comparison.rows(), Comparison.Row::treatment, false);
+        addNumbers(table);
+        table.addAxes(
+                axes(comparison.rows(), Comparison.Row::treatment),
+                row -> row.treatment().point());
+        return table;
+    }
+
+    private static String json(Comparison comparison, boolean regressed, Map<String, Object> more) {
+        Table<Comparison.Row> rows = identified(comparison.rows(), Comparison.Row::treatment, true);
+        addNumbers(rows);
+        Map<String, Object> document = new LinkedHashMap<>();
+        document.put("quantity", comparison.quantity().toString());
+        document.put("same_seed", comparison.sameSeed());
+        document.put("regressed", regressed);
+        document.put("rows", rows.objects());
+        document.put(
+                "only_a",
+                identified(comparison.onlyA(), Function.identity(), true).objects());
+        document.put(
+                "only_b",
+                identified(comparison.onlyB(), Function.identity(), true).objects());
+        document.putAll(more);
+        return Table.json(document);
+    }
+
+    private static <T> Table<T> identified(List<T> rows, Function<T, Treatment> treatment, boolean withAxes) {
+        Table<T> table = new Table<>(rows);
+        table.add("metric", treatment.andThen(Treatment::metric));
+        table.add("n", treatment.andThen(Treatment::peers));
+        table.add("k", treatment.andThen(Treatment::degree));
+        table.add("policy", treatment.andThen(Treatment::policy));
+        table.addAxes(withAxes ? axes(rows, treatment) : List.of(), treatment.andThen(Treatment::point));
+        return table;
+    }
+
+    private static <T> List<String> axes(List<T> rows, Function<T, Treatment> treatment) {
+        return rows.stream()
+                .map(treatment)
+                .flatMap(each -> each.point().values().keySet().stream())
+                .distinct()
+                .toList();
+    }
+
+    private static void addNumbers(Table<Comparison.Row> table) {
+        table.add("pairs", row -> row.difference().count());
+        table.add("mean_a", Comparison.Row::meanA);
+        table.add("mean_b", Comparison.Row::meanB);
+        table.addInterval("difference", "difference_ci95", Comparison.Row::difference);
+        table.add("relative", Comparison.Row::relative);
+        table.add("p", Comparison.Row::pValue);
+        table.add("verdict", row -> row.verdict().toString());
     }
 
     private static String unit(Comparison comparison, Treatment treatment) {
@@ -103,64 +182,9 @@ public final class ComparisonTable {
         return own.isEmpty() ? "" : " (" + own + ")";
     }
 
-    private static String[] headers(Comparison comparison, Names names) {
-        List<String> units = units(comparison);
-        String unit = units.size() == 1 ? units.get(0) : "";
-        return new String[] {
-            "metric",
-            "n",
-            "k",
-            "policy",
-            names.a + unit,
-            names.b + unit,
-            "difference" + unit,
-            "+-95 %",
-            "change %",
-            "p",
-            names.b + " is"
-        };
-    }
-
-    private static String[] cells(Comparison comparison, Comparison.Row row) {
-        Treatment treatment = row.treatment();
-        return new String[] {
-            treatment.metric() + (units(comparison).size() > 1 ? unit(comparison, treatment) : ""),
-            Integer.toString(treatment.peers()),
-            Integer.toString(treatment.degree()),
-            treatment.policy() + place(treatment),
-            decimals(row.meanA()),
-            decimals(row.meanB()),
-            decimals(row.difference().mean()),
-            decimals(row.difference().halfWidth()),
-            Numbers.fixed(row.relative() * 100, 2),
-            probability(row.pValue()),
-            row.verdict().toString()
-        };
-    }
-
     /** Formats a value with two decimals, or with five if it is below 1, as efficiencies are. */
     private static String decimals(double value) {
         return Numbers.fixed(value, value == 0 || Math.abs(value) >= 1 ? 2 : 5);
-    }
-
-    private static String probability(double p) {
-        return p < 0.0005 ? "<0.001" : Numbers.fixed(p, 3);
-    }
-
-    private static String table(Comparison comparison, Names names) {
-        String[] headers = headers(comparison, names);
-        Column[] columns = new Column[headers.length];
-        for (int i = 0; i < columns.length; i++) {
-            boolean text = i == 0 || i == 3 || i == headers.length - 1;
-            columns[i] = new Column()
-                    .header(headers[i])
-                    .headerAlign(HorizontalAlign.CENTER)
-                    .dataAlign(text ? HorizontalAlign.LEFT : HorizontalAlign.RIGHT);
-        }
-        String[][] data =
-                comparison.rows().stream().map(row -> cells(comparison, row)).toArray(String[][]::new);
-        return AsciiTable.getTable(AsciiTable.BASIC_ASCII_NO_DATA_SEPARATORS, columns, data) + "\n"
-                + footer(comparison, names);
     }
 
     private static String footer(Comparison comparison, Names names) {
@@ -181,20 +205,8 @@ public final class ComparisonTable {
         if (comparison.rows().stream().anyMatch(row -> row.verdict() == Comparison.Verdict.OTHER_NETWORK)) {
             text.append("their networks differ too, so a difference cannot be attributed to the policies\n");
         }
-        for (Treatment treatment : comparison.onlyA()) {
-            text.append("only in ")
-                    .append(names.a)
-                    .append(": ")
-                    .append(name(treatment))
-                    .append('\n');
-        }
-        for (Treatment treatment : comparison.onlyB()) {
-            text.append("only in ")
-                    .append(names.b)
-                    .append(": ")
-                    .append(name(treatment))
-                    .append('\n');
-        }
+        comparison.onlyA().forEach(treatment -> text.append("only in " + names.a + ": " + name(treatment) + "\n"));
+        comparison.onlyB().forEach(treatment -> text.append("only in " + names.b + ": " + name(treatment) + "\n"));
         return text.toString();
     }
 
@@ -205,94 +217,5 @@ public final class ComparisonTable {
 
     private static String name(Treatment treatment) {
         return treatment.policy() + " (" + treatment.setting() + ")";
-    }
-
-    private static String markdown(Comparison comparison, Names names) {
-        StringBuilder text = new StringBuilder(MarkdownText.header(headers(comparison, names)));
-        for (Comparison.Row row : comparison.rows()) {
-            text.append(MarkdownText.row(cells(comparison, row)));
-        }
-        return text.append('\n').append(footer(comparison, names)).toString();
-    }
-
-    private static String csv(Comparison comparison) {
-        StringWriter text = new StringWriter();
-        CsvWriter writer = CsvWriter.builder().lineDelimiter(LineDelimiter.LF).build(text);
-        Set<String> axes = new LinkedHashSet<>();
-        comparison
-                .rows()
-                .forEach(row -> axes.addAll(row.treatment().point().values().keySet()));
-        writer.writeRecord(SpreadsheetText.of(
-                Stream.concat(Stream.of(COLUMNS), axes.stream()).toList()));
-        for (Comparison.Row row : comparison.rows()) {
-            List<String> fields = new ArrayList<>(List.of(
-                    row.treatment().metric(),
-                    Integer.toString(row.treatment().peers()),
-                    Integer.toString(row.treatment().degree()),
-                    row.treatment().policy(),
-                    Integer.toString(row.difference().count()),
-                    Numbers.text(row.meanA()),
-                    Numbers.text(row.meanB()),
-                    Numbers.text(row.difference().mean()),
-                    Numbers.text(row.difference().halfWidth()),
-                    Numbers.text(row.relative()),
-                    Numbers.text(row.pValue()),
-                    row.verdict().toString()));
-            axes.forEach(axis -> fields.add(row.treatment().point().values().getOrDefault(axis, "")));
-            writer.writeRecord(SpreadsheetText.of(fields));
-        }
-        flush(writer);
-        return text.toString();
-    }
-
-    private static void flush(CsvWriter writer) {
-        try {
-            writer.flush();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static String json(Comparison comparison) {
-        List<Map<String, Object>> rows = new ArrayList<>();
-        for (Comparison.Row row : comparison.rows()) {
-            Map<String, Object> map = treatment(row.treatment());
-            map.put("pairs", row.difference().count());
-            put(map, "mean_a", row.meanA());
-            put(map, "mean_b", row.meanB());
-            put(map, "difference", row.difference().mean());
-            put(map, "difference_ci95", row.difference().halfWidth());
-            put(map, "relative", row.relative());
-            put(map, "p", row.pValue());
-            map.put("verdict", row.verdict().toString());
-            rows.add(map);
-        }
-        Map<String, Object> document = new LinkedHashMap<>();
-        document.put("version", 1);
-        document.put("quantity", comparison.quantity().toString());
-        document.put("same_seed", comparison.sameSeed());
-        document.put("regressed", comparison.regressed());
-        document.put("rows", rows);
-        document.put(
-                "only_a",
-                comparison.onlyA().stream().map(ComparisonTable::treatment).toList());
-        document.put(
-                "only_b",
-                comparison.onlyB().stream().map(ComparisonTable::treatment).toList());
-        return JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(document) + "\n";
-    }
-
-    private static Map<String, Object> treatment(Treatment treatment) {
-        Map<String, Object> map = new LinkedHashMap<>();
-        map.put("metric", treatment.metric());
-        map.put("n", treatment.peers());
-        map.put("k", treatment.degree());
-        map.put("policy", treatment.policy());
-        treatment.point().values().forEach(map::put);
-        return map;
-    }
-
-    private static void put(Map<String, Object> map, String key, double value) {
-        map.put(key, Double.isNaN(value) ? null : new BigDecimal(Numbers.text(value)));
     }
 }

@@ -1,7 +1,7 @@
 package egoist.sim.report.compare;
 
 import egoist.protocol.annotation.Internal;
-import egoist.sim.report.compare.internal.Ranking;
+import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.Verdict;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
@@ -11,7 +11,7 @@ import java.util.Map;
 
 /**
  * How a policy's cost compares with the best in its setting. Mesh policies are not ranked, because they ignore the
- * limit of k links.
+ * limit of k links, and neither are policies that lack a seed.
  *
  * @hidden
  */
@@ -29,17 +29,24 @@ public enum Standing {
      * adjusted by Holm's method.
      */
     public static Map<Treatment, Standing> of(ResultFolder run) {
-        return of(Comparison.values(run, ResultColumn.COST));
+        Map<Treatment, Map<Integer, Double>> costs = new LinkedHashMap<>();
+        run.runs()
+                .forEach(each -> costs.computeIfAbsent(each.treatment(), key -> new LinkedHashMap<>())
+                        .put(each.seed(), each.value(ResultColumn.COST)));
+        return of(costs);
     }
 
     /** Ranks the policies within each setting, given each policy's cost in that setting for every seed. */
     public static Map<Treatment, Standing> of(Map<Treatment, Map<Integer, Double>> values) {
-        Ranking ranking = Ranking.ofPolicies(values);
         Map<Treatment, Standing> standings = new LinkedHashMap<>();
-        ranking.leaders()
-                .forEach((treatment, leader) -> standings.put(
-                        treatment,
-                        treatment.equals(leader) ? BEST : ranking.verdict(treatment) == Verdict.WORSE ? WORSE : CLOSE));
+        for (Answer.Setting setting : Answer.ofCosts(values)) {
+            Answer.Entry leader = setting.entries().get(0);
+            setting.entries().stream()
+                    .filter(Answer.Entry::competes)
+                    .forEach(entry -> standings.put(
+                            entry.treatment(),
+                            entry.equals(leader) ? BEST : entry.verdict() == Verdict.WORSE ? WORSE : CLOSE));
+        }
         return standings;
     }
 }

@@ -2,6 +2,7 @@ package egoist.sim.report.figure;
 
 import egoist.protocol.annotation.Internal;
 import egoist.sim.measure.internal.MeasureLabels;
+import egoist.sim.report.compare.internal.ReachCurves;
 import egoist.sim.report.results.Treatment;
 import java.util.List;
 
@@ -83,7 +84,9 @@ public record Figure(
      * that share is reached.
      */
     public boolean isDistribution() {
-        return id.equals(PathFigures.ID) || PropagationFigures.isCurve(MeasureLabels.plain(id));
+        return id.equals(PathFigures.ID)
+                || id.equals(ReachCurves.ID)
+                || PropagationFigures.isCurve(MeasureLabels.plain(id));
     }
 
     /** Returns whether intervals are drawn as error bars, because x is not a number or bands would cover each other. */

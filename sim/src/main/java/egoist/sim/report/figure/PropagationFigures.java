@@ -12,8 +12,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Builds the charts of message propagation times. A time is drawn only if every seed has one, because the mean over
@@ -32,8 +34,8 @@ final class PropagationFigures {
                 "messages",
                 DeliveryLog.DELIVERED,
                 DeliveryLog.CURVE,
-                "A message that fell short of %s %% counts with its deadline.",
-                "A message that fell short of a share counts with its deadline.");
+                "A point is left out if any message fell short of %s %% by its deadline.",
+                "A curve ends at the largest share that every message reached by its deadline.");
 
         /** The start of the names of its measures and charts, and the id of its curves. */
         private final String prefix;
@@ -129,8 +131,14 @@ final class PropagationFigures {
 
     private List<MeasureMean> complete(Summary.Row row, String measure) {
         Treatment treatment = new Treatment(row.policy(), row.degree(), row.peers(), row.metric(), row.point());
-        return means.getOrDefault(treatment, List.of()).stream()
+        List<MeasureMean> own = means.getOrDefault(treatment, List.of());
+        Set<String> cutOff = own.stream()
+                .filter(mean -> mean.measure().equals(DeliveryLog.CUT_OFF))
+                .map(MeasureMean::at)
+                .collect(Collectors.toSet());
+        return own.stream()
                 .filter(mean -> mean.measure().equals(measure)
+                        && !cutOff.contains(measure + (mean.at().isEmpty() ? "" : ":" + mean.at()))
                         && mean.value().count() >= Math.max(1, row.cost().count()))
                 .toList();
     }

@@ -3,9 +3,11 @@ package egoist.sim.report.html;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.AnswerTable;
 import egoist.sim.report.compare.internal.AnswerText;
+import egoist.sim.report.compare.internal.ReachCurves;
 import egoist.sim.report.compare.internal.TradeOff;
 import egoist.sim.report.compare.internal.Verdict;
-import egoist.sim.report.figure.PolicyStyle;
+import egoist.sim.report.figure.Figure;
+import egoist.sim.report.figure.Ruler;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +24,8 @@ final class AnswerData {
         data.put("heading", text.heading());
         data.put("caption", text.caption());
         data.put("winners", answer.settings().size() > 1 ? text.winners() : "");
-        data.put("headings", table.headings());
+        data.put("headings", table.table(List.of(), List.of()).headings());
+        data.put("notes", text.notes());
         data.put("legend", table.legend());
         data.put(
                 "settings",
@@ -36,50 +39,62 @@ final class AnswerData {
                                 TradeOff.of(answer, setting)
                                         .map(AnswerData::chart)
                                         .orElse(Map.of()),
+                                "reach",
+                                ReachCurves.of(setting).map(ReportData::figure).orElse(Map.of()),
                                 "rows",
                                 setting.entries().stream()
                                         .map(entry -> row(entry, table, setting.axisEnd()))
                                         .toList())))
                         .toList());
         Map<String, Object> styles = new LinkedHashMap<>();
-        PolicyStyle.inTurn(TradeOff.names(answer))
-                .forEach((name, style) ->
-                        styles.put(name, List.of(style.color(), style.marker().path())));
+        ReachCurves.styles(answer).forEach((name, style) -> styles.put(name, ReportData.style(name, style)));
         data.put("styles", styles);
         return data;
     }
 
     private static Map<String, Object> chart(TradeOff tradeOff) {
+        Figure.Words words = tradeOff.words();
+        Ruler ruler = tradeOff.ruler();
         return new TreeMap<>(Map.of(
                 "title",
-                TradeOff.TITLE,
+                words.title(),
+                "caption",
+                words.caption(),
                 "xLabel",
-                tradeOff.timeLabel(),
+                words.xLabel(),
                 "yLabel",
-                tradeOff.trafficLabel(),
+                words.yLabel(),
                 "from",
-                tradeOff.timeFrom(),
+                tradeOff.from(),
                 "to",
-                tradeOff.timeTo(),
+                tradeOff.to(),
+                "ruler",
+                ReportData.numbers(new double[] {ruler.from(), ruler.to(), ruler.step()}),
                 "points",
-                tradeOff.points().stream().map(AnswerData::point).toList()));
+                tradeOff.points().stream().map(AnswerData::point).toList(),
+                "lines",
+                tradeOff.lines().stream()
+                        .map(line -> line.stream().map(AnswerData::point).toList())
+                        .toList()));
     }
 
     private static Map<String, Object> point(TradeOff.Point point) {
-        Map<String, Object> data = new LinkedHashMap<>();
-        data.put("name", point.name());
-        data.put("time", ReportData.number(point.time().mean()));
-        data.put("half", ReportData.number(point.time().halfWidth()));
-        data.put("traffic", ReportData.number(point.traffic()));
-        data.put("competes", point.competes());
-        data.put("efficient", point.efficient());
-        return data;
+        return new TreeMap<>(Map.of(
+                "name",
+                point.name(),
+                "competes",
+                point.competes(),
+                "at",
+                ReportData.numbers(new double[] {point.x().mean(), point.y().mean()}),
+                "half",
+                ReportData.numbers(
+                        new double[] {point.x().halfWidth(), point.y().halfWidth()})));
     }
 
     /** The lengths of the bar and of half its interval are in per cent of the axis. */
     private static Map<String, Object> row(Answer.Entry entry, AnswerTable table, double axisEnd) {
         Map<String, Object> row = new LinkedHashMap<>();
-        row.put("cells", table.cells(entry));
+        row.put("cells", table.table(List.of(), List.of()).cells(entry));
         row.put("style", entry.verdict() == Verdict.BEST ? "best" : entry.competes() ? "" : "unranked");
         row.put("bar", ReportData.number(100 * entry.mean().mean() / axisEnd));
         row.put("half", ReportData.number(100 * entry.mean().halfWidth() / axisEnd));

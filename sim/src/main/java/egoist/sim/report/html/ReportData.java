@@ -7,6 +7,7 @@ import egoist.sim.report.Decimals;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.Summary;
 import egoist.sim.report.compare.Standing;
+import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.figure.Figure;
 import egoist.sim.report.figure.Figures;
 import egoist.sim.report.figure.Land;
@@ -18,6 +19,7 @@ import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.FolderModes;
 import egoist.sim.report.results.internal.GroupSummary;
 import egoist.sim.report.results.internal.ModeSummary;
+import egoist.sim.result.internal.Limit;
 import egoist.sim.scenario.SpeedUp;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -112,13 +114,20 @@ final class ReportData {
             notes.add(speedUp.clockNote());
         }
         manifest.path("notes").forEach(note -> notes.add(note.asString("")));
+        if (Answer.storedQuestion(folder).isEmpty()) {
+            manifest.path(Limit.FIELD)
+                    .valueStream()
+                    .map(limit -> limit.path("note").asString(""))
+                    .filter(note -> !notes.contains(note))
+                    .forEach(notes::add);
+        }
         manifest.path("policy_notes").forEach(note -> notes.add(note.asString("")));
         meta.put("notes", notes);
         meta.put("command", FolderModes.isRecording(folder) ? "" : Origins.command(manifest, folder.directory()));
         return meta;
     }
 
-    private static Map<String, Object> style(String name, PolicyStyle style) {
+    static Map<String, Object> style(String name, PolicyStyle style) {
         Map<String, Object> map = new LinkedHashMap<>();
         map.put("name", name);
         map.put("color", style.color());
@@ -204,7 +213,7 @@ final class ReportData {
         return layer.fields().stream().map(SweepMap.Field::value).distinct().count() > 1;
     }
 
-    private static Map<String, Object> figure(Figure figure) {
+    static Map<String, Object> figure(Figure figure) {
         Ruler ruler = figure.ruler();
         Map<String, Object> map = new LinkedHashMap<>();
         map.put("id", figure.id());
@@ -286,7 +295,7 @@ final class ReportData {
         return map;
     }
 
-    private static List<@Nullable BigDecimal> numbers(double[] values) {
+    static List<@Nullable BigDecimal> numbers(double[] values) {
         List<@Nullable BigDecimal> list = new ArrayList<>(values.length);
         for (double value : values) {
             list.add(number(value));

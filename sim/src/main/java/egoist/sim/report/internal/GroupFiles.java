@@ -1,15 +1,12 @@
 package egoist.sim.report.internal;
 
-import de.siegmar.fastcsv.writer.CsvWriter;
-import de.siegmar.fastcsv.writer.LineDelimiter;
-import egoist.sim.data.SpreadsheetText;
 import egoist.sim.report.Numbers;
-import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.GroupSummary;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.GroupColumns;
 import egoist.sim.result.internal.GroupResult;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,36 +40,17 @@ public final class GroupFiles {
      * @param axes names of the swept settings, which become the last columns
      */
     public static void writeSummary(Path directory, List<String> axes, List<GroupSummary> rows) throws IOException {
-        List<String> header = new ArrayList<>(List.of("policy", "k", "n", "metric", "group", "seeds"));
+        Table<GroupSummary> table = new Table<>(rows);
+        table.addTreatment(GroupSummary::treatment);
+        table.add("group", GroupSummary::group);
+        table.add("seeds", GroupSummary::seeds);
         for (ResultColumn column : GroupColumns.ALL) {
-            header.add(column.column());
+            table.add(column.column(), row -> row.figure(column).mean());
             if (column.form() != ResultColumn.Form.WHOLE) {
-                header.add(column.intervalColumn());
+                table.add(column.intervalColumn(), row -> row.figure(column).halfWidth());
             }
         }
-        header.addAll(axes);
-        try (CsvWriter out = CsvWriter.builder().lineDelimiter(LineDelimiter.LF).build(directory.resolve(SUMMARY))) {
-            out.writeRecord(SpreadsheetText.of(header));
-            rows.forEach(row -> out.writeRecord(SpreadsheetText.of(fields(row, axes))));
-        }
-    }
-
-    private static List<String> fields(GroupSummary row, List<String> axes) {
-        Treatment treatment = row.treatment();
-        List<String> fields = new ArrayList<>(List.of(
-                treatment.policy(),
-                Integer.toString(treatment.degree()),
-                Integer.toString(treatment.peers()),
-                treatment.metric(),
-                row.group(),
-                Integer.toString(row.seeds())));
-        for (ResultColumn column : GroupColumns.ALL) {
-            fields.add(Numbers.text(row.figure(column).mean()));
-            if (column.form() != ResultColumn.Form.WHOLE) {
-                fields.add(Numbers.text(row.figure(column).halfWidth()));
-            }
-        }
-        axes.forEach(axis -> fields.add(treatment.point().values().getOrDefault(axis, "")));
-        return fields;
+        table.addAxes(axes, row -> row.treatment().point());
+        Files.writeString(directory.resolve(SUMMARY), table.csv());
     }
 }

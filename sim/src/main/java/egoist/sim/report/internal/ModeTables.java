@@ -1,15 +1,7 @@
 package egoist.sim.report.internal;
 
-import com.github.freva.asciitable.AsciiTable;
-import com.github.freva.asciitable.Column;
-import com.github.freva.asciitable.HorizontalAlign;
-import de.siegmar.fastcsv.writer.CsvWriter;
-import de.siegmar.fastcsv.writer.LineDelimiter;
-import egoist.sim.data.SpreadsheetText;
 import egoist.sim.report.Decimals;
 import egoist.sim.report.Interval;
-import egoist.sim.report.MarkdownText;
-import egoist.sim.report.Numbers;
 import egoist.sim.report.ResultTable;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.ModeSummary;
@@ -23,8 +15,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /** Shows the modes of a run side by side: as a table for people, and in the file {@value #FILE}. */
 public final class ModeTables {
@@ -40,56 +30,23 @@ public final class ModeTables {
         if (rows.isEmpty()) {
             return "";
         }
-        Map<String, Function<Row, String>> columns = columns(summary, rows);
-        String[] headers = columns.keySet().toArray(String[]::new);
-        String[][] cells = rows.stream()
-                .map(row ->
-                        columns.values().stream().map(cell -> cell.apply(row)).toArray(String[]::new))
-                .toArray(String[][]::new);
+        Table<Row> table = new Table<>(rows);
+        table.addLeft("figure", ModeTables::title);
+        table.varyingSettings(Row::treatment).forEach(table::addLeft);
+        table.addLeft("policy", row -> row.treatment().policy());
+        Map<String, Integer> decimals = decimals(rows);
+        summary.modes()
+                .forEach(mode ->
+                        table.add(mode, row -> Table.text(row.value(mode), decimals.getOrDefault(title(row), 0))));
+        String ratio = summary.numerator() + " / " + summary.denominator();
+        table.add(ratio, row -> Table.text(row.ratio(), RATIO_DECIMALS));
         return switch (format) {
             case TABLE ->
-                "\n" + terminal(headers, cells, summary.modes().size() + 1) + "\n" + ratioName(summary)
-                        + ": the ratio in the same network, seed by seed; " + FILE + " has every figure and measure\n";
-            case MARKDOWN ->
-                "\n" + MarkdownText.header(headers)
-                        + String.join(
-                                "",
-                                List.of(cells).stream().map(MarkdownText::row).toList());
+                "\n" + table.terminal() + ratio + ": the ratio in the same network, seed by seed; " + FILE
+                        + " has every figure and measure\n";
+            case MARKDOWN -> "\n" + table.markdown();
             case CSV, JSON -> "";
         };
-    }
-
-    private static String terminal(String[] headers, String[][] cells, int numbers) {
-        Column[] columns = IntStream.range(0, headers.length)
-                .mapToObj(i -> new Column()
-                        .header(headers[i])
-                        .headerAlign(HorizontalAlign.CENTER)
-                        .dataAlign(i < headers.length - numbers ? HorizontalAlign.LEFT : HorizontalAlign.RIGHT))
-                .toArray(Column[]::new);
-        return AsciiTable.getTable(AsciiTable.BASIC_ASCII_NO_DATA_SEPARATORS, columns, cells);
-    }
-
-    public static String ratioName(ModeSummary summary) {
-        return summary.numerator() + " / " + summary.denominator();
-    }
-
-    private static Map<String, Function<Row, String>> columns(ModeSummary summary, List<Row> rows) {
-        Map<String, Function<Row, String>> columns = new LinkedHashMap<>();
-        rows.get(0).treatment().point().values().keySet().forEach(axis -> columns.put(axis, row -> at(row, axis)));
-        columns.put("metric", row -> row.treatment().metric());
-        columns.put("n", row -> Integer.toString(row.treatment().peers()));
-        columns.put("k", row -> Integer.toString(row.treatment().degree()));
-        columns.values().removeIf(cell -> rows.stream().map(cell).distinct().count() == 1);
-        Map<String, Function<Row, String>> all = new LinkedHashMap<>();
-        all.put("figure", ModeTables::title);
-        all.putAll(columns);
-        all.put("policy", row -> row.treatment().policy());
-        Map<String, Integer> decimals = decimals(rows);
-        for (String mode : summary.modes()) {
-            all.put(mode, row -> text(row.value(mode), decimals.getOrDefault(title(row), 0)));
-        }
-        all.put(ratioName(summary), row -> text(row.ratio(), RATIO_DECIMALS));
-        return all;
     }
 
     /** Returns the number of decimals for each {@link #title}. */
@@ -127,15 +84,6 @@ public final class ModeTables {
                 .orElse(row.figure());
     }
 
-    private static String text(Interval value, int decimals) {
-        String mean = Numbers.fixed(value.mean(), decimals);
-        return Double.isNaN(value.halfWidth()) ? mean : mean + " +-" + Numbers.fixed(value.halfWidth(), decimals);
-    }
-
-    private static String at(Row row, String axis) {
-        return row.treatment().point().values().getOrDefault(axis, "");
-    }
-
     /** Writes {@value #FILE} if there are several modes, and otherwise removes that of an earlier run. */
     public static void write(Path directory, ModeSummary summary) throws IOException {
         Path file = directory.resolve(FILE);
@@ -143,33 +91,17 @@ public final class ModeTables {
             Files.deleteIfExists(file);
             return;
         }
-        List<String> axes =
-                List.copyOf(summary.rows().get(0).treatment().point().values().keySet());
-        List<String> header = new ArrayList<>(List.of("policy", "k", "n", "metric", "figure"));
-        Mode.names().forEach(mode -> header.addAll(List.of(mode + "_mean", mode + "_ci95")));
-        header.addAll(List.of("ratio_of", "ratio_to", "pairs", "ratio", "ratio_ci95"));
-        header.addAll(axes);
-        try (CsvWriter out = CsvWriter.builder().lineDelimiter(LineDelimiter.LF).build(file)) {
-            out.writeRecord(SpreadsheetText.of(header));
-            summary.rows().forEach(row -> out.writeRecord(SpreadsheetText.of(fields(summary, row, axes))));
-        }
-    }
-
-    private static List<String> fields(ModeSummary summary, Row row, List<String> axes) {
-        Treatment of = row.treatment();
-        List<String> fields = new ArrayList<>(List.of(
-                of.policy(), Integer.toString(of.degree()), Integer.toString(of.peers()), of.metric(), row.figure()));
-        Mode.names().forEach(mode -> fields.addAll(numbers(row.value(mode))));
-        fields.addAll(List.of(
-                summary.numerator(),
-                summary.denominator(),
-                Integer.toString(row.ratio().count())));
-        fields.addAll(numbers(row.ratio()));
-        axes.forEach(axis -> fields.add(at(row, axis)));
-        return fields;
-    }
-
-    private static List<String> numbers(Interval value) {
-        return List.of(Numbers.text(value.mean()), Numbers.text(value.halfWidth()));
+        Table<Row> table = new Table<>(summary.rows());
+        table.addTreatment(Row::treatment);
+        table.add("figure", Row::figure);
+        Mode.names().forEach(mode -> table.addInterval(mode + "_mean", mode + "_ci95", row -> row.value(mode)));
+        table.add("ratio_of", row -> summary.numerator());
+        table.add("ratio_to", row -> summary.denominator());
+        table.add("pairs", row -> row.ratio().count());
+        table.addInterval("ratio", "ratio_ci95", Row::ratio);
+        table.addAxes(
+                summary.rows().get(0).treatment().point().values().keySet(),
+                row -> row.treatment().point());
+        Files.writeString(file, table.csv());
     }
 }

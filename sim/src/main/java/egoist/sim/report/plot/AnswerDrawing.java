@@ -3,8 +3,12 @@ package egoist.sim.report.plot;
 import egoist.sim.report.Interval;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.compare.internal.Answer;
+import egoist.sim.report.compare.internal.AnswerTable;
 import egoist.sim.report.compare.internal.AnswerText;
+import egoist.sim.report.compare.internal.ReachCurves;
+import egoist.sim.report.compare.internal.TradeOff;
 import egoist.sim.report.compare.internal.Verdict;
+import egoist.sim.report.figure.PolicyStyle;
 import egoist.sim.report.figure.Ruler;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.sweep.Point;
@@ -15,9 +19,11 @@ import java.awt.geom.Line2D;
 import java.awt.geom.Rectangle2D;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Draws the answer for one setting: a horizontal bar with its confidence interval and verdict for each value. */
 record AnswerDrawing(Answer answer, Answer.Setting setting) implements Drawing {
@@ -27,11 +33,18 @@ record AnswerDrawing(Answer answer, Answer.Setting setting) implements Drawing {
     private static final int FONT_SIZE = 12;
     private static final int MAX_BAR_HEIGHT = 48;
 
-    static List<AnswerDrawing> of(Answer answer, Predicate<Point> at) {
+    /** Returns all charts of the selected settings of an answer. */
+    static List<Drawing> of(Answer answer, Predicate<Point> at) {
+        Map<String, PolicyStyle> styles = ReachCurves.styles(answer);
         return answer.settings().stream()
                 .filter(setting -> setting.entries().stream()
                         .anyMatch(entry -> at.test(entry.treatment().point())))
-                .map(setting -> new AnswerDrawing(answer, setting))
+                .flatMap(setting -> Stream.<Optional<Drawing>>of(
+                        Optional.of(new AnswerDrawing(answer, setting)),
+                        ReachCurves.of(setting).map(curves -> new CurveDrawing(curves, styles, "")),
+                        TradeOff.of(answer, setting)
+                                .map(tradeOff -> new TradeOffDrawing(tradeOff, setting.at(), styles))))
+                .flatMap(Optional::stream)
                 .toList();
     }
 
@@ -58,7 +71,16 @@ record AnswerDrawing(Answer answer, Answer.Setting setting) implements Drawing {
     @Override
     public void paintPanel(Graphics2D graphics, int width, int height, Scale shared) {
         List<Answer.Entry> entries = setting.entries();
-        double foot = height - 44.0;
+        // A picture travels without the terminal's output, so it carries the notes.
+        List<String> notes = new AnswerTable(answer).notes(false).lines().toList();
+        double noteHeight = Math.min(FONT_SIZE + 1, 0.3 * height / notes.size());
+        graphics.setColor(Legend.MUTED);
+        for (int i = 0; i < notes.size(); i++) {
+            int noteSize = (int) Math.max(
+                    1, Math.min(noteHeight - 2, FONT_SIZE * (width - 16) / Fonts.width("n".repeat(100), FONT_SIZE)));
+            Fonts.write(graphics, notes.get(i), noteSize, 8, height - 3 - (notes.size() - 1 - i) * noteHeight);
+        }
+        double foot = height - 44.0 - notes.size() * noteHeight;
         double row = foot / entries.size();
         int size = (int) Math.max(1, Math.min(FONT_SIZE, row));
         double left = 16 + Math.min(0.35 * width, widest(Answer.Entry::name, size));

@@ -5,21 +5,23 @@ import egoist.sim.report.Decimals;
 import egoist.sim.report.Interval;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.Summary;
-import egoist.sim.report.compare.Standing;
+import egoist.sim.report.compare.internal.Answer;
+import egoist.sim.report.compare.internal.AnswerTable;
+import egoist.sim.report.compare.internal.AnswerText;
+import egoist.sim.report.compare.internal.Verdict;
 import egoist.sim.report.figure.Figures;
 import egoist.sim.report.figure.SweepMap;
+import egoist.sim.report.internal.Table;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
  * Formats the summary of a run as a LaTeX table that needs no packages.
@@ -33,13 +35,7 @@ public final class LatexTable {
     /** Returns the table, with one row per policy and setting. Settings that do not vary get no column. */
     public static String of(ResultFolder folder) {
         List<Summary.Row> rows = folder.summary();
-        Map<Treatment, Standing> standings = new HashMap<>(Standing.of(folder));
-        Set<Treatment.Setting> undecided = standings.entrySet().stream()
-                .filter(each -> each.getValue() == Standing.CLOSE)
-                .map(each -> each.getKey().setting())
-                .collect(Collectors.toSet());
-        standings.replaceAll((treatment, standing) ->
-                standing == Standing.BEST && undecided.contains(treatment.setting()) ? Standing.CLOSE : standing);
+        Map<Treatment, Verdict> verdicts = Verdict.of(rows);
         List<String> dimensions = SweepMap.dimensions(rows);
         boolean metrics = rows.stream().map(Summary.Row::metric).distinct().count() > 1;
         Map<String, Function<Summary.Row, Interval>> figures = new LinkedHashMap<>();
@@ -64,15 +60,7 @@ public final class LatexTable {
         int names = head.size() + 1;
         head.add("policy");
         figures.keySet().forEach(name -> head.add(LatexText.of(name)));
-        StringBuilder table = new StringBuilder("% " + folder.name().replaceAll("\\s+", " ")
-                + ": means and half their 95 % confidence intervals over the seeds.\n"
-                + "% Bold: significantly best of its setting. Dagger: significantly worse than the best. Circle: some runs were"
-                + " still re-wiring.\n");
-        table.append("\\begin{tabular}{")
-                .append("l".repeat(names))
-                .append("r".repeat(figures.size()))
-                .append("}\n\\hline\n");
-        table.append(String.join(" & ", head)).append(" \\\\\n\\hline\n");
+        List<List<String>> lines = new ArrayList<>();
         for (Summary.Row row : rows) {
             List<String> cells = new ArrayList<>();
             dimensions.forEach(dimension -> cells.add(LatexText.of(SweepMap.at(row, dimension))));
@@ -80,22 +68,55 @@ public final class LatexTable {
                 String unit = Treatment.unit(row.metric());
                 cells.add(LatexText.of(row.metric() + (unit.isEmpty() ? "" : " (" + unit + ")")));
             }
-            cells.add(policy(row, standings.get(treatment(row))));
+            Verdict verdict = Verdict.in(verdicts, row);
+            cells.add(marked(row.policy(), verdict)
+                    + (row.value(ResultColumn.UNCONVERGED) > 0 ? "$^\\circ$" : "")
+                    + (verdict == Verdict.INCOMPLETE ? " (incomplete)" : ""));
             figures.values().forEach(figure -> cells.add(number(row, rows, figure)));
-            table.append(String.join(" & ", cells)).append(" \\\\\n");
+            lines.add(cells);
         }
-        return table.append("\\hline\n\\end{tabular}\n").toString();
+        return "% " + folder.name().replaceAll("\\s+", " ")
+                + ": means and half their 95 % confidence intervals over the seeds.\n"
+                + "% Bold: significantly best of its setting. Dagger: significantly worse than the best. Circle: some runs were still re-wiring.\n"
+                + tabular(head, names, lines, List.of());
     }
 
-    private static Treatment treatment(Summary.Row row) {
-        return new Treatment(row.policy(), row.degree(), row.peers(), row.metric(), row.point());
+    /** Returns the table of an answer, with the cells of the terminal and its notes as the last rows. */
+    public static String of(Answer answer) {
+        AnswerText text = new AnswerText(answer);
+        AnswerTable layout = new AnswerTable(answer);
+        int name = layout.varied().size();
+        Table<Answer.Entry> table = layout.table(List.of(), layout.varied());
+        List<List<String>> lines = new ArrayList<>();
+        answer.entries().forEach(entry -> {
+            List<String> cells = new ArrayList<>(table.cells(entry));
+            cells.replaceAll(cell -> LatexText.of(cell.replaceFirst("(?<=\\d) \\+-(?=\\d)", " ± ")));
+            cells.set(name, marked(entry.name(), entry.verdict()));
+            lines.add(cells);
+        });
+        return Stream.of(List.of(text.heading() + " (" + text.caption() + ")"), text.summary(), layout.legend())
+                        .flatMap(List::stream)
+                        .map(line -> "% " + line.replaceAll("\\s+", " ").replaceFirst("^\\* ", "bold, ") + "\n")
+                        .collect(Collectors.joining())
+                + tabular(table.headings().stream().map(LatexText::of).toList(), name + 1, lines, text.notes());
     }
 
-    private static String policy(Summary.Row row, @Nullable Standing standing) {
-        String name = LatexText.of(row.policy());
-        return (standing == Standing.BEST ? "\\textbf{" + name + "}" : name)
-                + (standing == Standing.WORSE ? "$^\\dagger$" : "")
-                + (row.value(ResultColumn.UNCONVERGED) > 0 ? "$^\\circ$" : "");
+    /** @param names the number of columns that are aligned to the left */
+    private static String tabular(List<String> head, int names, List<List<String>> rows, List<String> notes) {
+        Function<List<String>, String> row = cells -> String.join(" & ", cells) + " \\\\\n";
+        return "\\begin{tabular}{" + "l".repeat(names) + "r".repeat(head.size() - names) + "}\n\\hline\n"
+                + row.apply(head) + "\\hline\n"
+                + rows.stream().map(row).collect(Collectors.joining()) + "\\hline\n"
+                + notes.stream()
+                        .map(note -> row.apply(List.of("\\multicolumn{" + head.size()
+                                + "}{p{0.9\\linewidth}}{\\footnotesize Note: " + LatexText.of(note) + "}")))
+                        .collect(Collectors.joining())
+                + "\\end{tabular}\n";
+    }
+
+    private static String marked(String name, Verdict verdict) {
+        return (verdict == Verdict.BEST ? "\\textbf{" + LatexText.of(name) + "}" : LatexText.of(name))
+                + (verdict == Verdict.WORSE ? "$^\\dagger$" : "");
     }
 
     private static String number(Summary.Row row, List<Summary.Row> rows, Function<Summary.Row, Interval> figure) {

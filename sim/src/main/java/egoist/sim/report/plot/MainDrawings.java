@@ -2,6 +2,7 @@ package egoist.sim.report.plot;
 
 import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.report.Summary;
+import egoist.sim.report.compare.internal.ReachCurves;
 import egoist.sim.report.figure.SweepMap;
 import egoist.sim.report.results.Treatment;
 import java.util.ArrayList;
@@ -87,7 +88,9 @@ final class MainDrawings {
      * response always qualifies, except the map of best response itself, in which every ratio is 1.
      */
     private boolean isDefault(Drawing drawing) {
-        if (drawing instanceof AnswerDrawing || drawing instanceof TradeOffDrawing) {
+        if (drawing instanceof AnswerDrawing
+                || drawing instanceof TradeOffDrawing
+                || drawing.id().equals(ReachCurves.ID)) {
             return true;
         }
         if (drawing.id().startsWith("sweep-ratio")) {

@@ -106,12 +106,7 @@ public final class PlotFiles {
         }
         Fonts.load();
         List<Drawing> drawings = drawings(folder, choice);
-        List<AnswerDrawing> bars =
-                answer.map(given -> AnswerDrawing.of(given, choice.at)).orElse(List.of());
-        drawings.addAll(
-                0,
-                bars.stream().flatMap(each -> TradeOffDrawing.of(each).stream()).toList());
-        drawings.addAll(0, bars);
+        answer.ifPresent(given -> drawings.addAll(0, AnswerDrawing.of(given, choice.at)));
         List<Map.Entry<String, Picture>> pictures = new ArrayList<>();
         if (choice.few) {
             new MainDrawings(folder.summary()).of(drawings).forEach(drawing -> single(pictures, drawing, choice.size));

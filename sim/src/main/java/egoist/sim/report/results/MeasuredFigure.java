@@ -1,10 +1,10 @@
 package egoist.sim.report.results;
 
-import egoist.config.Nearest;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.report.results.ResultRows.Run;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Outcomes;
+import egoist.sim.result.internal.Question;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -21,8 +21,6 @@ import java.util.TreeSet;
 public final class MeasuredFigure {
     private record Replication(Treatment treatment, int seed) {}
 
-    private record Value(Replication of, String name, double value) {}
-
     /**
      * Receives the value of a named quantity in one replication.
      *
@@ -38,7 +36,14 @@ public final class MeasuredFigure {
 
     /** Visits every value of {@code measures.csv}, named as for {@link #open}. */
     public static void forEach(ResultFolder folder, Visitor visitor) {
-        values(folder).forEach(each -> visitor.visit(each.of.treatment, each.of.seed, each.name, each.value));
+        CsvTable.forEach(folder.axes(), folder.directory().resolve("measures.csv"), row -> {
+            String at = row.text("at");
+            visitor.visit(
+                    row.treatment(),
+                    row.integer("seed"),
+                    row.text("measure") + (at.isEmpty() ? "" : ":" + at),
+                    row.number("value"));
+        });
     }
 
     /**
@@ -49,12 +54,10 @@ public final class MeasuredFigure {
      */
     public static ResultFolder open(ResultFolder folder, ResultColumn figure) {
         TreeSet<String> names = new TreeSet<>();
-        values(folder).forEach(value -> names.add(value.name));
+        forEach(folder, (treatment, seed, name, value) -> names.add(name));
         if (!names.contains(figure.name())) {
-            String meant = Nearest.of(figure.name(), names)
-                    .map(name -> "did you mean '" + name + "'?")
-                    .orElse("there are " + String.join(", ", names));
-            throw new InvalidResultsException(folder.directory() + " has no measure '" + figure.name() + "'; " + meant);
+            throw new InvalidResultsException(
+                    "in " + folder.directory() + ", " + Question.unknown("measure", figure.name(), names));
         }
         List<ResultColumn> figures = new ArrayList<>(folder.figures());
         figures.add(figure);
@@ -78,9 +81,11 @@ public final class MeasuredFigure {
             return runs;
         }
         Map<Replication, Map<String, Double>> found = new HashMap<>();
-        for (Value value : values(folder)) {
-            found.computeIfAbsent(value.of, replication -> new HashMap<>()).put(value.name, value.value);
-        }
+        forEach(
+                folder,
+                (treatment, seed, name, value) -> found.computeIfAbsent(
+                                new Replication(treatment, seed), key -> new HashMap<>())
+                        .put(name, value));
         return runs.stream()
                 .map(run -> {
                     Map<String, Double> own =
@@ -92,15 +97,5 @@ public final class MeasuredFigure {
                     return new Run(run.treatment(), run.seed(), figures, run.traceHash());
                 })
                 .toList();
-    }
-
-    private static List<Value> values(ResultFolder folder) {
-        return CsvTable.read(folder.axes(), folder.directory().resolve("measures.csv"), row -> {
-            String at = row.text("at");
-            return new Value(
-                    new Replication(row.treatment(), row.integer("seed")),
-                    at.isEmpty() ? row.text("measure") : row.text("measure") + ":" + at,
-                    row.number("value"));
-        });
     }
 }

@@ -5,6 +5,7 @@ import egoist.protocol.annotation.Internal;
 import egoist.sim.report.Interval;
 import egoist.sim.report.Summary;
 import egoist.sim.report.results.CsvTable.Row;
+import egoist.sim.report.results.internal.SeedValues;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.GroupColumns;
 import java.io.IOException;
@@ -184,9 +185,8 @@ public record ResultFolder(Path directory, List<ResultColumn> figures, String gr
         Map<ResultColumn, Interval> intervals = new LinkedHashMap<>();
         means.forEach((figure, mean) -> {
             double half = figure.isCompared()
-                    ? Interval.of(runs.stream()
-                                    .mapToDouble(run -> run.value(figure))
-                                    .toArray())
+                    ? SeedValues.of(runs, ResultRows.Run::seed, run -> run.value(figure))
+                            .mean()
                             .halfWidth()
                     : Double.NaN;
             intervals.put(figure, new Interval(seeds, mean, half));

@@ -29,9 +29,17 @@ public final class Outcomes {
      * @param source what produces it, such as {@code churn} or an application
      * @param name with the placeholders of the file
      * @param showsAt whether other values of {@code at} have the same title
+     * @param omits {@code 0} if a run omits the measure when it is 0, or the name of the share that the mean leaves out, or empty
      */
     public record Declared(
-            String source, String name, Pattern pattern, String unit, String better, String title, boolean showsAt) {}
+            String source,
+            String name,
+            Pattern pattern,
+            String unit,
+            String better,
+            String title,
+            boolean showsAt,
+            String omits) {}
 
     private Outcomes() {}
 
@@ -64,6 +72,14 @@ public final class Outcomes {
                 "",
                 2,
                 run -> Double.NaN);
+    }
+
+    /** Returns the title of an outcome when it is read for groups. */
+    public static String titleForGroups(ResultColumn outcome) {
+        String name = outcome.name() + ":group-G";
+        return find(name)
+                .map(declared -> title(declared, name).replaceFirst(" \\(group-G\\)|, group-G", ""))
+                .orElse(outcome.title());
     }
 
     /** Returns whether higher values of an outcome are better under a metric. */
@@ -126,7 +142,15 @@ public final class Outcomes {
             Pattern pattern =
                     Pattern.compile(name.replaceAll("\\*|POLICY|GROUP", ".+").replace("#", "([0-9.]+)"));
             boolean showsAt = !at.matches("-|all") && fields[1].matches(".* .*|\\*|POLICY|.*GROUP");
-            all.add(new Declared(source, name, pattern, fields[2], fields[3], fields[4], showsAt));
+            all.add(new Declared(
+                    source,
+                    name,
+                    pattern,
+                    fields[2],
+                    fields[3],
+                    fields[4],
+                    showsAt,
+                    fields.length > 5 ? fields[5] : ""));
         }
     }
 }

@@ -33,7 +33,7 @@ public record Question(String by, String among, String against, String group, St
     public static final String APPLICATION = "application";
 
     /** Another name of {@link #APPLICATION}, for the labels that classes of messages give to their measures. */
-    private static final String CLASS = "class";
+    public static final String CLASS = "class";
 
     /** The axis of the groups of peers, unless the sweep has an axis of this name. */
     public static final String GROUP = "group";
@@ -59,7 +59,7 @@ public record Question(String by, String among, String against, String group, St
                     Integer.MAX_VALUE,
                     List.of(),
                     "the value of 'among' to which changes refer; the best one by default"),
-            Parameter.text(GROUP, "", "the group of peers whose figure in groups.csv decides; all peers by default"),
+            Parameter.text(GROUP, "", "the group of peers whose figure or measure decides; all peers by default"),
             Parameter.text(
                     "where", "", "condition that selects the results to compare, like k = 8; all cells run regardless"),
             Parameter.flag("more-is-better", false, "whether more is better although 'by' declares the opposite"));
@@ -114,7 +114,7 @@ public record Question(String by, String among, String against, String group, St
         return of(name -> name.equals(key) ? value : values().getOrDefault(name, ""));
     }
 
-    /** Returns whether the outcome is a column of {@code groups.csv}, given the axes of the sweep. */
+    /** Returns whether the outcome is that of a group, given the axes of the sweep. */
     public boolean readsGroups(List<String> swept) {
         return !group.isEmpty() || isAmong(GROUP, swept);
     }
@@ -135,37 +135,35 @@ public record Question(String by, String among, String against, String group, St
     }
 
     /**
-     * Returns the column of {@code groups.csv} that decides.
+     * Checks that the groups exist and have the outcome.
      *
      * @param measures the names of the run's measures
-     * @throws InvalidException if there is no such column or group
+     * @throws InvalidException if they do not
      */
-    public ResultColumn groupFigure(List<String> groups, Collection<String> measures) {
+    public void checkGroups(List<String> groups, Collection<String> measures) {
         if (!group.isEmpty()) {
             require(GROUP, GROUP, group, groups);
         }
         if (groups.isEmpty()) {
             throw new InvalidException("among", "the scenario has no 'groups' to compare");
         }
-        if (among.equals(APPLICATION)) {
-            throw new InvalidException(
-                    "among", "the figures of a group have no labels of applications; remove the group");
-        }
+        Set<String> names = new LinkedHashSet<>(
+                GroupColumns.ALL.stream().map(ResultColumn::name).toList());
         // Without the application propagation, the times in groups.csv are those of a message that nobody published.
-        boolean onlyMessages = measures.stream().anyMatch(name -> name.endsWith("messages-copies"))
-                && measures.stream().noneMatch(name -> name.endsWith("propagation-reached"));
-        if (MeasureLabels.plain(by).startsWith("messages-") || (onlyMessages && by.endsWith("-ms"))) {
-            throw new InvalidException(
-                    "by",
-                    "a measure of messages names its group itself, like messages-reception-p90-ms:group-"
-                            + (group.isEmpty() ? groups.get(0) : group) + "; use that instead of 'group'");
+        if (measures.stream().anyMatch(name -> name.endsWith("messages-copies"))
+                && measures.stream().noneMatch(name -> name.endsWith("propagation-reached"))) {
+            names.removeIf(name -> name.endsWith("-ms"));
         }
+        measures.stream()
+                .filter(name -> name.matches("[^:]*:group-.*")
+                        && GroupColumns.called(name.split(":", 2)[0]).isEmpty())
+                .map(name -> name.split(":", 2)[0])
+                .forEach(name -> names.addAll(List.of(name, MeasureLabels.plain(name))));
         require(
                 "by",
-                "figure of a group",
-                by,
-                GroupColumns.ALL.stream().map(ResultColumn::name).toList());
-        return GroupColumns.called(by).orElseThrow();
+                "figure or measure of a group",
+                GroupColumns.called(by).map(ResultColumn::name).orElse(by),
+                names);
     }
 
     /**

@@ -113,6 +113,9 @@ function beside([min, max, interval]) {
   return Math.max(56, 22 + Math.max(...marks.map(mark => pen.measureText(mark).width)));
 }
 
+/** The curves of an answer are those of the compared values, which need not be policies. */
+const styleOf = (figure, name) => figure.id === 'reach' ? data.answer.styles[name] : policyOf(name);
+
 function linesOption(figure, width, height) {
   const names = figure.series.map(series => series.name), apart = figure.categories.length > 0;
   const few = !figure.distribution && (apart || figure.series.every(series => series.x.length <= 15));
@@ -137,7 +140,7 @@ function linesOption(figure, width, height) {
     yAxis: axis(figure.yLabel, { type: 'value', nameGap: gap, min, max, interval }),
     tooltip: Object.assign({ trigger: apart || figure.distribution || (figure.errorBars && few) ? 'item' : 'axis', formatter: found => lineTip(figure, [found].flat()) }, tipStyle()),
     series: figure.series.flatMap((series, i) => {
-      const style = policyOf(series.name), x = series.x.map(x => moved(x, i)), step = Math.ceil(x.length / 6);
+      const style = styleOf(figure, series.name), x = series.x.map(x => moved(x, i)), step = Math.ceil(x.length / 6);
       const marked = point => few || point % step === Math.floor((2 * i + 1) * step / (2 * names.length));
       return [{
         name: series.name, type: 'line', z: 1 + style.width, markArea: i === 0 ? warmup : undefined, data: x.map((x, i) => [x, series.y[i]]), symbol: symbolOf(style), showSymbol: true, showAllSymbol: true,
@@ -155,7 +158,7 @@ function lineTip(figure, found) {
   const tip = make('div', { class: 'tip' }, make('b', {}, figure.xLabel + ': ' + (figure.categories[Math.round(x)] || text(x))));
   for (const point of lines) {
     const series = figure.series.find(candidate => candidate.name === point.seriesName);
-    tip.append(make('div', {}, swatch(policyOf(series.name)), 
+    tip.append(make('div', {}, swatch(styleOf(figure, series.name)), 
       series.name + ': ' + withHalf(series.y[point.dataIndex], series.half[point.dataIndex])));
   }
   return tip;

@@ -1,12 +1,9 @@
-/* The chart of time against traffic below the table of an answer. */
-/* global axis, below, color, data, echarts, legend, make, paperListeners, symbolOf, text, tipStyle, withHalf */
-/* exported tradeOffChart */
-
-/** In a narrower chart, the names of points would cover other points. */
-const NAMED_WIDTH = 640;
+/* The chart of an answer's outcome against the traffic that each value needs for it. */
+/* global axis, below, breakMark, color, data, legend, make, pen, symbolOf, text, tipStyle, withHalf */
+/* exported tradeOffOption */
 
 /** Grid lines at 1, 2 and 5 times the powers of ten, which a logarithmic axis of ECharts cannot label. */
-function timeTicks({ from, to }) {
+function logTicks({ from, to }) {
   const ticks = [];
   for (let power = 10 ** Math.floor(Math.log10(from)); power <= to; power *= 10) {
     ticks.push(...(to > 200 * from ? [1] : [1, 2, 5]).map(part => part * power).filter(tick => tick >= from && tick <= to));
@@ -17,50 +14,50 @@ function timeTicks({ from, to }) {
   };
 }
 
-function pointSeries(chart, point, named) {
-  const [tone, marker] = data.answer.styles[point.name], style = { color: tone, opacity: point.competes ? 1 : 0.35 };
-  const interval = [Math.max(chart.from, point.time - point.half), Math.min(chart.to, point.time + point.half)];
-  const tip = () => make('div', { class: 'tip' }, make('b', {}, point.name),
-    make('div', {}, withHalf(point.time, point.half) + ' ms'), make('div', {}, chart.yLabel + ': ' + text(point.traffic)));
+/**
+ * Returns for each point a side on which its name covers no marker and no other name, and stays inside the plot. Without
+ * such a side, only the legend names the point.
+ */
+function nameSides({ points, from, to, ruler: [min, max] }, width, height) {
+  const places = points.map(({ at: [x, y] }) => [width * Math.log(x / from) / Math.log(to / from), height * (max - y) / (max - min)]);
+  const taken = places.map(([x, y]) => [x - 6, y - 6, 12, 12]);
+  const isFree = ([x, y, w, h]) => x >= 0 && y >= 0 && x + w <= width && y + h <= height
+    && taken.every(([x2, y2, w2, h2]) => x >= x2 + w2 || x2 >= x + w || y >= y2 + h2 || y2 >= y + h);
+  return places.map(([x, y], i) => {
+    const w = pen.measureText(points[i].name).width + 6;
+    const boxes = { top: [x - w / 2, y - 25, w, 16], bottom: [x - w / 2, y + 9, w, 16], right: [x + 8, y - 8, w, 16], left: [x - 8 - w, y - 8, w, 16] };
+    const side = Object.keys(boxes).find(name => isFree(boxes[name]));
+    if (side) taken.push(boxes[side]);
+    return side;
+  });
+}
+
+function pointSeries(chart, { name, at: [x, y], half: [across, up], competes }, side) {
+  const own = data.answer.styles[name], style = { color: own.color, opacity: competes ? 1 : 0.35 };
+  const interval = [[Math.max(chart.from, x - across), y - up], [Math.min(chart.to, x + across), y + up]];
+  const tip = () => make('div', { class: 'tip' }, make('b', {}, name),
+    make('div', {}, chart.xLabel + ': ' + withHalf(x, across)), make('div', {}, chart.yLabel + ': ' + withHalf(y, up)));
   return [
     {
-      name: point.name, type: 'scatter', z: 4, symbol: symbolOf({ marker }), symbolSize: 12, itemStyle: style, data: [[point.time, point.traffic]],
-      tooltip: { formatter: tip }, label: { show: named, position: 'top', color: color('--ink'), formatter: () => point.name }, labelLayout: { hideOverlap: true }
+      name, type: 'scatter', z: 4, symbol: symbolOf(own), symbolSize: 12, itemStyle: style, data: [[x, y]], tooltip: { formatter: tip },
+      label: { show: Boolean(side), position: side, color: color('--ink'), fontFamily: 'sans-serif', formatter: () => name }
     },
-    { name: point.name, type: 'line', silent: true, symbol: 'none', lineStyle: style, data: interval.map(time => [time, point.traffic]) }
+    { name, type: 'line', silent: true, symbol: 'none', lineStyle: style, data: interval }
   ];
 }
 
-function tradeOffOption(chart, top, width) {
-  const hidden = { show: false };
+function tradeOffOption(chart, width, height) {
+  const hidden = { show: false }, names = chart.points.map(point => point.name), [min, max, interval] = chart.ruler;
+  const grid = { left: 66, right: 20, top: 1.1 * below(names, width - 10, 12), bottom: 44 };
+  const sides = nameSides(chart, width - grid.left - grid.right, height - grid.top - grid.bottom);
   return {
-    animation: false, tooltip: tipStyle(), grid: { left: 66, right: 20, top, bottom: 44 },
-    legend: { ...legend(chart.points.map(point => point.name)), itemWidth: 12, itemHeight: 12 },
+    animation: false, tooltip: tipStyle(), grid, legend: { ...legend(names), itemWidth: 12, itemHeight: 12 },
+    graphic: min > 0 ? [breakMark(grid.left, height - grid.bottom)] : [],
     xAxis: axis(chart.xLabel, { type: 'log', min: chart.from, max: chart.to, nameGap: 26, axisLabel: hidden, axisTick: hidden, splitLine: hidden }),
-    yAxis: axis(chart.yLabel, { type: 'value', nameGap: 52 }),
-    series: [...chart.points.flatMap(point => pointSeries(chart, point, width >= NAMED_WIDTH)), {
-      type: 'line', silent: true, symbol: 'none', lineStyle: { color: color('--quiet'), width: 1 }, markLine: timeTicks(chart),
-      data: chart.points.filter(point => point.efficient).map(point => [point.time, point.traffic])
-    }]
+    yAxis: axis(chart.yLabel, { type: 'value', nameGap: 52, min, max, interval }),
+    series: [...chart.points.flatMap((point, i) => pointSeries(chart, point, sides[i])), ...chart.lines.map((line, i) => ({
+      type: 'line', silent: true, symbol: 'none', lineStyle: { color: color('--quiet'), width: 1 }, markLine: i === 0 ? logTicks(chart) : undefined,
+      data: line.map(point => point.at)
+    }))]
   };
-}
-
-/** Returns the elements of a setting's chart, if it has one. It is drawn whenever its width or the theme changes. */
-function tradeOffChart(chart) {
-  if (!chart.points) return [];
-  const plot = make('div', { class: 'plot', role: 'img', 'aria-label': chart.title + '. The numbers are in the table above.' });
-  const draw = () => {
-    if (!plot.clientWidth) return;
-    const top = 1.1 * below(chart.points.map(point => point.name), plot.clientWidth - 10, 12);
-    plot.style.setProperty('--more', top - 34 + 'px');
-    const drawn = echarts.getInstanceByDom(plot) || echarts.init(plot, null, { renderer: 'svg' });
-    drawn.resize();
-    drawn.setOption(tradeOffOption(chart, top, plot.clientWidth), true);
-    drawn.getZr().flush();
-  };
-  // Drawing changes the height of the plot, so the heading is observed instead.
-  const heading = make('h3', {}, chart.title);
-  new ResizeObserver(draw).observe(heading);
-  paperListeners.push(draw);
-  return [heading, make('p', { class: 'quiet' }, 'Lower left is better; time is on a logarithmic scale. A line joins the points that no other beats in both.'), plot];
 }

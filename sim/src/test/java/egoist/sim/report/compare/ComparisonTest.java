@@ -1,6 +1,5 @@
 package egoist.sim.report.compare;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -13,7 +12,6 @@ import egoist.sim.result.ResultColumn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.apache.commons.math3.stat.inference.TTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,18 +100,6 @@ class ComparisonTest {
         assertTrue(String.valueOf(unknownPolicy.getMessage()).contains("k-closest"), unknownPolicy.getMessage());
     }
 
-    @Test
-    void holmAdjustsPValuesStepByStep() {
-        double[] adjusted = Comparison.holm(new double[] {0.04, 0.01, Double.NaN, 0.03});
-        assertArrayEquals(new double[] {0.06, 0.03, Double.NaN, 0.06}, adjusted, 1e-12);
-    }
-
-    @Test
-    void pValueMatchesAKnownExample() {
-        // t = 2.2 / (sqrt(3.7) / sqrt(5)) = 2.5574 with 4 degrees of freedom.
-        assertEquals(0.0628, Comparison.pValue(new double[] {1, 5, 0, 2, 3}), 0.0005);
-    }
-
     @ParameterizedTest
     @EnumSource(Format.class)
     void everyFormatShowsTheVerdict(Format format) throws IOException {
@@ -145,15 +131,5 @@ class ComparisonTest {
         for (Comparison.Row row : comparison.rows()) {
             assertEquals(Comparison.Verdict.OTHER_NETWORK, row.verdict());
         }
-    }
-
-    @Test
-    void unpairedMeansAreComparedByWelchsTest() {
-        double[] a = {27.5, 21, 19, 23.6, 17, 17.9, 16.9, 20.1, 21.9, 22.6, 23.1, 19.6, 19, 21.7, 21.4};
-        double[] b = {27.1, 22, 20.8, 23.4, 23.4, 23.5, 25.8, 22, 24.8, 20.2, 21.9, 22.1, 22.9, 30.5, 24.4};
-        Welch welch = Welch.of(a, b);
-        assertEquals(new TTest().tTest(a, b), welch.pValue(), 1e-12);
-        assertEquals(2.833, welch.difference().mean(), 0.001);
-        assertEquals(0, welch.difference().count());
     }
 }

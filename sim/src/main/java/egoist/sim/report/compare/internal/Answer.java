@@ -2,9 +2,12 @@ package egoist.sim.report.compare.internal;
 
 import egoist.sim.report.Interval;
 import egoist.sim.report.compare.Comparison;
+import egoist.sim.report.compare.ComparisonTable;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.ObservationTable;
 import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.Limit;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.Question;
 import egoist.sim.sweep.Condition;
@@ -16,7 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,12 +34,15 @@ import tools.jackson.databind.JsonNode;
  *
  * @param changes the tests against the question's reference, or against the leaders if it has none
  * @param common the values that all settings share
+ * @param limits what limits the answer, apart from what its entries show
  */
 public record Answer(
-        Question question, List<Setting> settings, Map<String, String> common, Comparison changes, double level) {
-    /** A shortfall in delivery, in percentage points, that bars a treatment even if the seeds are too few to prove it. */
-    private static final double LARGE_SHORTFALL = 1;
-
+        Question question,
+        List<Setting> settings,
+        Map<String, String> common,
+        Comparison changes,
+        double level,
+        List<String> limits) {
     /**
      * The treatments that differ only along the compared axis.
      *
@@ -41,7 +51,7 @@ public record Answer(
      */
     public record Setting(Map<String, String> at, List<Entry> entries) {
         public String metric() {
-            return entries.get(0).treatment.metric();
+            return entries.get(0).treatment().metric();
         }
 
         /** Returns where the axis of a chart ends. Very wide intervals are cut off, so that they do not flatten the bars. */
@@ -60,16 +70,14 @@ public record Answer(
      * The result of one value of the compared axis.
      *
      * @param mean {@link Interval#NONE} unless every seed has a value
-     * @param change its row in {@link Answer#changes}, if it has one
-     * @param beside the means of delivery and traffic, by heading
+     * @param change its test in {@link Answer#changes}, if both sides are complete
      */
     public record Entry(
-            Treatment treatment,
-            String name,
-            Interval mean,
-            Verdict verdict,
-            Comparison.@Nullable Row change,
-            Map<String, Double> beside) {
+            Candidate candidate, String name, Interval mean, Verdict verdict, Comparison.@Nullable Row change) {
+        public Treatment treatment() {
+            return candidate.treatment();
+        }
+
         public boolean competes() {
             return verdict != Verdict.BOUND && verdict != Verdict.INCOMPLETE && verdict != Verdict.DELIVERS_LESS;
         }
@@ -86,139 +94,214 @@ public record Answer(
     /**
      * Answers the question of a run, as far as its results allow: a shard, for example, may lack the reference.
      *
-     * @param notes receives the reason for each part of the question that is ignored
+     * @param notes receives the reason if there is no answer at all
      */
     public static Optional<Answer> stored(ResultFolder folder, Consumer<String> notes) {
-        return storedQuestion(folder).flatMap(question -> asFarAsPossible(folder, question, notes));
+        try {
+            return storedQuestion(folder)
+                    .map(stored -> asFarAsPossible(
+                            asked -> of(folder, asked, Ranking.LEVEL, 0), stored, Set.of("against", "where")));
+        } catch (Question.InvalidException e) {
+            notes.accept("'" + Question.KEY + "' is ignored, because in these results " + e.getMessage());
+            return Optional.empty();
+        }
     }
 
-    private static Optional<Answer> asFarAsPossible(ResultFolder folder, Question question, Consumer<String> notes) {
+    /** Answers a question without those of the optional keys that the results cannot satisfy, and notes each such key. */
+    public static Answer asFarAsPossible(Function<Question, Answer> ask, Question question, Set<String> optional) {
         try {
-            return Optional.of(of(folder, question, Ranking.LEVEL, 0));
+            return ask.apply(question);
         } catch (Question.InvalidException e) {
-            boolean optional = e.key().matches("against|where");
-            notes.accept("'" + Question.KEY + (optional ? "." + e.key() : "")
-                    + "' is ignored, because in these results " + e.getMessage());
-            return optional ? asFarAsPossible(folder, question.with(e.key(), ""), notes) : Optional.empty();
+            String key = e.key().equals("by") && !question.group().isEmpty() && optional.contains(Question.GROUP)
+                    ? Question.GROUP
+                    : e.key();
+            Question rest = question.with(key, Question.DEFAULT.values().getOrDefault(key, ""));
+            if (!optional.contains(key) || rest.equals(question)) {
+                throw e;
+            }
+            return asFarAsPossible(ask, key.equals("by") ? rest.with("more-is-better", "false") : rest, optional)
+                    .noting(List.of("'" + Question.KEY + "." + key + "' is ignored, because in these results "
+                            + e.getMessage()));
         }
     }
 
     /** @throws Question.InvalidException if the results lack something that the question names */
     public static Answer of(ResultFolder folder, Question question, double level, double tolerance) {
-        OutcomeValues read = new OutcomeValues(folder, question);
-        Map<Treatment, Map<Integer, Double>> values = read.outcome;
-        select(values, question);
-        ComparedAxis axis = new ComparedAxis(question.among());
-        ResultColumn outcome = Outcomes.column(question.by(), question.moreIsBetter());
-        Map<Treatment, Map<Integer, Double>> delivered =
-                read.beside.getOrDefault(OutcomeValues.DELIVERED, new HashMap<>());
-        delivered.keySet().retainAll(values.keySet());
-        Map<Treatment, Verdict> barred = deliveringLess(delivered, axis, level);
-        // A mean over only the seeds in which a message got far enough would be too low.
-        values.forEach((treatment, seeds) -> {
-            if (seeds.containsValue(Double.NaN)) {
-                barred.put(treatment, Verdict.INCOMPLETE);
-                seeds.clear();
-            }
-        });
-        Ranking ranking = Ranking.of(values, axis, outcome, barred, level, tolerance);
-        Comparison changes = withoutFalseWins(
-                question.against().isEmpty()
-                        ? ranking.tests()
-                        : Comparison.paired(
-                                values,
-                                axis.references(values.keySet(), question.against()),
-                                outcome,
-                                level,
-                                tolerance),
-                barred.keySet());
-        Map<Treatment, Comparison.Row> rows =
-                changes.rows().stream().collect(Collectors.toMap(Comparison.Row::treatment, row -> row));
-        List<Setting> settings = new ArrayList<>();
-        axis.settings(values.keySet())
-                .forEach((at, treatments) -> settings.add(new Setting(
-                        at,
-                        treatments.stream()
-                                .sorted(Ranking.bestFirst(values, outcome))
-                                .map(each -> new Entry(
-                                        each,
-                                        axis.value(each),
-                                        read.mean(each),
-                                        ranking.verdict(each),
-                                        rows.get(each),
-                                        read.meansBeside(each)))
-                                .sorted(Comparator.comparing(entry -> !entry.competes()))
-                                .toList())));
-        Map<String, String> common = new LinkedHashMap<>(settings.get(0).at);
-        settings.forEach(setting -> common.entrySet().retainAll(setting.at.entrySet()));
-        return new Answer(question, settings, common, changes, level);
+        return of(read(folder, question), question, level, tolerance);
     }
 
-    /** Checks the question, and removes the treatments that its condition excludes. */
-    private static void select(Map<Treatment, Map<Integer, Double>> values, Question question) {
-        if (values.isEmpty()) {
-            throw new Question.InvalidException("by", "there is no value of " + question.by());
+    static Answer of(ObservationTable observations, Question question, double level, double tolerance) {
+        Judge judge = new Judge(outcome(question), level, tolerance, (treatment, seeds) -> Judge.Pairing.BY_SEED);
+        return of(selected(observations, question), question, judge, true)
+                .noting(limits(observations, question.among()));
+    }
+
+    /** Compares run B with run A along the axis of the folders. Of the question, {@code among} and {@code against} do not apply. */
+    public static Answer between(ResultFolder a, ResultFolder b, Question question, double level, double tolerance) {
+        ComparisonTable.Names names = ComparisonTable.Names.of(a.directory(), b.directory());
+        Question ofEach = question.with("among", Question.POLICY).with("against", "");
+        List<Candidate> candidates = new ArrayList<>();
+        List<String> limits = new ArrayList<>(ModeChoice.notes(a, b));
+        for (boolean first : new boolean[] {true, false}) {
+            String name = first ? names.a() : names.b() + (names.b().equals(names.a()) ? " again" : "");
+            ObservationTable observations = read(first ? a : b, ofEach);
+            ModeChoice.only(first ? ModeChoice.of(a, b) : ModeChoice.of(b, a), selected(observations, ofEach))
+                    .forEach(each -> candidates.add(each.at(ComparedAxis.FOLDER.with(name, each.treatment()))));
+            limits(observations, "").forEach(limit -> limits.add("in " + name + ", " + limit));
         }
-        question.check(ComparedAxis.values(values.keySet()));
+        RunWorlds worldsA = new RunWorlds(a);
+        RunWorlds worldsB = new RunWorlds(b);
+        Judge judge = new Judge(
+                outcome(question), level, tolerance, (treatment, seeds) -> worldsA.pairing(worldsB, treatment, seeds));
+        return of(
+                        candidates,
+                        question.with("among", ComparedAxis.FOLDER.name()).with("against", names.a()),
+                        judge,
+                        worldsA.sameSeed(worldsB))
+                .noting(limits);
+    }
+
+    private static ObservationTable read(ResultFolder folder, Question question) {
+        return ObservationTable.of(
+                folder,
+                question.readsGroups(folder.axes())
+                        || Outcomes.figure(question.by()).isEmpty());
+    }
+
+    private static ResultColumn outcome(Question question) {
+        return Outcomes.column(question.by(), question.moreIsBetter());
+    }
+
+    private static List<String> limits(ObservationTable observations, String among) {
+        return observations.limits().stream()
+                .filter(limit -> limit.axis().isEmpty() || limit.axis().equals(among))
+                .map(Limit::note)
+                .toList();
+    }
+
+    /** Checks the question, and returns the candidates that its condition selects. */
+    private static List<Candidate> selected(ObservationTable observations, Question question) {
+        List<Candidate> candidates = new Candidates(observations, question).all();
+        question.check(ComparedAxis.values(treatments(candidates).keySet()));
         Condition where = Condition.parse(question.where());
-        values.keySet().removeIf(each -> !where.holds(ComparedAxis.coordinates(each)));
-        if (values.isEmpty()) {
+        candidates.removeIf(each -> !where.holds(ComparedAxis.coordinates(each.treatment())));
+        if (candidates.isEmpty()) {
             throw new Question.InvalidException("where", "nothing has " + where);
         }
-        question.with("where", "").check(ComparedAxis.values(values.keySet()));
+        question.with("where", "")
+                .check(ComparedAxis.values(treatments(candidates).keySet()));
+        return candidates;
     }
 
-    /**
-     * Returns the treatments that deliver less than the best of their setting. Each is tested alone: Holm's correction
-     * would let more of them win, the more rows a table has.
-     */
-    private static Map<Treatment, Verdict> deliveringLess(
-            Map<Treatment, Map<Integer, Double>> delivered, ComparedAxis axis, double level) {
-        ResultColumn share = Outcomes.column(OutcomeValues.DELIVERED, true);
-        Map<Treatment, Verdict> barred = new HashMap<>();
-        Ranking.of(delivered, axis, share, Map.of(), level, 0).leaders().forEach((treatment, leader) -> {
-            Comparison test = Comparison.paired(delivered, Map.of(treatment, leader), share, level, 0);
-            if (test.regressed()
-                    || test.rows().stream().anyMatch(row -> row.difference().mean() < -LARGE_SHORTFALL)) {
-                barred.put(treatment, Verdict.DELIVERS_LESS);
-            }
+    private static Map<Treatment, Candidate> treatments(List<Candidate> candidates) {
+        Map<Treatment, Candidate> all = new LinkedHashMap<>();
+        candidates.forEach(each -> all.put(each.treatment(), each));
+        return all;
+    }
+
+    /** Ranks candidates that have all their axes. */
+    static Answer of(List<Candidate> candidates, Question question, Judge judge, boolean sameSeed) {
+        ComparedAxis axis = new ComparedAxis(question.among());
+        Map<Treatment, Candidate> all = treatments(candidates);
+        Map<Map<String, String>, List<Candidate>> bySetting = new LinkedHashMap<>();
+        axis.settings(all.keySet()).forEach((at, treatments) -> {
+            Set<Integer> seeds = treatments.stream()
+                    .map(all::get)
+                    .flatMap(each -> each.values().bySeed().keySet().stream())
+                    .collect(Collectors.toCollection(TreeSet::new));
+            treatments.forEach(treatment -> all.computeIfPresent(treatment, (key, each) -> each.among(seeds)));
+            bySetting.put(at, treatments.stream().map(all::get).toList());
         });
-        return barred;
+        Ranking ranking = Ranking.of(bySetting.values(), axis, judge);
+        Comparison changes = Changes.of(all.keySet(), bySetting.values(), question, judge, ranking, sameSeed);
+        Map<Treatment, Comparison.Row> rows = new HashMap<>();
+        changes.rows().forEach(row -> rows.put(row.treatment(), row));
+        rows.values()
+                .removeIf(row -> row.verdict() == Comparison.Verdict.INCOMPLETE
+                        || row.verdict() == Comparison.Verdict.REFERENCE_INCOMPLETE);
+
+        List<Setting> settings = new ArrayList<>();
+        bySetting.forEach((at, setting) -> settings.add(new Setting(
+                at,
+                setting.stream()
+                        .sorted(Ranking.bestFirst(judge.outcome()))
+                        .map(each -> new Entry(
+                                each,
+                                axis.value(each.treatment()),
+                                each.values().result(),
+                                ranking.verdicts().getOrDefault(each.treatment(), Verdict.NONE),
+                                rows.get(each.treatment())))
+                        .sorted(Comparator.comparing(entry -> !entry.competes()))
+                        .toList())));
+        Map<String, String> common = new LinkedHashMap<>(settings.get(0).at);
+        settings.forEach(setting -> common.entrySet().retainAll(setting.at.entrySet()));
+        return new Answer(question, settings, common, changes, judge.level(), List.of());
     }
 
-    /** Replaces the verdict "better" of treatments that cannot win, because CSV and JSON show no other verdict. */
-    private static Comparison withoutFalseWins(Comparison tests, Set<Treatment> barred) {
-        List<Comparison.Row> rows = tests.rows().stream()
-                .map(row -> row.verdict() == Comparison.Verdict.BETTER && barred.contains(row.treatment())
-                        ? new Comparison.Row(
-                                row.treatment(),
-                                row.meanA(),
-                                row.meanB(),
-                                row.difference(),
-                                row.relative(),
-                                row.pValue(),
-                                Comparison.Verdict.DELIVERS_LESS)
-                        : row)
-                .toList();
-        return new Comparison(tests.quantity(), rows, tests.onlyA(), tests.onlyB(), tests.sameSeed());
+    /** Returns a copy with further limits. */
+    public Answer noting(List<String> notes) {
+        return new Answer(
+                question,
+                settings,
+                common,
+                changes,
+                level,
+                Stream.concat(limits.stream(), notes.stream()).distinct().toList());
     }
 
     /** Returns whether a value is significantly worse than the reference, or cannot win although the reference can. */
     public boolean hasWorse() {
         return changes.regressed()
-                || settings.stream()
-                        .filter(setting -> setting.entries.stream()
-                                .anyMatch(entry -> entry.name.equals(question.against()) && entry.competes()))
-                        .flatMap(setting -> setting.entries.stream())
-                        .anyMatch(entry -> !entry.competes() && entry.verdict != Verdict.BOUND);
+                || rivalsOf(Entry::competes).anyMatch(entry -> !entry.competes() && entry.verdict != Verdict.BOUND);
     }
 
-    /** Returns whether a competitor is significantly better than the reference. */
+    /** Returns whether a competitor is significantly better than the reference, or can win although the reference cannot. */
     public boolean hasBetter() {
         return entries()
-                .anyMatch(entry -> entry.competes()
-                        && entry.change != null
-                        && entry.change.verdict() == Comparison.Verdict.BETTER);
+                        .anyMatch(entry -> entry.competes()
+                                && entry.change != null
+                                && entry.change.verdict() == Comparison.Verdict.BETTER)
+                || rivalsOf(reference -> !reference.competes() && reference.verdict != Verdict.BOUND)
+                        .anyMatch(Entry::competes);
+    }
+
+    /** Returns the entries of the settings whose reference passes a test. */
+    private Stream<Entry> rivalsOf(Predicate<Entry> test) {
+        return settings.stream()
+                .filter(setting -> setting.entries.stream()
+                        .anyMatch(entry -> entry.name.equals(question.against()) && test.test(entry)))
+                .flatMap(setting -> setting.entries.stream());
+    }
+
+    /** Returns the tests. If two runs or two named groups are compared, their axis is left out. */
+    public Comparison differences() {
+        ComparedAxis axis = new ComparedAxis(question.among());
+        boolean twoSides = axis.equals(ComparedAxis.FOLDER)
+                || (axis.name().equals(Question.GROUP) && !question.group().isEmpty());
+        return twoSides ? Changes.without(axis, changes) : changes;
+    }
+
+    /** Returns a test of whether the reference of a row of {@link #differences}, or else its own side, was cut off. */
+    public BiPredicate<Comparison.Row, Boolean> cutOffSides() {
+        List<Comparison.Row> shown = differences().rows();
+        Set<Treatment> references = rivalsOf(reference -> reference.candidate.cutOff())
+                .map(Entry::treatment)
+                .collect(Collectors.toSet());
+        Set<Treatment> own = entries()
+                .filter(entry -> entry.candidate.cutOff())
+                .map(Entry::treatment)
+                .collect(Collectors.toSet());
+        return (row, isReference) -> !own.isEmpty()
+                && (isReference ? references : own)
+                        .contains(changes.rows().get(shown.indexOf(row)).treatment());
+    }
+
+    /** Ranks policies, given only their costs. The result is empty if there are none. */
+    public static List<Setting> ofCosts(Map<Treatment, Map<Integer, Double>> costs) {
+        ObservationTable observations = ObservationTable.ofCosts(costs);
+        return observations.names().isEmpty()
+                ? List.of()
+                : of(observations, Question.DEFAULT, Ranking.LEVEL, 0).settings;
     }
 
     public ResultColumn outcome() {

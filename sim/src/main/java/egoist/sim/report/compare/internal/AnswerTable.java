@@ -1,12 +1,9 @@
 package egoist.sim.report.compare.internal;
 
-import com.github.freva.asciitable.AsciiTable;
-import com.github.freva.asciitable.Column;
-import com.github.freva.asciitable.HorizontalAlign;
-import egoist.sim.report.MarkdownText;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.compare.Comparison;
 import egoist.sim.report.internal.Paragraphs;
+import egoist.sim.report.internal.Table;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.Question;
 import java.util.ArrayList;
@@ -14,13 +11,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Lays out an answer as a table, with the same cells in the terminal, in Markdown and in the report. */
+/** Lays out an answer as a table, with the same cells in the terminal, in Markdown, in LaTeX and in the report. */
 public final class AnswerTable {
     /** The most rows of the short form, which should fit on a screen. */
     private static final int MAX_ROWS = 36;
@@ -28,43 +25,33 @@ public final class AnswerTable {
     /** The rows that each setting keeps in the short form, if it is shown at all. */
     private static final int MIN_ROWS = 3;
 
-    private static final Map<String, String> MEANINGS = Map.of(
-            OutcomeValues.DELIVERED,
-            "receivers that get a message, or pairs that have a path",
-            OutcomeValues.NO_PATH,
-            "pairs without a path",
-            "copies",
-            "bytes received, in multiples of the message",
-            OutcomeValues.KBYTES,
-            "received by a peer for each message",
-            OutcomeValues.KBYTES_PER_SECOND,
-            "sent by a peer for messages");
-
     private final Answer answer;
     private final AnswerText text;
+    private final List<Beside> beside;
     private final Map<String, Function<Answer.Entry, String>> columns = new LinkedHashMap<>();
 
     public AnswerTable(Answer answer) {
         this.answer = answer;
         this.text = new AnswerText(answer);
+        this.beside = Stream.of(Beside.values())
+                .filter(column -> answer.entries()
+                        .mapToDouble(entry -> entry.candidate().mean(column))
+                        .anyMatch(mean -> mean > 0 || (mean == 0 && column == Beside.DELIVERED)))
+                .toList();
         addMeans();
         add("verdict", entry -> entry.verdict().word());
-        for (String heading : answer.settings().get(0).entries().get(0).beside().keySet()) {
-            ToDoubleFunction<Answer.Entry> value = entry -> entry.beside().getOrDefault(heading, Double.NaN);
-            if (answer.entries()
-                    .mapToDouble(value)
-                    .anyMatch(mean -> mean > 0 || (mean == 0 && heading.equals(OutcomeValues.DELIVERED)))) {
-                add(heading, entry -> Numbers.fixed(value.applyAsDouble(entry), heading.startsWith("kB") ? 1 : 2));
-            }
-        }
+        beside.forEach(column ->
+                add(column.heading, entry -> Numbers.fixed(entry.candidate().mean(column), column.decimals)));
         addTest("change %", test -> (test.relative() > 0 ? "+" : "") + Numbers.fixed(100 * test.relative(), 1));
         addTest("p", test -> test.pValue() < 0.0005 ? "<0.001" : Numbers.fixed(test.pValue(), 3));
     }
 
+    private String unit(Answer.Entry entry) {
+        return Outcomes.unit(answer.outcome(), entry.treatment().metric());
+    }
+
     private void addMeans() {
-        Function<Answer.Entry, String> unit =
-                entry -> Outcomes.unit(answer.outcome(), entry.treatment().metric());
-        List<String> units = answer.entries().map(unit).distinct().toList();
+        List<String> units = answer.entries().map(this::unit).distinct().toList();
         double[] means = answer.entries()
                 .mapToDouble(entry -> entry.mean().mean())
                 .filter(mean -> mean > 0)
@@ -73,11 +60,10 @@ public final class AnswerTable {
         int decimals = means.length == 0 ? 0 : AnswerText.decimals(means[means.length / 4], units.contains("") ? 4 : 3);
         columns.put(
                 units.size() > 1 || units.contains("") ? "mean" : "mean (" + units.get(0) + ")",
-                entry -> Numbers.fixed(entry.mean().mean(), decimals)
-                        + (entry.mean().count() > 1
-                                ? " +-" + Numbers.fixed(entry.mean().halfWidth(), decimals)
-                                : "")
-                        + (units.size() > 1 ? " " + unit.apply(entry) : ""));
+                entry -> (entry.candidate().cutOff() && entry.mean().count() > 0
+                                ? "over " + Numbers.fixed(entry.mean().mean(), decimals)
+                                : Table.text(entry.mean(), decimals))
+                        + (units.size() > 1 ? " " + unit(entry) : ""));
     }
 
     private void addTest(String heading, Function<Comparison.Row, String> cell) {
@@ -90,17 +76,72 @@ public final class AnswerTable {
         }
     }
 
-    /** Returns the headings: the compared axis, the mean, and the columns that apply. */
-    public List<String> headings() {
-        return Stream.concat(Stream.of(answer.question().among()), columns.keySet().stream())
+    /** Returns the axes in which the settings differ. */
+    public List<String> varied() {
+        return answer.settings().get(0).at().keySet().stream()
+                .filter(axis -> !answer.common().containsKey(axis))
                 .toList();
     }
 
-    public List<String> cells(Answer.Entry entry) {
-        return Stream.concat(
-                        Stream.of(entry.name() + (entry.verdict() == Verdict.BEST ? " *" : "")),
-                        columns.values().stream().map(cell -> cell.apply(entry)))
-                .toList();
+    /** Returns a table for people with the given axes, the compared axis, the mean, and the further columns that apply. */
+    public Table<Answer.Entry> table(List<Answer.Entry> rows, List<String> axes) {
+        Table<Answer.Entry> table = new Table<>(rows);
+        axes.forEach(axis -> table.addLeft(axis, entry -> new ComparedAxis(axis).value(entry.treatment())));
+        table.addLeft(answer.question().among(), entry -> entry.name() + (entry.verdict() == Verdict.BEST ? " *" : ""));
+        columns.forEach((heading, cell) -> {
+            if (heading.equals("verdict")) {
+                table.addLeft(heading, cell);
+            } else {
+                table.add(heading, cell);
+            }
+        });
+        return table;
+    }
+
+    /** Returns a table for programs, with a row for each value in each setting. */
+    public Table<Answer.Entry> data() {
+        Table<Answer.Entry> table = new Table<>(answer.entries().toList());
+        table.addTreatment(Answer.Entry::treatment);
+        table.add("seeds", entry -> entry.candidate().values().seeds().size());
+        table.addInterval("mean", "ci95", Answer.Entry::mean);
+        table.add("unit", this::unit);
+        table.add("cut_off", entry -> entry.candidate().cutOff());
+        table.add("verdict", entry -> entry.verdict().word());
+        table.add(
+                "relative",
+                entry -> entry.change() == null ? Double.NaN : entry.change().relative());
+        table.add(
+                "p",
+                entry -> entry.change() == null ? Double.NaN : entry.change().pValue());
+        Stream.of(Beside.values())
+                .forEach(column ->
+                        table.add(column.field, entry -> entry.candidate().mean(column)));
+        table.addAxes(
+                answer.settings()
+                        .get(0)
+                        .entries()
+                        .get(0)
+                        .treatment()
+                        .point()
+                        .values()
+                        .keySet(),
+                entry -> entry.treatment().point());
+        return table;
+    }
+
+    /** Returns the answer as a field of a JSON document. */
+    public Map<String, Object> json() {
+        return Map.of(
+                "answer",
+                new TreeMap<>(Map.of(
+                        "question",
+                        answer.question().values(),
+                        "summary",
+                        text.summary(),
+                        "notes",
+                        text.notes(),
+                        "values",
+                        data().objects())));
     }
 
     /** Explains the verdicts and the columns. */
@@ -110,13 +151,14 @@ public final class AnswerTable {
                 answer.entries().map(Answer.Entry::verdict).toList(),
                 question.among().equals(Question.POLICY) ? Question.POLICY : "value",
                 answer.level()));
-        columns.keySet().stream()
-                .filter(MEANINGS::containsKey)
-                .forEach(heading -> lines.add(heading + ": " + MEANINGS.get(heading)));
-        if (!answer.changes().rows().isEmpty()) {
+        beside.forEach(column -> lines.add(column.heading + ": " + column.meaning));
+        if (columns.containsKey("change %")) {
+            boolean paired = answer.changes().rows().stream().allMatch(Comparison.Row::paired);
             lines.add("change: against "
                     + (question.against().isEmpty() ? "the first row of the setting" : question.against())
-                    + (columns.containsKey("p") ? "; p: its paired t-test, with Holm's correction" : ""));
+                    + (columns.containsKey("p")
+                            ? "; p: its " + (paired ? "paired " : "") + "t-test, with Holm's correction"
+                            : ""));
         }
         if (answer.entries().anyMatch(entry -> entry.mean().count() > 1)) {
             lines.add("+- gives the 95 % confidence interval");
@@ -125,63 +167,46 @@ public final class AnswerTable {
     }
 
     /**
-     * Returns the sentences, the table and its legend, ending in a newline.
+     * Returns the sentences, the table, its notes and its legend, ending in a newline.
      *
      * @param whole whether to print all rows, however many they are
      */
     public String print(boolean markdown, boolean whole) {
-        List<String> varied = answer.settings().get(0).at().keySet().stream()
-                .filter(axis -> !answer.common().containsKey(axis))
-                .toList();
-        String[] headings = Stream.concat(varied.stream(), headings().stream()).toArray(String[]::new);
-        long total = answer.entries().count();
-        String[][] rows = rows(varied, whole || total <= MAX_ROWS);
+        List<Answer.Entry> all = answer.entries().toList();
+        List<Answer.Entry> rows = whole || all.size() <= MAX_ROWS ? all : leadingRows();
         List<String> legend = legend();
-        if (rows.length < total) {
+        if (rows.size() < all.size()) {
             legend.add(
-                    0, rows.length + " of " + total + " rows are shown: the leading ones of a setting, and its last");
+                    0,
+                    rows.size() + " of " + all.size() + " rows are shown: the leading ones of a setting, and its last");
         }
-        String caption = text.heading() + " (" + text.caption() + ")";
-        if (markdown) {
-            return paragraphs(text.summary()) + paragraphs(List.of(caption)) + MarkdownText.header(headings)
-                    + Stream.of(rows).map(MarkdownText::row).collect(Collectors.joining()) + "\n"
-                    + paragraphs(List.of(String.join("; ", legend))).stripTrailing() + "\n";
-        }
-        Column[] layout = IntStream.range(0, headings.length)
-                .mapToObj(i -> new Column()
-                        .header(headings[i])
-                        .headerAlign(HorizontalAlign.CENTER)
-                        .dataAlign(
-                                i <= varied.size() || headings[i].equals("verdict")
-                                        ? HorizontalAlign.LEFT
-                                        : HorizontalAlign.RIGHT))
-                .toArray(Column[]::new);
-        return Paragraphs.wrapped(text.summary()) + "\n" + Paragraphs.wrapped(List.of(caption))
-                + AsciiTable.getTable(AsciiTable.BASIC_ASCII_NO_DATA_SEPARATORS, layout, rows) + "\n"
-                + Paragraphs.wrapped(legend);
+        Table<Answer.Entry> table = table(rows, varied());
+        List<String> caption = List.of(text.heading() + " (" + text.caption() + ")");
+        return markdown
+                ? paragraphs(text.summary()) + paragraphs(caption) + table.markdown() + "\n" + notes(true)
+                        + paragraphs(List.of(String.join("; ", legend))).stripTrailing() + "\n"
+                : Paragraphs.wrapped(text.summary()) + "\n" + Paragraphs.wrapped(caption) + table.terminal()
+                        + notes(false) + Paragraphs.wrapped(legend);
     }
 
-    private String[][] rows(List<String> varied, boolean whole) {
+    /** Returns the notes as lines of text. */
+    public String notes(boolean markdown) {
+        List<String> notes = text.notes().stream().map(note -> "note: " + note).toList();
+        return markdown ? paragraphs(notes) : Paragraphs.wrapped(notes);
+    }
+
+    private List<Answer.Entry> leadingRows() {
         int each = Math.max(MIN_ROWS, MAX_ROWS / answer.settings().size());
-        List<String[]> rows = new ArrayList<>();
+        List<Answer.Entry> rows = new ArrayList<>();
         for (Answer.Setting setting : answer.settings()) {
-            if (!whole && rows.size() >= MAX_ROWS) {
-                break;
-            }
-            for (int i = 0; i < setting.entries().size(); i++) {
-                Answer.Entry entry = setting.entries().get(i);
-                if (whole
-                        || i < each - 1
-                        || i == setting.entries().size() - 1
-                        || entry.name().equals(answer.question().against())) {
-                    rows.add(Stream.concat(
-                                    varied.stream().map(axis -> setting.at().getOrDefault(axis, "")),
-                                    cells(entry).stream())
-                            .toArray(String[]::new));
-                }
-            }
+            List<Answer.Entry> entries = rows.size() < MAX_ROWS ? setting.entries() : List.of();
+            IntStream.range(0, entries.size())
+                    .filter(i -> i < each - 1
+                            || i == entries.size() - 1
+                            || entries.get(i).name().equals(answer.question().against()))
+                    .forEach(i -> rows.add(entries.get(i)));
         }
-        return rows.toArray(String[][]::new);
+        return rows;
     }
 
     /** Escapes Markdown, because the lines contain users' labels. */

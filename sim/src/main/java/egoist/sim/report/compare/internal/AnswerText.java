@@ -7,6 +7,7 @@ import egoist.sim.report.compare.Comparison;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.internal.Outcomes;
+import egoist.sim.result.internal.Question;
 import egoist.sim.sweep.Point;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,12 +18,16 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Words an answer: which value is best, by how much, and whether that is significant. */
 public record AnswerText(Answer answer) {
     /** The most settings that each get a sentence of their own in the summary. */
     private static final int MAX_SENTENCES = 4;
+
+    private static final int MAX_NAMES = 8;
 
     /** Returns a note that points to the key {@code compare}, if a run has messages or applications but no question. */
     public static Optional<String> hint(ResultFolder folder) {
@@ -51,8 +56,14 @@ public record AnswerText(Answer answer) {
 
     /** Returns the name of the outcome in words. */
     public String title(String metric) {
-        String title = answer.outcome().title();
         String group = answer.question().group();
+        // The time of a group's messages and the time until a group has a message must not have the same title.
+        String title = group.isEmpty()
+                        && !answer.entries()
+                                .allMatch(entry ->
+                                        entry.treatment().point().values().containsKey(Question.GROUP))
+                ? answer.outcome().title()
+                : Outcomes.titleForGroups(answer.outcome());
         return (Treatment.widerIsBetter(metric) ? title.replace("cost", "bandwidth") : title)
                 + (group.isEmpty() ? "" : " (group " + group + ")");
     }
@@ -94,13 +105,45 @@ public record AnswerText(Answer answer) {
     }
 
     /** Returns the sentences of a few settings, or the count of winners if there are many. */
-    List<String> summary() {
+    public List<String> summary() {
         return answer.settings().size() > MAX_SENTENCES
                 ? List.of(winners())
                 : answer.settings().stream()
                         .map(setting ->
                                 (label(setting).isEmpty() ? "" : "With " + label(setting) + ", ") + sentence(setting))
                         .toList();
+    }
+
+    /** Returns what limits the answer. Every form of the answer shows these. */
+    public List<String> notes() {
+        List<String> notes = new ArrayList<>(answer.limits());
+        note(notes, entry -> entry.verdict() == Verdict.INCOMPLETE, "not ranked, because some seeds have no value: ");
+        note(
+                notes,
+                entry -> entry.verdict() == Verdict.DELIVERS_LESS,
+                "not ranked, because another value delivers more: ");
+        note(
+                notes,
+                entry -> entry.candidate().mean(Beside.SKIPPED) > 0,
+                "sources skipped messages that they could not send in time, with ");
+        note(
+                notes,
+                entry -> entry.candidate().cutOff(),
+                "'messages.deadline' cut off the time, so it is only a lower bound with ");
+        return notes;
+    }
+
+    private void note(List<String> notes, Predicate<Answer.Entry> applies, String start) {
+        long settings = answer.settings().stream()
+                .filter(setting -> setting.entries().stream().anyMatch(applies))
+                .count();
+        if (settings > 0) {
+            notes.add(start
+                    + names(answer.entries().filter(applies))
+                    + (answer.settings().size() > 1
+                            ? " (in " + settings + " of " + answer.settings().size() + " settings)"
+                            : ""));
+        }
     }
 
     /** Returns a sentence that counts the settings in which each value leads. */
@@ -124,7 +167,8 @@ public record AnswerText(Answer answer) {
                 .count();
         List<String> margins = led.stream()
                 .map(Answer.Setting::entries)
-                .filter(entries -> entries.get(1).competes())
+                .filter(entries ->
+                        entries.get(1).competes() && !entries.get(1).candidate().cutOff())
                 .map(entries -> Math.abs(percent(entries.get(0), entries.get(1))))
                 .filter(Double::isFinite)
                 .sorted()
@@ -143,7 +187,11 @@ public record AnswerText(Answer answer) {
     }
 
     private static boolean hasOneLeader(Answer.Setting setting) {
-        return setting.entries().size() > 1 && tied(setting) == 1;
+        Verdict first = setting.entries().get(0).verdict();
+        return setting.entries().size() > 1
+                && tied(setting) == 1
+                && first != Verdict.CUT_OFF
+                && first != Verdict.CANNOT_DIFFER;
     }
 
     /** Returns how many competitors have the best mean. */
@@ -166,23 +214,28 @@ public record AnswerText(Answer answer) {
             return name(leader) + (entries.size() == 1 ? ": " : " is the only one that can be ranked: ") + result + "."
                     + caveats(setting);
         }
+        if (leader.verdict() == Verdict.CUT_OFF) {
+            return "there is no winner: even with " + name(leader) + ", " + result + "." + caveats(setting);
+        }
+        if (leader.verdict() == Verdict.CANNOT_DIFFER) {
+            return names(entries.stream().filter(entry -> entry.verdict() == Verdict.CANNOT_DIFFER))
+                    + " cannot differ: " + result + "." + caveats(setting);
+        }
         Answer.Entry next = entries.get(1);
         long tied = tied(setting);
         if (tied > 1) {
-            return name(leader) + " and " + (tied == 2 ? name(next) : (tied - 1) + " others") + " are tied: " + result
-                    + "." + reference(setting) + caveats(setting);
+            return names(entries.stream().limit(tied)) + " are tied: " + result + "." + reference(setting)
+                    + caveats(setting);
         }
         String standing = switch (leader.verdict()) {
             case BEST -> " is significantly best: ";
             case UNTESTED -> " leads, but one seed allows no test: ";
             default -> " leads, but not significantly: ";
         };
-        long beaten = entries.stream()
-                .filter(entry -> entry.verdict() == Verdict.WORSE)
-                .count();
+        String beaten = names(entries.stream().filter(entry -> entry.verdict() == Verdict.WORSE));
         return name(leader) + standing + result + ", " + margin(leader, next) + "." + reference(setting)
-                + (leader.verdict() == Verdict.UNCLEAR && beaten > 0
-                        ? " It is significantly better than " + beaten + " of the others."
+                + (leader.verdict() == Verdict.UNCLEAR && !beaten.isEmpty()
+                        ? " It is significantly better than " + beaten + "."
                         : "")
                 + caveats(setting);
     }
@@ -211,14 +264,14 @@ public record AnswerText(Answer answer) {
         double sign = Outcomes.moreIsBetter(answer.outcome(), setting.metric()) ? -1 : 1;
         boolean penalty = !Treatment.widerIsBetter(setting.metric())
                 && setting.entries().stream()
-                        .anyMatch(entry -> entry.beside().getOrDefault(OutcomeValues.NO_PATH, 0.0) > 0);
+                        .anyMatch(entry -> entry.candidate().mean(Beside.NO_PATH) > 0);
         return setting.entries().stream()
                         .filter(entry -> entry.verdict() == Verdict.DELIVERS_LESS
                                 && sign * entry.mean().mean()
                                         < sign * leader.mean().mean())
                         .limit(1)
                         .map(entry -> " With " + name(entry) + " it is " + amount(entry) + ", but only "
-                                + Numbers.fixed(entry.beside().getOrDefault(OutcomeValues.DELIVERED, Double.NaN), 2)
+                                + Numbers.fixed(entry.candidate().mean(Beside.DELIVERED), 2)
                                 + " % is delivered.")
                         .collect(Collectors.joining())
                 + (penalty ? " The costs include a penalty for pairs without a path." : "");
@@ -226,8 +279,10 @@ public record AnswerText(Answer answer) {
 
     /** Returns the verdict for a chart, with the share delivered unless that is everything. */
     public static String remark(Answer.Entry entry) {
-        double delivered = entry.beside().getOrDefault(OutcomeValues.DELIVERED, Double.NaN);
-        return entry.verdict().word() + (delivered < 100 ? " (" + Numbers.fixed(delivered, 2) + " % delivered)" : "");
+        double delivered = entry.candidate().mean(Beside.DELIVERED);
+        return entry.verdict().word()
+                + (entry.candidate().cutOff() && entry.verdict() != Verdict.CUT_OFF ? ", cut off" : "")
+                + (delivered < 100 ? " (" + Numbers.fixed(delivered, 2) + " % delivered)" : "");
     }
 
     private static double percent(Answer.Entry one, Answer.Entry other) {
@@ -238,8 +293,22 @@ public record AnswerText(Answer answer) {
 
     private String margin(Answer.Entry one, Answer.Entry other) {
         double percent = percent(one, other);
-        return (Double.isFinite(percent) ? rounded(Math.abs(percent), 2) + " % " : "") + (percent < 0 ? "less" : "more")
-                + " than with " + name(other) + " (" + amount(other) + ")";
+        return (other.candidate().cutOff() ? "over " : "")
+                + (Double.isFinite(percent) ? rounded(Math.abs(percent), 2) + " % " : "")
+                + (percent < 0 ? "less" : "more") + " than with " + name(other) + " (" + amount(other) + ")";
+    }
+
+    /** Lists the distinct names of some entries. A long list ends with the number of the rest. */
+    private String names(Stream<Answer.Entry> entries) {
+        List<String> names = new ArrayList<>(entries.map(this::name).distinct().toList());
+        if (names.size() > MAX_NAMES) {
+            int rest = names.size() - (MAX_NAMES - 1);
+            names.subList(MAX_NAMES - 1, names.size()).clear();
+            names.add(rest + " others");
+        }
+        return names.size() < 2
+                ? String.join("", names)
+                : String.join(", ", names.subList(0, names.size() - 1)) + " and " + names.get(names.size() - 1);
     }
 
     /** Returns the value of an entry, with the axis if the value alone says nothing. */
@@ -251,7 +320,9 @@ public record AnswerText(Answer answer) {
 
     private String amount(Answer.Entry entry) {
         String unit = Outcomes.unit(answer.outcome(), entry.treatment().metric());
-        return (rounded(entry.mean().mean(), unit.isEmpty() ? 4 : 3) + " " + unit.replace("1/", "per ")).strip();
+        return ((entry.candidate().cutOff() ? "over " : "")
+                        + rounded(entry.mean().mean(), unit.isEmpty() ? 4 : 3) + " " + unit.replace("1/", "per "))
+                .strip();
     }
 
     /** Rounds to a number of significant digits, but keeps all digits before the point. */

@@ -2,6 +2,7 @@ package egoist.sim.report.compare.internal;
 
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.internal.Question;
+import egoist.sim.sweep.Point;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -17,6 +18,9 @@ import java.util.Set;
  */
 public record ComparedAxis(String name) {
     public static final ComparedAxis POLICY = new ComparedAxis(Question.POLICY);
+
+    /** The axis of the two runs that are compared. */
+    public static final ComparedAxis FOLDER = new ComparedAxis("results folder");
 
     /** Returns the value of a treatment on every axis. */
     public static Map<String, String> coordinates(Treatment treatment) {
@@ -42,6 +46,14 @@ public record ComparedAxis(String name) {
         return coordinates(treatment).getOrDefault(name, "");
     }
 
+    /** Returns a treatment whose point has the given value on this axis, or no such axis if the value is empty. */
+    public Treatment with(String value, Treatment treatment) {
+        Map<String, String> point = new LinkedHashMap<>(treatment.point().values());
+        point.compute(name, (axis, before) -> value.isEmpty() ? null : value);
+        return new Treatment(
+                treatment.policy(), treatment.degree(), treatment.peers(), treatment.metric(), new Point(point));
+    }
+
     /** Returns whether a treatment is shown only as a bound for the others. */
     boolean isBound(Treatment treatment) {
         return equals(POLICY) && Treatment.isMesh(treatment.policy());
@@ -50,14 +62,14 @@ public record ComparedAxis(String name) {
     /** Groups treatments by setting. It omits n if a swept axis determines n, as an axis of data files can. */
     Map<Map<String, String>, List<Treatment>> settings(Collection<Treatment> treatments) {
         long values = treatments.stream().map(this::value).distinct().count();
-        boolean determinesPeers =
-                treatments.stream().allMatch(each -> each.point().values().containsKey(name))
-                        && treatments.stream().map(Treatment::peers).distinct().count() > 1
-                        && treatments.stream()
-                                        .map(each -> Map.entry(value(each), each.peers()))
-                                        .distinct()
-                                        .count()
-                                == values;
+        boolean determinesPeers = !equals(FOLDER)
+                && treatments.stream().allMatch(each -> each.point().values().containsKey(name))
+                && treatments.stream().map(Treatment::peers).distinct().count() > 1
+                && treatments.stream()
+                                .map(each -> Map.entry(value(each), each.peers()))
+                                .distinct()
+                                .count()
+                        == values;
         Map<Map<String, String>, List<Treatment>> settings = new LinkedHashMap<>();
         for (Treatment treatment : treatments) {
             Map<String, String> setting = coordinates(treatment);
@@ -65,18 +77,5 @@ public record ComparedAxis(String name) {
             settings.computeIfAbsent(setting, key -> new ArrayList<>()).add(treatment);
         }
         return settings;
-    }
-
-    /** Maps each treatment, in order, to the other one of its setting that has the given value, if there is one. */
-    public Map<Treatment, Treatment> references(Collection<Treatment> treatments, String against) {
-        Map<Treatment, Treatment> references = new LinkedHashMap<>();
-        treatments.forEach(each -> references.put(each, each));
-        for (List<Treatment> setting : settings(treatments).values()) {
-            setting.stream()
-                    .filter(each -> value(each).equals(against))
-                    .forEach(reference -> setting.forEach(each -> references.put(each, reference)));
-        }
-        references.entrySet().removeIf(pair -> pair.getKey().equals(pair.getValue()));
-        return references;
     }
 }

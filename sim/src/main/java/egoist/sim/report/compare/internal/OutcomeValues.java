@@ -1,187 +1,161 @@
 package egoist.sim.report.compare.internal;
 
 import egoist.sim.measure.internal.MeasureLabels;
-import egoist.sim.report.Interval;
-import egoist.sim.report.results.MeasuredFigure;
-import egoist.sim.report.results.ResultFolder;
-import egoist.sim.report.results.ResultRows;
+import egoist.sim.messages.internal.DeliveryLog;
 import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.ObservationTable;
+import egoist.sim.report.results.internal.SeedValues;
 import egoist.sim.result.ResultColumn;
-import egoist.sim.result.internal.GroupColumns;
-import egoist.sim.result.internal.Outcomes;
-import egoist.sim.result.internal.Question;
-import egoist.sim.sweep.Point;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
+import java.util.EnumMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Reads the outcome of a question for each treatment and seed, and what must be shown beside it. If applications or groups
- * are compared, they become an axis of the treatments' points.
- */
+/** Reads one outcome of one treatment, together with what the outcome leaves out and the traffic that it needs. */
 final class OutcomeValues {
-    /** The heading of the share that a time or a mean over paths covers. */
-    static final String DELIVERED = "delivered %";
+    /** A time until a percentage has a message, as a mean over the messages. */
+    private static final Pattern TIME = Pattern.compile("(?:messages|propagation)-(?:p|time-ms:)([0-9.]+)(?:-ms)?");
 
-    /** The heading of the share of pairs for which a cost includes the penalty. */
-    static final String NO_PATH = "no path %";
+    private final ObservationTable observations;
+    private final Treatment treatment;
+    private final String label;
+    private final String plain;
 
-    /** The heading of a peer's traffic for one message of the application propagation. */
-    static final String KBYTES = "kB";
+    /** The end of the name, if the outcome is that of a group. */
+    private final String ofGroup;
 
-    /** The heading of a peer's traffic for published messages. */
-    static final String KBYTES_PER_SECOND = "kB/s";
+    private final Map<Beside, SeedValues> beside = new EnumMap<>(Beside.class);
 
-    /** The outcomes that leave out the pairs without a path. */
-    private static final Pattern OF_EXISTING_PATHS =
-            Pattern.compile("path-cost(:.*)?|stretch:.*|hops|diameter|route-hops.*");
+    /** @param name {@code [label/]name[:at]} */
+    OutcomeValues(ObservationTable observations, Treatment treatment, String name) {
+        this.observations = observations;
+        this.treatment = treatment;
+        this.label = MeasureLabels.label(name);
+        this.plain = MeasureLabels.plain(name);
+        this.ofGroup = plain.contains(ObservationTable.OF_GROUP) ? plain.substring(plain.indexOf(':')) : "";
+    }
 
-    /** The measures that a run writes only if they are not 0. */
-    private static final Pattern OMITTED_IF_ZERO =
-            Pattern.compile("links-without-room|samples-left-out|node-rejections:.*");
+    /** Returns whether the treatment has the outcome, if only without a value. */
+    boolean exists() {
+        Set<String> names = observations.names(treatment);
+        // A run without these messages has not measured a 0.
+        return names.contains(MeasureLabels.labelled(label, plain))
+                || (observations.isZeroIfAbsent(plain)
+                        && (!plain.matches("(messages|propagation)-.*")
+                                || names.contains(
+                                        MeasureLabels.labelled(label, plain.replaceFirst("-.*", "-copies")))));
+    }
 
-    /** A seed that has no value has NaN. */
-    final Map<Treatment, Map<Integer, Double>> outcome = new LinkedHashMap<>();
-
-    /** The further columns, by heading. */
-    final Map<String, Map<Treatment, Map<Integer, Double>>> beside = new LinkedHashMap<>();
-
-    private final Question question;
-    private final List<String> swept;
-
-    /** A measure that is added to a further column. */
-    private record Part(String heading, double factor) {}
-
-    /** @throws Question.InvalidException if the run has no such outcome or group */
-    OutcomeValues(ResultFolder folder, Question question) {
-        this.question = question;
-        this.swept = folder.axes();
-        beside.put(DELIVERED, new LinkedHashMap<>());
-        Optional<ResultColumn> figure = Outcomes.figure(question.by());
-        if (question.readsGroups(swept)) {
-            ResultColumn column = question.groupFigure(
-                    folder.groups(),
-                    folder.measureMeans().stream()
-                            .map(ResultRows.MeasureMean::measure)
-                            .toList());
-            folder.groupRuns().stream()
-                    .filter(row ->
-                            question.group().isEmpty() || question.group().equals(row.group()))
-                    .filter(row -> row.run().value(GroupColumns.PEERS) > 0)
-                    .forEach(row -> add(
-                            on(Question.GROUP, row.group(), row.run().treatment()),
-                            row.run(),
-                            row.run().value(column)));
-        } else if (figure.isPresent()) {
-            folder.runs()
-                    .forEach(run -> add(
-                            on(question.labelAxis(), Question.application(""), run.treatment()),
-                            run,
-                            run.value(figure.get())));
-        } else {
-            readMeasures(folder);
+    /**
+     * @param at the treatment with all its axes
+     * @param omits the share of the pairs that the outcome leaves out, as declared
+     */
+    Candidate candidate(Treatment at, String omits, String noEffect) {
+        if (plain.startsWith("messages-")) {
+            addMessages();
+        } else if (plain.matches("(propagation|reception)-.*")) {
+            addPropagation();
+        } else if (omits.length() > 1) {
+            SeedValues ofAll = values(omits.replace("-to-", "-"));
+            beside.put(
+                    Beside.DELIVERED,
+                    (isMeasuredByGroup(omits) ? values(omits + ofGroup) : ofAll).map(missed -> 100 - 100 * missed));
+        } else if (plain.equals(ResultColumn.COST.name() + ofGroup)) {
+            // The first release recorded only the number of such pairs at the end.
+            double pairs = treatment.peers() * (treatment.peers() - 1.0);
+            beside.put(
+                    Beside.NO_PATH,
+                    percent(ResultColumn.UNREACHABLE_SHARE.name() + ofGroup)
+                            .with(
+                                    percent(ResultColumn.UNREACHABLE.name()),
+                                    (share, count) -> Double.isNaN(share) ? count / pairs : share));
         }
-    }
-
-    Interval mean(Treatment treatment) {
-        return Interval.of(outcome.getOrDefault(treatment, Map.of()).values().stream()
-                .mapToDouble(Double::doubleValue)
-                .toArray());
-    }
-
-    /** Returns the mean of each further column, by heading; NaN if the treatment has none. */
-    Map<String, Double> meansBeside(Treatment treatment) {
-        Map<String, Double> means = new LinkedHashMap<>();
-        beside.forEach((heading, values) -> means.put(heading, Ranking.mean(values, treatment)));
-        return means;
-    }
-
-    private void readMeasures(ResultFolder folder) {
-        Map<Map.Entry<Treatment, Integer>, ResultRows.Run> runs = new LinkedHashMap<>();
-        folder.runs().forEach(run -> runs.put(Map.entry(run.treatment(), run.seed()), run));
-        if (OMITTED_IF_ZERO.matcher(question.by()).matches()) {
-            runs.values().forEach(run -> add(run.treatment(), run, 0));
+        if (plain.matches("(path-)?cost")) {
+            beside.put(Beside.CONTROL, values(ResultColumn.BITS.name()).map(bits -> bits / 1e3));
         }
-        // A class of messages omits this share if it is 0. Otherwise the share follows the number of its messages.
-        String zeroAt = question.by().replace("messages-throttled-share", "messages-published:all");
-        Map<String, Part> parts = parts();
-        Set<String> names = new TreeSet<>();
-        MeasuredFigure.forEach(folder, (treatment, seed, measure, value) -> {
-            String name = question.isAmong(question.labelAxis(), swept) ? MeasureLabels.plain(measure) : measure;
-            names.add(name);
-            Part part = parts.get(name);
-            ResultRows.Run run = runs.get(Map.entry(treatment, seed));
-            Treatment labelled = on(question.labelAxis(), Question.application(measure), treatment);
-            if (name.equals(question.by()) && run != null) {
-                add(labelled, run, value);
-            } else if (name.equals(zeroAt) && run != null) {
-                add(labelled, run, 0);
+        beside.values().removeIf(values -> values.seeds().isEmpty());
+        SeedValues values = exists() ? values(plain) : values(plain).map(absent -> Double.NaN);
+        return new Candidate(at, values, observations.planned(treatment), beside, isCutOff(plain), noEffect, curve());
+    }
+
+    private void addMessages() {
+        // In messages-p90-ms, the group is that of the sources; in the other measures, that of the receivers.
+        String receivers = plain.startsWith("messages-p") ? "" : ofGroup;
+        SeedValues skipped = percent("messages-throttled-share");
+        if (!plain.startsWith(DeliveryLog.DELIVERED)
+                || observations.names().contains(MeasureLabels.labelled(label, "messages-throttled-share"))) {
+            beside.put(
+                    Beside.DELIVERED,
+                    values(DeliveryLog.DELIVERED + receivers).with(skipped, (share, lost) -> share * (100 - lost)));
+        }
+        beside.put(Beside.SKIPPED, skipped);
+        beside.put(Beside.COPIES, values("messages-copies" + receivers));
+        beside.put(
+                Beside.KBYTES_PER_SECOND,
+                values("messages-bits-per-s:payload")
+                        .with(values("messages-bits-per-s:notices"), (payload, notices) -> (payload + notices) / 8e3));
+    }
+
+    private void addPropagation() {
+        String missed = plain.replaceFirst("-.*", "-missed-share");
+        if (!plain.matches("propagation-reached|.*-missed-share.*")) {
+            beside.put(
+                    Beside.DELIVERED,
+                    isMeasuredByGroup(missed)
+                            ? values(missed + ofGroup).map(share -> 100 - 100 * share)
+                            : percent("propagation-reached"));
+        }
+        beside.put(Beside.COPIES, values("propagation-copies"));
+        beside.put(Beside.KBYTES, values("propagation-received-kbytes"));
+    }
+
+    /** Results of 0.5 and earlier have most shares only for all peers, which must then stand for each group. */
+    private boolean isMeasuredByGroup(String share) {
+        String start = MeasureLabels.labelled(label, share) + ObservationTable.OF_GROUP;
+        return !ofGroup.isEmpty() && observations.names().stream().anyMatch(name -> name.startsWith(start));
+    }
+
+    private boolean isCutOff(String name) {
+        if (!name.startsWith("messages-")) {
+            return false;
+        }
+        // Results of 0.5 and earlier lack the mark, but a share that was not delivered was not reached either.
+        Matcher time = TIME.matcher(name);
+        return values(DeliveryLog.CUT_OFF + ":" + name).average() > 0
+                || (time.matches()
+                        && percent(DeliveryLog.DELIVERED + ":surviving-sources").average()
+                                < Double.parseDouble(time.group(1)));
+    }
+
+    /** A group has only the times of a few percentages, whose names are like that of the outcome. */
+    private Map<Double, Double> curve() {
+        Map<Double, Double> curve = new TreeMap<>();
+        if (plain.matches("(messages|propagation|reception)-.*") && !plain.endsWith("without-size")) {
+            String[] around = ofGroup.isEmpty()
+                    ? new String[] {plain.replaceFirst("-.*", "-time-ms:"), ""}
+                    : plain.split("(?<=-p)[0-9.]+(?=-ms)", 2);
+            Pattern point = Pattern.compile(Pattern.quote(MeasureLabels.labelled(label, around[0])) + "([0-9.]+)"
+                    + Pattern.quote(around[around.length - 1]));
+            for (String name : observations.names(treatment)) {
+                Matcher percent = point.matcher(name);
+                SeedValues times = percent.matches() ? observations.values(treatment, name) : SeedValues.NONE;
+                if (times.isComplete() && !isCutOff(MeasureLabels.plain(name))) {
+                    curve.put(Double.valueOf(percent.group(1)), times.average());
+                }
             }
-            if (part != null) {
-                addBeside(part.heading, labelled, seed, part.factor * value);
-            }
-        });
-        if (outcome.isEmpty()) {
-            throw new Question.InvalidException("by", Question.unknown("measure", question.by(), names));
         }
+        return curve;
     }
 
-    /** Returns the measures of delivery and traffic that belong to the outcome, by name. */
-    private Map<String, Part> parts() {
-        String by = question.by();
-        Map<String, Part> parts = new HashMap<>();
-        if (MeasureLabels.plain(by).startsWith("propagation-")) {
-            String prefix = MeasureLabels.labelled(MeasureLabels.label(by), "propagation-");
-            parts.put(prefix + "reached", new Part(DELIVERED, 100));
-            parts.put(prefix + "copies", new Part("copies", 1));
-            parts.put(prefix + "received-kbytes", new Part(KBYTES, 1));
-        } else if (MeasureLabels.plain(by).startsWith("messages-")) {
-            String prefix = MeasureLabels.labelled(MeasureLabels.label(by), "messages-");
-            // In messages-p90-ms, the group is that of the sources; in the other measures, that of the receivers.
-            String group = by.contains(":group-") && !by.startsWith(prefix + "p") ? by.substring(by.indexOf(':')) : "";
-            parts.put(prefix + "delivered-share" + group, new Part(DELIVERED, 100));
-            parts.put(prefix + "copies" + group, new Part("copies", 1));
-            parts.put(prefix + "bits-per-s:payload", new Part(KBYTES_PER_SECOND, 1 / 8e3));
-            parts.put(prefix + "bits-per-s:notices", new Part(KBYTES_PER_SECOND, 1 / 8e3));
-        }
-        if (by.matches(".*(propagation-reached|messages-delivered-share).*")) {
-            parts.values().removeIf(part -> part.heading.equals(DELIVERED));
-        }
-        return parts;
+    private SeedValues percent(String name) {
+        return values(name).map(share -> 100 * share);
     }
 
-    private void add(Treatment treatment, ResultRows.Run run, double value) {
-        outcome.computeIfAbsent(treatment, key -> new LinkedHashMap<>())
-                .put(run.seed(), Double.isFinite(value) ? value : Double.NaN);
-        double withoutPath = 100 * run.value(ResultColumn.UNREACHABLE_SHARE);
-        if (OF_EXISTING_PATHS.matcher(MeasureLabels.plain(question.by())).matches()) {
-            addBeside(DELIVERED, treatment, run.seed(), 100 - withoutPath);
-        } else if (question.by().equals(ResultColumn.COST.name())) {
-            addBeside(NO_PATH, treatment, run.seed(), withoutPath);
-        }
-    }
-
-    private void addBeside(String heading, Treatment treatment, int seed, double value) {
-        if (Double.isFinite(value)) {
-            beside.computeIfAbsent(heading, key -> new LinkedHashMap<>())
-                    .computeIfAbsent(treatment, key -> new LinkedHashMap<>())
-                    .merge(seed, value, Double::sum);
-        }
-    }
-
-    /** Gives a treatment a value on the axis of the applications or groups, if that axis is compared. */
-    private Treatment on(String axis, String value, Treatment treatment) {
-        if (!question.isAmong(axis, swept)) {
-            return treatment;
-        }
-        Map<String, String> point = new LinkedHashMap<>(treatment.point().values());
-        point.put(axis, value);
-        return new Treatment(
-                treatment.policy(), treatment.degree(), treatment.peers(), treatment.metric(), new Point(point));
+    /** Returns a measure of the same application or class, or else a figure of the whole run. */
+    private SeedValues values(String name) {
+        return observations.values(
+                treatment, name.startsWith("unreachable") ? name : MeasureLabels.labelled(label, name));
     }
 }

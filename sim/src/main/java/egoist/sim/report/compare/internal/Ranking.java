@@ -4,81 +4,98 @@ import egoist.sim.report.compare.Comparison;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Outcomes;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * Finds the <em>leader</em> of each setting, which has the best mean, and tests all others against it.
+ * Finds the <em>leader</em> of each setting, which has the best mean of the candidates that may win, and tests all others
+ * against it.
  *
- * @param leaders the leader for each treatment that has values and is not a bound
  * @param tests the tests against the leaders, adjusted together
  */
-public record Ranking(Map<Treatment, Treatment> leaders, Comparison tests, Map<Treatment, Verdict> verdicts) {
+public record Ranking(List<Comparison.Row> tests, Map<Treatment, Verdict> verdicts) {
     /** The usual level of significance. */
     public static final double LEVEL = 0.05;
 
-    /** Ranks the policies, given a cost for each seed. */
-    public static Ranking ofPolicies(Map<Treatment, Map<Integer, Double>> costs) {
-        return of(costs, ComparedAxis.POLICY, ResultColumn.COST, Map.of(), LEVEL, 0);
-    }
-
-    /** @param barred the treatments that cannot lead, with the reason */
-    static Ranking of(
-            Map<Treatment, Map<Integer, Double>> values,
-            ComparedAxis axis,
-            ResultColumn outcome,
-            Map<Treatment, Verdict> barred,
-            double level,
-            double tolerance) {
-        Map<Treatment, Treatment> leaders = new LinkedHashMap<>();
-        for (List<Treatment> setting : axis.settings(values.keySet()).values()) {
-            setting.removeIf(each ->
-                    axis.isBound(each) || values.getOrDefault(each, Map.of()).isEmpty());
-            setting.stream()
-                    .filter(each -> !barred.containsKey(each))
-                    .min(bestFirst(values, outcome))
-                    .ifPresent(leader -> setting.forEach(each -> leaders.put(each, leader)));
-        }
-        Map<Treatment, Treatment> rivals = new LinkedHashMap<>(leaders);
-        rivals.entrySet().removeIf(pair -> pair.getKey().equals(pair.getValue()));
-        Comparison tests = Comparison.paired(values, rivals, outcome, level, tolerance);
-        Set<Treatment> worse = tests.rows().stream()
-                .filter(row -> row.verdict() == Comparison.Verdict.WORSE)
-                .map(Comparison.Row::treatment)
-                .collect(Collectors.toSet());
-        rivals.keySet().removeIf(each -> barred.containsKey(each) && !worse.contains(each));
+    static Ranking of(Collection<List<Candidate>> settings, ComparedAxis axis, Judge judge) {
         Map<Treatment, Verdict> verdicts = new HashMap<>();
-        rivals.forEach((rival, leader) -> {
-            verdicts.put(rival, worse.contains(rival) ? Verdict.WORSE : Verdict.UNCLEAR);
-            verdicts.put(leader, worse.contains(rival) ? verdicts.getOrDefault(leader, Verdict.BEST) : Verdict.UNCLEAR);
-        });
-        verdicts.replaceAll(
-                (each, verdict) -> values.getOrDefault(each, Map.of()).size() < 2 ? Verdict.UNTESTED : verdict);
-        verdicts.putAll(barred);
-        values.keySet().stream().filter(axis::isBound).forEach(each -> verdicts.put(each, Verdict.BOUND));
-        return new Ranking(leaders, tests, verdicts);
+        List<Judge.Pair> pairs = new ArrayList<>();
+        for (List<Candidate> setting : settings) {
+            bar(setting, axis, judge, verdicts);
+            setting.stream()
+                    .filter(each -> !verdicts.containsKey(each.treatment()))
+                    .min(bestFirst(judge.outcome()))
+                    .ifPresent(leader -> setting.stream()
+                            .filter(each ->
+                                    !each.treatment().equals(leader.treatment()) && !axis.isBound(each.treatment()))
+                            .forEach(rival -> pairs.add(new Judge.Pair(leader, rival))));
+        }
+        List<Comparison.Row> tests = judge.rows(pairs);
+        Map<Treatment, Comparison.Verdict> tested =
+                tests.stream().collect(Collectors.toMap(Comparison.Row::treatment, Comparison.Row::verdict));
+        for (Judge.Pair pair : pairs) {
+            Verdict rival = verdict(pair.b(), tested.getOrDefault(pair.b().treatment(), Comparison.Verdict.INCOMPLETE));
+            // A rival that cannot win does not keep the leader from winning.
+            if (verdicts.putIfAbsent(pair.b().treatment(), rival) == null || rival == Verdict.WORSE) {
+                Verdict leader = switch (rival) {
+                    case WORSE -> Verdict.BEST;
+                    case CUT_OFF -> Verdict.UNCLEAR;
+                    default -> rival;
+                };
+                verdicts.merge(pair.a().treatment(), leader, BinaryOperator.maxBy(Comparator.naturalOrder()));
+            }
+        }
+        pairs.stream()
+                .map(Judge.Pair::a)
+                .filter(Candidate::cutOff)
+                .forEach(leader -> verdicts.put(leader.treatment(), Verdict.CUT_OFF));
+        return new Ranking(tests, verdicts);
     }
 
-    public Verdict verdict(Treatment treatment) {
-        return verdicts.getOrDefault(treatment, Verdict.NONE);
+    /** Gives a verdict to the candidates of a setting that cannot win. */
+    private static void bar(List<Candidate> setting, ComparedAxis axis, Judge judge, Map<Treatment, Verdict> verdicts) {
+        Optional<Candidate> deliversMost = setting.stream()
+                .filter(each -> !axis.isBound(each.treatment())
+                        && each.values().isComplete()
+                        && each.beside().containsKey(Beside.DELIVERED))
+                .max(Comparator.comparingDouble(each -> each.mean(Beside.DELIVERED)));
+        for (Candidate each : setting) {
+            if (axis.isBound(each.treatment())) {
+                verdicts.put(each.treatment(), Verdict.BOUND);
+            } else if (!each.values().isComplete()) {
+                verdicts.put(each.treatment(), Verdict.INCOMPLETE);
+            } else if (deliversMost
+                    .filter(most -> !each.cannotDifferFrom(most) && judge.deliversLess(each, most))
+                    .isPresent()) {
+                verdicts.put(each.treatment(), Verdict.DELIVERS_LESS);
+            }
+        }
     }
 
-    /** Orders treatments by their means. Those without values come last. */
-    static Comparator<Treatment> bestFirst(Map<Treatment, Map<Integer, Double>> values, ResultColumn outcome) {
-        return Comparator.comparingDouble(
-                each -> (Outcomes.moreIsBetter(outcome, each.metric()) ? -1 : 1) * mean(values, each));
+    private static Verdict verdict(Candidate rival, Comparison.Verdict test) {
+        return switch (test) {
+            case WORSE -> Verdict.WORSE;
+            case CANNOT_DIFFER -> Verdict.CANNOT_DIFFER;
+            case OTHER_NETWORK -> Verdict.NONE;
+            default ->
+                rival.cutOff()
+                        ? Verdict.CUT_OFF
+                        : rival.values().seeds().size() < 2 ? Verdict.UNTESTED : Verdict.UNCLEAR;
+        };
     }
 
-    /** Returns the mean over the seeds; NaN if there are none. */
-    static double mean(Map<Treatment, Map<Integer, Double>> values, Treatment treatment) {
-        return values.getOrDefault(treatment, Map.of()).values().stream()
-                .mapToDouble(Double::doubleValue)
-                .average()
-                .orElse(Double.NaN);
+    /** Orders candidates by their means. Those without a result come last. */
+    static Comparator<Candidate> bestFirst(ResultColumn outcome) {
+        return Comparator.comparingDouble(each -> !each.values().isComplete()
+                ? Double.NaN
+                : (Outcomes.moreIsBetter(outcome, each.treatment().metric()) ? -1 : 1)
+                        * each.values().average());
     }
 }

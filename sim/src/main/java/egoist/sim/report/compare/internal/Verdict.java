@@ -9,15 +9,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
-/** How a treatment stands among those that differ from it only along the compared axis. */
+/** How a treatment stands among those that differ from it only along the compared axis. A leader gets the last verdict that any rival gives it. */
 public enum Verdict {
     BEST("best", "significantly better than every other %s (paired t-tests, Holm's correction, p < %s)"),
     UNCLEAR("unclear", "has the best mean or is not significantly worse than it; more seeds may find a winner"),
     WORSE("worse", "significantly worse than the %s with the best mean"),
     UNTESTED("1 seed", "a test for a winner needs at least two seeds"),
+    CUT_OFF("cut off", "the deadline ended some messages first, so the true time is longer and cannot win"),
+    CANNOT_DIFFER("cannot differ", "is the same run as another %s; the note gives the reason"),
     DELIVERS_LESS("delivers less", "significantly or over 1 %% less than another %s, so it cannot win"),
-    INCOMPLETE("incomplete", "some seeds have no value, as when a message never gets so far, so it cannot win"),
+    INCOMPLETE(
+            "incomplete",
+            "some seeds have no value, as when a cell failed, a message never got so far or the measure does not apply, so it cannot win"),
     BOUND("bound", "links to all peers whatever k is, so it does not compete"),
     /** No test is possible, because the treatment has no value or no rival. */
     NONE("", "");
@@ -45,14 +50,17 @@ public enum Verdict {
                 .toList();
     }
 
-    /** Returns the verdict on the policy of each row, in order, judged by the given cost column. */
-    public static List<Verdict> of(List<Summary.Row> rows, ResultColumn cost) {
-        Map<Treatment, Map<Integer, Double>> values = new LinkedHashMap<>();
-        rows.forEach(row -> values.put(treatment(row), row.bySeed(cost)));
-        return rows.stream()
-                .map(Verdict::treatment)
-                .map(Ranking.ofPolicies(values)::verdict)
-                .toList();
+    /** Returns the verdict on the cost of each policy of a summary. */
+    public static Map<Treatment, Verdict> of(List<Summary.Row> rows) {
+        Map<Treatment, Map<Integer, Double>> costs = new LinkedHashMap<>();
+        rows.forEach(row -> costs.put(treatment(row), row.bySeed(ResultColumn.COST)));
+        return Answer.ofCosts(costs).stream()
+                .flatMap(setting -> setting.entries().stream())
+                .collect(Collectors.toMap(Answer.Entry::treatment, Answer.Entry::verdict));
+    }
+
+    public static Verdict in(Map<Treatment, Verdict> verdicts, Summary.Row row) {
+        return verdicts.getOrDefault(treatment(row), NONE);
     }
 
     public static Treatment treatment(Summary.Row row) {

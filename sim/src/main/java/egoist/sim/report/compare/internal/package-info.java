@@ -1,7 +1,16 @@
 /**
- * Ranks the values of any axis by any outcome. Start at {@code Answer}, which applies a {@code Ranking} along a
- * {@code ComparedAxis} to the {@code OutcomeValues} of a results folder. {@code AnswerText} and {@code AnswerTable} word it
- * for the terminal, the report and the plots. All tests are those of {@code Comparison}. Not part of the API.
+ * The one analysis of results. Not part of the API. Start at {@code Answer}.
+ *
+ * <ol>
+ *   <li>{@code Candidates} selects from an {@code ObservationTable} a {@code Candidate} for each compared value, which
+ *       {@code OutcomeValues} reads together with what it leaves out.
+ *   <li>{@code Judge} gives the verdict on a pair. {@code Ranking} applies it along a {@code ComparedAxis}, {@code Changes}
+ *       against a reference, and {@code AssertionDoubts} to assertions.
+ *   <li>{@code AnswerText}, {@code AnswerTable}, {@code TradeOff} and {@code ReachCurves} only present an answer.
+ * </ol>
+ *
+ * <p>Seeds are paired only if {@code RunWorlds} shows that they ran on the same networks; otherwise {@code Welch} compares the
+ * means.
  */
 @NullMarked
 package egoist.sim.report.compare.internal;

@@ -8,7 +8,6 @@ import egoist.sim.sweep.Point;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 
 /** Finds the modes in which the results of a folder were obtained. */
 public final class FolderModes {
@@ -59,27 +58,5 @@ public final class FolderModes {
         Map<String, String> values = new LinkedHashMap<>(point.values());
         values.remove(Mode.KEY);
         return new Point(values);
-    }
-
-    public static Treatment without(Treatment treatment) {
-        return at(treatment, FolderModes::without);
-    }
-
-    /** Returns the same treatment in another mode. */
-    public static Treatment in(String mode, Treatment treatment) {
-        return at(treatment, point -> {
-            Map<String, String> values = new LinkedHashMap<>(point.values());
-            values.put(Mode.KEY, mode);
-            return new Point(values);
-        });
-    }
-
-    private static Treatment at(Treatment treatment, Function<Point, Point> change) {
-        return new Treatment(
-                treatment.policy(),
-                treatment.degree(),
-                treatment.peers(),
-                treatment.metric(),
-                change.apply(treatment.point()));
     }
 }

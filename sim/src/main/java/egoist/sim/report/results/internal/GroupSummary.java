@@ -43,9 +43,8 @@ public record GroupSummary(Treatment treatment, String group, int seeds, Map<Res
             for (ResultColumn column : GroupColumns.ALL) {
                 figures.put(
                         column,
-                        Interval.of(own.stream()
-                                .mapToDouble(run -> run.value(column))
-                                .toArray()));
+                        SeedValues.of(own, ResultRows.Run::seed, run -> run.value(column))
+                                .mean());
             }
             rows.add(new GroupSummary(key.treatment, key.group, own.size(), figures));
         });

@@ -1,13 +1,14 @@
 package egoist.sim.report.results.internal;
 
 import egoist.sim.report.Interval;
+import egoist.sim.report.compare.internal.ComparedAxis;
 import egoist.sim.report.results.MeasuredFigure;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
+import egoist.sim.scenario.Mode;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,9 @@ public record ModeSummary(List<String> modes, List<Row> rows) {
         Map<Key, Map<String, Map<Integer, Double>>> values = new LinkedHashMap<>();
         MeasuredFigure.Visitor add = (treatment, seed, figure, value) -> {
             if (!Double.isNaN(value)) {
-                values.computeIfAbsent(new Key(FolderModes.without(treatment), figure), key -> new LinkedHashMap<>())
+                values.computeIfAbsent(
+                                new Key(new ComparedAxis(Mode.KEY).with("", treatment), figure),
+                                key -> new LinkedHashMap<>())
                         .computeIfAbsent(FolderModes.of(treatment), mode -> new LinkedHashMap<>())
                         .put(seed, value);
             }
@@ -73,19 +76,10 @@ public record ModeSummary(List<String> modes, List<Row> rows) {
 
     private Row row(Key key, Map<String, Map<Integer, Double>> byMode) {
         Map<String, Interval> means = new LinkedHashMap<>();
-        byMode.forEach((mode, bySeed) -> means.put(
-                mode,
-                Interval.of(bySeed.values().stream()
-                        .mapToDouble(Double::doubleValue)
-                        .toArray())));
-        Map<Integer, Double> below = byMode.getOrDefault(denominator(), Map.of());
-        double[] ratios = byMode.getOrDefault(numerator(), Map.of()).entrySet().stream()
-                .filter(seed -> below.containsKey(seed.getKey()))
-                .mapToDouble(seed -> seed.getValue() / below.getOrDefault(seed.getKey(), Double.NaN))
-                .toArray();
-        // Leaving out only the seeds with a denominator of 0 would bias the mean.
-        boolean defined = Arrays.stream(ratios).allMatch(Double::isFinite);
-        return new Row(key.treatment, key.figure, means, defined ? Interval.of(ratios) : Interval.NONE);
+        byMode.forEach((mode, bySeed) -> means.put(mode, new SeedValues(bySeed).mean()));
+        Interval ratio = new SeedValues(byMode.getOrDefault(numerator(), Map.of()))
+                .ratioTo(new SeedValues(byMode.getOrDefault(denominator(), Map.of())));
+        return new Row(key.treatment, key.figure, means, ratio);
     }
 
     /**

@@ -1,4 +1,4 @@
-package egoist.sim.report.compare;
+package egoist.sim.report.compare.internal;
 
 import egoist.sim.report.Interval;
 import org.apache.commons.math3.distribution.TDistribution;

@@ -1,17 +1,15 @@
-package egoist.sim.report.compare;
+package egoist.sim.report.compare.internal;
 
 import egoist.sim.report.results.InvalidResultsException;
 import egoist.sim.report.results.ResultFolder;
-import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.FolderModes;
 import egoist.sim.scenario.Mode;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 
 /** Chooses which results of a run with several modes are compared with a run that has one. */
-final class ModeChoice {
+public final class ModeChoice {
     private ModeChoice() {}
 
     /**
@@ -36,7 +34,7 @@ final class ModeChoice {
                         + own.directory() + " has only " + String.join(" and ", modes)));
     }
 
-    static List<String> notes(ResultFolder a, ResultFolder b) {
+    public static List<String> notes(ResultFolder a, ResultFolder b) {
         List<String> notes = new ArrayList<>();
         String chosen = of(a, b) + of(b, a);
         if (!chosen.isEmpty()) {
@@ -62,17 +60,12 @@ final class ModeChoice {
         return folder.manifest().path("protocol_defaults").asString("simulator");
     }
 
-    /** Returns the values of one mode without that axis, or all values if the mode is empty. */
-    static <V> Map<Treatment, V> only(String mode, Map<Treatment, V> values) {
-        if (mode.isEmpty()) {
-            return values;
-        }
-        Map<Treatment, V> chosen = new LinkedHashMap<>();
-        values.forEach((treatment, value) -> {
-            if (FolderModes.of(treatment).equals(mode)) {
-                chosen.put(FolderModes.without(treatment), value);
-            }
-        });
-        return chosen;
+    /** Returns the candidates of one mode without that axis, or all of them if the mode is empty. */
+    static Stream<Candidate> only(String mode, List<Candidate> candidates) {
+        return mode.isEmpty()
+                ? candidates.stream()
+                : candidates.stream()
+                        .filter(each -> FolderModes.of(each.treatment()).equals(mode))
+                        .map(each -> each.at(new ComparedAxis(Mode.KEY).with("", each.treatment())));
     }
 }

@@ -1,4 +1,4 @@
-package egoist.sim.report.compare;
+package egoist.sim.report.compare.internal;
 
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.report.results.ResultFolder;
@@ -8,6 +8,7 @@ import egoist.sim.sweep.Point;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,6 +23,7 @@ final class RunWorlds {
 
     private final String seed;
     private final boolean recorded;
+    private final List<String> axes;
     /**
      * The network settings by key. Empty for results folders written by the release of commit 915b121, which did not
      * record these settings.
@@ -35,6 +37,7 @@ final class RunWorlds {
     RunWorlds(ResultFolder folder) {
         JsonNode manifest = folder.manifest();
         recorded = FolderModes.isRecording(folder);
+        axes = folder.axes();
         seed = manifest.path("seed").asString("");
         manifest.path("network")
                 .properties()
@@ -50,9 +53,17 @@ final class RunWorlds {
         byPoint.forEach((key, hash) -> places.put(new Key(FolderModes.without(key.point), key.peers, key.seed), hash));
     }
 
-    /** Returns whether the folder is the recording of a real overlay. */
-    boolean recorded() {
-        return recorded;
+    /** Returns how the given seeds of a treatment can be compared with those of another run. */
+    Judge.Pairing pairing(RunWorlds other, Treatment treatment, List<Integer> seeds) {
+        // A recording has no seed, so it is compared with all seeds of the other run.
+        boolean recording = recorded || other.recorded;
+        return new Judge.Pairing(
+                !recording
+                        && sameSeed(other)
+                        && sameNetwork(other)
+                        && seeds.stream().allMatch(seed -> same(other, treatment, seed)),
+                sameNetwork(other),
+                recording);
     }
 
     boolean sameSeed(RunWorlds other) {
@@ -63,7 +74,7 @@ final class RunWorlds {
      * Returns whether both runs used the same network model and data, regardless of their seeds. Settings that only
      * one run recorded are ignored.
      */
-    boolean sameNetwork(RunWorlds other) {
+    private boolean sameNetwork(RunWorlds other) {
         return data.equals(other.data)
                 && network.entrySet().stream()
                         .allMatch(each -> other.network
@@ -71,11 +82,13 @@ final class RunWorlds {
                                 .equals(each.getValue()));
     }
 
-    /** Returns whether the given replication ran on the same network instance in both runs. */
-    boolean same(RunWorlds other, Treatment treatment, int replication) {
-        Key key = new Key(FolderModes.without(treatment.point()), treatment.peers(), replication);
+    /** Returns whether the given replication had its peers in the same places in both runs. */
+    private boolean same(RunWorlds other, Treatment treatment, int replication) {
+        Map<String, String> swept = new LinkedHashMap<>(treatment.point().values());
+        swept.keySet().retainAll(axes);
+        Key key = new Key(FolderModes.without(new Point(swept)), treatment.peers(), replication);
         Long here = places.get(key);
         Long there = other.places.get(key);
-        return sameSeed(other) && sameNetwork(other) && (here == null || there == null || here.equals(there));
+        return here == null || there == null || here.equals(there);
     }
 }

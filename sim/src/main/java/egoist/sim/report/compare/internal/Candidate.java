@@ -1,0 +1,53 @@
+package egoist.sim.report.compare.internal;
+
+import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.SeedValues;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * One compared value in one setting, with all that a verdict on it depends on.
+ *
+ * @param treatment its point also has the application, class, group and result folder, where these are axes
+ * @param planned the seeds that its run should have
+ * @param beside what must be shown beside the outcome, for the columns that apply
+ * @param cutOff whether a deadline makes the outcome a lower bound
+ * @param noEffect why the compared axis has no effect here; empty if it may have one. Values with the same reason cannot differ
+ * @param curve the mean time until each percentage of the receivers has a message, as far as it was measured
+ */
+public record Candidate(
+        Treatment treatment,
+        SeedValues values,
+        Set<Integer> planned,
+        Map<Beside, SeedValues> beside,
+        boolean cutOff,
+        String noEffect,
+        Map<Double, Double> curve) {
+    /** Returns a candidate of which only the outcome is known. */
+    static Candidate of(Treatment treatment, Map<Integer, Double> values) {
+        return new Candidate(treatment, new SeedValues(values), Set.of(), Map.of(), false, "", Map.of());
+    }
+
+    /** Returns the mean of a further column, or NaN if it does not apply. */
+    public double mean(Beside column) {
+        return of(column).average();
+    }
+
+    SeedValues of(Beside column) {
+        return beside.getOrDefault(column, SeedValues.NONE);
+    }
+
+    Candidate at(Treatment other) {
+        return new Candidate(other, values, planned, beside, cutOff, noEffect, curve);
+    }
+
+    /** Returns a copy that lacks a value for each seed that a rival has, and that its own run should have too. */
+    Candidate among(Set<Integer> seedsOfRivals) {
+        SeedValues required = values.requiring(seedsOfRivals.stream().filter(planned::contains));
+        return new Candidate(treatment, required, planned, beside, cutOff, noEffect, curve);
+    }
+
+    boolean cannotDifferFrom(Candidate other) {
+        return !noEffect.isEmpty() && noEffect.equals(other.noEffect);
+    }
+}

@@ -1,0 +1,136 @@
+package egoist.sim.report.compare.internal;
+
+import egoist.sim.measure.internal.MeasureLabels;
+import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.ObservationTable;
+import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.GroupColumns;
+import egoist.sim.result.internal.Outcomes;
+import egoist.sim.result.internal.Question;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Selects the candidates of a question from the observations of a run. Applications, classes and groups become axes of the
+ * treatments if they are compared, or if the outcome exists only for them.
+ */
+final class Candidates {
+    private final ObservationTable observations;
+    private final Question question;
+    private final String by;
+    private final List<String> groups;
+
+    /** The labels to put before the outcome; empty if they are not an axis. */
+    private final List<String> labels;
+
+    private final boolean byGroup;
+
+    Candidates(ObservationTable observations, Question question) {
+        this.observations = observations;
+        this.question = question;
+        this.by = Outcomes.figure(question.by())
+                .or(() -> GroupColumns.called(question.by()))
+                .map(ResultColumn::name)
+                .orElse(question.by());
+        List<String> swept = observations.axes();
+        boolean ofAllPeers = observations.names().stream()
+                .anyMatch(name -> MeasureLabels.plain(name).equals(MeasureLabels.plain(by)));
+        this.byGroup = question.isAmong(Question.GROUP, swept)
+                || (question.group().isEmpty()
+                        && !ofAllPeers
+                        && GroupColumns.called(by).isPresent()
+                        && !observations.groups().isEmpty());
+        if (byGroup || !question.group().isEmpty()) {
+            question.checkGroups(observations.groups(), observations.names());
+        }
+        this.groups = !byGroup
+                ? List.of(question.group())
+                : observations.groups().stream()
+                        .filter(group -> question.group().isEmpty()
+                                || group.equals(question.group())
+                                || group.equals(question.against()))
+                        .toList();
+        boolean byLabel = question.isAmong(question.labelAxis(), swept)
+                || (!readsGroupTimes() && !observations.names().contains(name("", groups.get(0))));
+        String family = by.replaceFirst("^reception", "propagation").replaceFirst("[-:].*", "");
+        List<String> found = observations.treatments().stream()
+                .flatMap(treatment -> observations.names(treatment).stream())
+                .filter(name -> byLabel && MeasureLabels.plain(name).startsWith(family))
+                .map(MeasureLabels::label)
+                .distinct()
+                .toList();
+        this.labels =
+                question.isAmong(question.labelAxis(), swept) || found.stream().anyMatch(label -> !label.isEmpty())
+                        ? found
+                        : List.of();
+    }
+
+    /** Without a label, a time of {@code groups.csv} is that of the first application. */
+    private boolean readsGroupTimes() {
+        return !groups.contains("")
+                && by.endsWith("-ms")
+                && GroupColumns.called(by).isPresent();
+    }
+
+    private String name(String label, String group) {
+        return MeasureLabels.labelled(label, by) + (group.isEmpty() ? "" : ObservationTable.OF_GROUP + group);
+    }
+
+    /**
+     * Returns a candidate for each treatment, even if it lacks the outcome.
+     *
+     * @throws Question.InvalidException if none has it
+     */
+    List<Candidate> all() {
+        String omits = Outcomes.find(by).map(Outcomes.Declared::omits).orElse("");
+        Map<String, String> noEffect = new HashMap<>();
+        observations.limits().stream()
+                .filter(limit -> limit.axis().equals(question.among()))
+                .forEach(limit -> limit.points().forEach(point -> noEffect.put(point, limit.note())));
+        List<Candidate> all = new ArrayList<>();
+        boolean any = false;
+        for (Treatment treatment : observations.treatments()) {
+            for (String group :
+                    groups.stream().filter(group -> hasPeers(treatment, group)).toList()) {
+                for (String label : labels.isEmpty()
+                        ? List.of(readsGroupTimes() ? observations.labelOfGroupTimes(treatment) : "")
+                        : labels) {
+                    OutcomeValues outcome = new OutcomeValues(observations, treatment, name(label, group));
+                    any |= outcome.exists();
+                    all.add(outcome.candidate(
+                            withAxes(treatment, label, group),
+                            omits,
+                            noEffect.getOrDefault(treatment.point().toString(), "")));
+                }
+            }
+        }
+        if (!any) {
+            throw new Question.InvalidException(
+                    "by",
+                    Outcomes.figure(by).isPresent()
+                            ? "there is no value of " + by
+                            : Question.unknown("measure", by, observations.names()));
+        }
+        return all;
+    }
+
+    private boolean hasPeers(Treatment treatment, String group) {
+        Set<String> names = observations.names(treatment);
+        return group.isEmpty()
+                || names.isEmpty()
+                || names.contains(GroupColumns.PEERS.name() + ObservationTable.OF_GROUP + group);
+    }
+
+    private Treatment withAxes(Treatment treatment, String label, String group) {
+        String axis = question.isAmong(question.labelAxis(), observations.axes())
+                ? question.labelAxis()
+                : by.startsWith("messages-") ? Question.CLASS : Question.APPLICATION;
+        Treatment labelled = labels.isEmpty()
+                ? treatment
+                : new ComparedAxis(axis).with(Question.application(name(label, "")), treatment);
+        return byGroup ? new ComparedAxis(Question.GROUP).with(group, labelled) : labelled;
+    }
+}

@@ -1,0 +1,106 @@
+package egoist.sim.report.compare.internal;
+
+import egoist.sim.report.compare.Comparison;
+import egoist.sim.report.results.Treatment;
+import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.Question;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/** Builds the table of differences of an answer, in the form that CSV and JSON have had since the first release. */
+public final class Changes {
+    private Changes() {}
+
+    /** Returns the tests against the question's reference in the given order, or those against the leaders. */
+    static Comparison of(
+            Collection<Treatment> order,
+            Collection<List<Candidate>> settings,
+            Question question,
+            Judge judge,
+            Ranking ranking,
+            boolean sameSeed) {
+        if (question.against().isEmpty()) {
+            return new Comparison(judge.outcome(), ranking.tests(), List.of(), List.of(), sameSeed);
+        }
+        ComparedAxis axis = new ComparedAxis(question.among());
+        Map<Treatment, Judge.Pair> pairs = new HashMap<>();
+        for (List<Candidate> setting : settings) {
+            setting.stream()
+                    .filter(each -> axis.value(each.treatment()).equals(question.against()))
+                    .forEach(reference ->
+                            setting.forEach(each -> pairs.put(each.treatment(), new Judge.Pair(reference, each))));
+        }
+        pairs.values().removeIf(pair -> pair.a().treatment().equals(pair.b().treatment()));
+        List<Comparison.Row> rows = judge.rows(
+                order.stream().filter(pairs::containsKey).map(pairs::get).toList());
+        Set<Treatment> tested = rows.stream().map(Comparison.Row::treatment).collect(Collectors.toSet());
+        if (!axis.equals(ComparedAxis.FOLDER)) {
+            return new Comparison(
+                    judge.outcome(),
+                    rows,
+                    order.stream()
+                            .filter(each -> pairs.containsKey(each) && !tested.contains(each))
+                            .toList(),
+                    List.of(),
+                    sameSeed);
+        }
+        Map<Boolean, List<Treatment>> alone = settings.stream()
+                .filter(setting -> setting.stream().noneMatch(each -> tested.contains(each.treatment())))
+                .flatMap(setting -> setting.stream()
+                        .filter(each -> !each.values().seeds().isEmpty())
+                        .limit(1))
+                .map(Candidate::treatment)
+                .collect(Collectors.partitioningBy(each -> axis.value(each).equals(question.against())));
+        return new Comparison(
+                judge.outcome(),
+                rows,
+                alone.getOrDefault(true, List.of()),
+                alone.getOrDefault(false, List.of()),
+                sameSeed);
+    }
+
+    /** Tests each treatment against its reference, given only their values. */
+    public static Comparison paired(
+            Map<Treatment, Map<Integer, Double>> values,
+            Map<Treatment, Treatment> references,
+            ResultColumn quantity,
+            double level,
+            double tolerance) {
+        Function<Treatment, Candidate> candidate =
+                treatment -> Candidate.of(treatment, values.getOrDefault(treatment, Map.of()));
+        List<Comparison.Row> rows = new Judge(quantity, level, tolerance, (treatment, seeds) -> Judge.Pairing.BY_SEED)
+                .rows(references.entrySet().stream()
+                        .map(pair -> new Judge.Pair(candidate.apply(pair.getValue()), candidate.apply(pair.getKey())))
+                        .toList());
+        List<Treatment> untested = new ArrayList<>(references.keySet());
+        rows.forEach(row -> untested.remove(row.treatment()));
+        return new Comparison(quantity, rows, untested, List.of(), true);
+    }
+
+    /** Returns a table without an axis that only tells the two sides apart. */
+    static Comparison without(ComparedAxis axis, Comparison table) {
+        UnaryOperator<Treatment> strip = treatment -> axis.with("", treatment);
+        return new Comparison(
+                table.quantity(),
+                table.rows().stream()
+                        .map(row -> new Comparison.Row(
+                                strip.apply(row.treatment()),
+                                row.meanA(),
+                                row.meanB(),
+                                row.difference(),
+                                row.relative(),
+                                row.pValue(),
+                                row.verdict()))
+                        .toList(),
+                table.onlyA().stream().map(strip).toList(),
+                table.onlyB().stream().map(strip).toList(),
+                table.sameSeed());
+    }
+}

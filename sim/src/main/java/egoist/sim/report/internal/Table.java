@@ -1,0 +1,155 @@
+package egoist.sim.report.internal;
+
+import com.github.freva.asciitable.AsciiTable;
+import com.github.freva.asciitable.Column;
+import com.github.freva.asciitable.HorizontalAlign;
+import de.siegmar.fastcsv.writer.CsvWriter;
+import de.siegmar.fastcsv.writer.LineDelimiter;
+import egoist.sim.data.SpreadsheetText;
+import egoist.sim.report.Interval;
+import egoist.sim.report.MarkdownText;
+import egoist.sim.report.Numbers;
+import egoist.sim.report.results.Treatment;
+import egoist.sim.sweep.Point;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * A table whose columns are functions of its rows, with its forms for people and for programs. A cell is a text, a whole
+ * number, a flag, or a double that is NaN if it does not apply.
+ */
+public final class Table<T> {
+    private record Field<T>(String heading, HorizontalAlign align, Function<T, ?> cell) {}
+
+    private final List<T> rows;
+    private final List<Field<T>> fields = new ArrayList<>();
+
+    public Table(List<T> rows) {
+        this.rows = rows;
+    }
+
+    /** Adds a column that a terminal aligns to the right. */
+    public void add(String heading, Function<T, ?> cell) {
+        fields.add(new Field<>(heading, HorizontalAlign.RIGHT, cell));
+    }
+
+    public void addLeft(String heading, Function<T, ?> cell) {
+        fields.add(new Field<>(heading, HorizontalAlign.LEFT, cell));
+    }
+
+    /** Returns the columns of the swept settings, the metric, n and k in which the rows differ. */
+    public Map<String, Function<T, ?>> varyingSettings(Function<T, Treatment> treatment) {
+        Map<String, Function<T, ?>> columns = new LinkedHashMap<>();
+        for (String axis : treatment.apply(rows.get(0)).point().values().keySet()) {
+            columns.put(axis, row -> treatment.apply(row).point().values().getOrDefault(axis, ""));
+        }
+        columns.put("metric", treatment.andThen(Treatment::metric));
+        columns.put("n", treatment.andThen(Treatment::peers));
+        columns.put("k", treatment.andThen(Treatment::degree));
+        columns.values().removeIf(cell -> rows.stream().map(cell).distinct().count() == 1);
+        return columns;
+    }
+
+    /** Adds the columns with which the summaries of a results folder begin. */
+    public void addTreatment(Function<T, Treatment> treatment) {
+        add("policy", treatment.andThen(Treatment::policy));
+        add("k", treatment.andThen(Treatment::degree));
+        add("n", treatment.andThen(Treatment::peers));
+        add("metric", treatment.andThen(Treatment::metric));
+    }
+
+    /** Adds a column for each of the given axes of the sweep. */
+    public void addAxes(Collection<String> axes, Function<T, Point> point) {
+        axes.forEach(axis -> add(axis, row -> point.apply(row).values().getOrDefault(axis, "")));
+    }
+
+    /** Adds a column for a mean and one for half its confidence interval. */
+    public void addInterval(String mean, String halfWidth, Function<T, Interval> value) {
+        add(mean, value.andThen(Interval::mean));
+        add(halfWidth, value.andThen(Interval::halfWidth));
+    }
+
+    /** Formats a mean with its confidence interval, if it has one. */
+    public static String text(Interval value, int decimals) {
+        String mean = Numbers.fixed(value.mean(), decimals);
+        return Double.isNaN(value.halfWidth()) ? mean : mean + " +-" + Numbers.fixed(value.halfWidth(), decimals);
+    }
+
+    public List<String> headings() {
+        return fields.stream().map(Field::heading).toList();
+    }
+
+    public List<String> cells(T row) {
+        return fields.stream()
+                .map(field -> field.cell.apply(row))
+                .map(cell -> cell instanceof Double number ? Numbers.text(number) : String.valueOf(cell))
+                .toList();
+    }
+
+    /** Returns the table with borders. Like the other forms, it ends in a newline. */
+    public String terminal() {
+        Column[] columns = fields.stream()
+                .map(field -> new Column()
+                        .header(field.heading)
+                        .headerAlign(HorizontalAlign.CENTER)
+                        .dataAlign(field.align))
+                .toArray(Column[]::new);
+        String[][] data =
+                rows.stream().map(row -> cells(row).toArray(String[]::new)).toArray(String[][]::new);
+        return AsciiTable.getTable(AsciiTable.BASIC_ASCII_NO_DATA_SEPARATORS, columns, data) + "\n";
+    }
+
+    public String markdown() {
+        return MarkdownText.header(headings().toArray(String[]::new))
+                + rows.stream()
+                        .map(row -> MarkdownText.row(cells(row).toArray(String[]::new)))
+                        .collect(Collectors.joining());
+    }
+
+    public String csv() {
+        StringWriter text = new StringWriter();
+        try (CsvWriter out = CsvWriter.builder().lineDelimiter(LineDelimiter.LF).build(text)) {
+            out.writeRecord(SpreadsheetText.of(headings()));
+            rows.forEach(row -> out.writeRecord(SpreadsheetText.of(cells(row))));
+        } catch (IOException e) {
+            throw new UncheckedIOException("writing to memory", e);
+        }
+        return text.toString();
+    }
+
+    /** Returns each row as an object for {@link #json}. */
+    public List<Map<String, @Nullable Object>> objects() {
+        List<Map<String, @Nullable Object>> objects = new ArrayList<>();
+        for (T row : rows) {
+            Map<String, @Nullable Object> object = new LinkedHashMap<>();
+            for (Field<T> field : fields) {
+                Object cell = field.cell.apply(row);
+                object.put(field.heading, cell instanceof Double number ? decimal(number) : cell);
+            }
+            objects.add(object);
+        }
+        return objects;
+    }
+
+    private static @Nullable BigDecimal decimal(double number) {
+        return Double.isFinite(number) ? new BigDecimal(Numbers.text(number)) : null;
+    }
+
+    /** Returns a JSON document of version 1 with the given fields. */
+    public static String json(Map<String, Object> fields) {
+        Map<String, Object> document = new LinkedHashMap<>(Map.of("version", 1));
+        document.putAll(fields);
+        return JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(document) + "\n";
+    }
+}

@@ -1,0 +1,201 @@
+package egoist.sim.report.results.internal;
+
+import egoist.sim.measure.internal.MeasureLabels;
+import egoist.sim.report.results.MeasuredFigure;
+import egoist.sim.report.results.ResultFolder;
+import egoist.sim.report.results.ResultRows;
+import egoist.sim.report.results.Treatment;
+import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.GroupColumns;
+import egoist.sim.result.internal.Limit;
+import egoist.sim.result.internal.Outcomes;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/**
+ * The results of a run as one table: a value for each treatment, outcome and seed. An outcome is a figure or a measure, named
+ * {@code [label/]name[:at]}. The figures of a group are named like its measures, with {@code group-NAME} as their {@code at}.
+ */
+public final class ObservationTable {
+    /** The manifest's field for the treatments of which cells failed. */
+    public static final String FAILED = "failed";
+
+    /** What follows the name of an outcome and precedes that of a group. */
+    public static final String OF_GROUP = ":group-";
+
+    private final Map<Treatment, Map<String, Map<Integer, Double>>> table = new LinkedHashMap<>();
+    private final Map<Treatment, Set<Integer>> finished = new HashMap<>();
+    private final Set<String> names = new TreeSet<>();
+    private final Set<String> groups = new LinkedHashSet<>();
+    private final Map<String, Boolean> zeroIfAbsent = new HashMap<>();
+    private final JsonNode manifest;
+    private final List<Limit> limits = new ArrayList<>();
+
+    /** The seeds that the run should have. {@code --until-ci} gives each setting its own. */
+    private final Map<Optional<Treatment.Setting>, Set<Integer>> planned = new HashMap<>();
+
+    private ObservationTable(JsonNode manifest) {
+        this.manifest = manifest;
+    }
+
+    /** @param whole whether to read the measures and groups too, besides the figures of all peers */
+    public static ObservationTable of(ResultFolder folder, boolean whole) {
+        ObservationTable read = new ObservationTable(folder.manifest());
+        new ResultFolder(folder.directory(), folder.figures())
+                .runs()
+                .forEach(run -> read.addRun(run.treatment(), run.seed(), run.figures()));
+        read.addManifest();
+        if (whole) {
+            MeasuredFigure.forEach(folder, read::add);
+            folder.groupRuns().forEach(read::addGroup);
+        }
+        return read;
+    }
+
+    /** Returns a table with only the given cost of each seed. */
+    public static ObservationTable ofCosts(Map<Treatment, Map<Integer, Double>> costs) {
+        ObservationTable read = new ObservationTable(JsonNodeFactory.instance.objectNode());
+        costs.forEach((treatment, seeds) ->
+                seeds.forEach((seed, cost) -> read.addRun(treatment, seed, Map.of(ResultColumn.COST, cost))));
+        return read;
+    }
+
+    private void addRun(Treatment treatment, int seed, Map<ResultColumn, Double> figures) {
+        finished.computeIfAbsent(treatment, key -> new LinkedHashSet<>()).add(seed);
+        plannedFor(treatment).add(seed);
+        figures.forEach((column, value) -> {
+            if (!value.isNaN()) {
+                add(treatment, seed, column.name(), value);
+            }
+        });
+    }
+
+    private void add(Treatment treatment, int seed, String name, double value) {
+        names.add(name);
+        table.computeIfAbsent(treatment, key -> new LinkedHashMap<>())
+                .computeIfAbsent(name, key -> new HashMap<>())
+                .put(seed, Double.isFinite(value) ? value : Double.NaN);
+    }
+
+    private void addGroup(ResultRows.GroupRun row) {
+        ResultRows.Run run = row.run();
+        groups.add(row.group());
+        if (run.value(GroupColumns.PEERS) > 0) {
+            String label = labelOfGroupTimes(run.treatment());
+            run.figures()
+                    .forEach((column, value) -> add(
+                            run.treatment(),
+                            run.seed(),
+                            MeasureLabels.labelled(column.unit().equals("ms") ? label : "", column.name())
+                                    + OF_GROUP
+                                    + row.group(),
+                            value));
+        }
+    }
+
+    private void addManifest() {
+        for (JsonNode failed : manifest.path(FAILED)) {
+            table.putIfAbsent(JsonMapper.shared().treeToValue(failed, Treatment.class), new LinkedHashMap<>());
+        }
+        String status = manifest.path("status").asString("complete");
+        String shard = manifest.path("shard").asString("");
+        if (!status.equals("complete")) {
+            limits.add(new Limit((status.equals("partial") ? "some cells of the run failed" : "the run did not finish")
+                    + ", so results are missing"));
+        } else if (!shard.isEmpty()) {
+            limits.add(new Limit("this is only part " + shard + " of a run; 'merge' combines the parts"));
+        }
+        boolean hasOwnSeeds = manifest.path("only").asString("").matches("(?s).*\\bseed\\b.*")
+                || manifest.path(FolderModes.FIELD).asString("").equals(FolderModes.RECORDED);
+        if (!limits.isEmpty() && !hasOwnSeeds) {
+            List<Integer> seeds =
+                    IntStream.range(0, manifest.path("seeds").asInt(0)).boxed().toList();
+            table.keySet().forEach(treatment -> plannedFor(treatment).addAll(seeds));
+        }
+        manifest.path(Limit.FIELD)
+                .forEach(limit -> limits.add(JsonMapper.shared().treeToValue(limit, Limit.class)));
+    }
+
+    private Set<Integer> plannedFor(Treatment treatment) {
+        return planned.computeIfAbsent(
+                Optional.of(treatment.setting())
+                        .filter(setting -> manifest.path("until_ci").asDouble(0) > 0),
+                key -> new HashSet<>());
+    }
+
+    /** Returns the seeds that a treatment would have if no cell had failed or been left out. */
+    public Set<Integer> planned(Treatment treatment) {
+        return Collections.unmodifiableSet(plannedFor(treatment));
+    }
+
+    /** Returns the label of the first application propagation, whose times are in {@code groups.csv}. */
+    public String labelOfGroupTimes(Treatment treatment) {
+        return names(treatment).stream()
+                .filter(name -> name.endsWith("propagation-reached"))
+                .map(MeasureLabels::label)
+                .findFirst()
+                .orElse("");
+    }
+
+    public Set<Treatment> treatments() {
+        return table.keySet();
+    }
+
+    /** Returns the names of the swept settings. */
+    public List<String> axes() {
+        return manifest.path("axes")
+                .valueStream()
+                .map(axis -> axis.asString(""))
+                .toList();
+    }
+
+    public List<String> groups() {
+        return List.copyOf(groups);
+    }
+
+    public List<Limit> limits() {
+        return limits;
+    }
+
+    /** Returns the outcomes that any treatment has, in alphabetical order. */
+    public Set<String> names() {
+        return names;
+    }
+
+    /** Returns the outcomes of a treatment, in the order of the files; none if all its cells failed. */
+    public Set<String> names(Treatment treatment) {
+        return table.getOrDefault(treatment, Map.of()).keySet();
+    }
+
+    /** Returns the values of an outcome for all finished seeds of a treatment. */
+    public SeedValues values(Treatment treatment, String name) {
+        Map<Integer, Double> values = table.getOrDefault(treatment, Map.of()).getOrDefault(name, Map.of());
+        double absent = isZeroIfAbsent(name) ? 0 : Double.NaN;
+        return SeedValues.of(
+                finished.getOrDefault(treatment, Set.of()),
+                Integer::intValue,
+                seed -> values.getOrDefault(seed, absent));
+    }
+
+    /** Returns whether a run leaves an outcome out if it is 0. */
+    public boolean isZeroIfAbsent(String name) {
+        return zeroIfAbsent.computeIfAbsent(
+                name,
+                key -> Outcomes.find(key)
+                        .filter(declared -> declared.omits().equals("0"))
+                        .isPresent());
+    }
+}

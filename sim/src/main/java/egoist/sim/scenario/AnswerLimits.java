@@ -1,0 +1,135 @@
+package egoist.sim.scenario;
+
+import egoist.config.Axis;
+import egoist.config.Setting;
+import egoist.protocol.forwarding.ForwardingRule;
+import egoist.protocol.forwarding.Pieces;
+import egoist.sim.application.propagation.Propagation;
+import egoist.sim.result.internal.Limit;
+import egoist.sim.sweep.Point;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the swept settings that have no effect, and the knowledge that forwarding rules have for free. */
+final class AnswerLimits {
+    /** The points that differ only along one axis, which has no effect there for the same reason. */
+    private record Alike(Map<String, String> otherAxes, String reason) {}
+
+    private AnswerLimits() {}
+
+    static List<Limit> of(Sweep sweep) {
+        Set<Limit> limits = new LinkedHashSet<>();
+        Map<Point, List<UnusedRules.Rule>> rules = new HashMap<>();
+        sweep.scenarios().forEach((point, scenario) -> {
+            rules.put(point, UnusedRules.of(scenario));
+            freeKnowledge(scenario).map(Limit::new).forEach(limits::add);
+        });
+        for (Axis axis : sweep.base().axes()) {
+            Map<Alike, List<Point>> alike = new LinkedHashMap<>();
+            sweep.scenarios().forEach((point, scenario) -> {
+                List<String> paths = paths(scenario, axis);
+                List<String> reasons = paths.stream()
+                        .map(path -> whyNoEffect(scenario, rules.getOrDefault(point, List.of()), path, axis))
+                        .distinct()
+                        .toList();
+                if (!reasons.isEmpty() && !reasons.contains("")) {
+                    Map<String, String> others = new HashMap<>(point.values());
+                    others.remove(axis.name());
+                    alike.computeIfAbsent(new Alike(others, String.join("; ", reasons)), key -> new ArrayList<>())
+                            .add(point);
+                } else {
+                    rules.getOrDefault(point, List.of()).stream()
+                            .filter(rule -> !rule.whole()
+                                    && paths.stream().anyMatch(rule.keys().asMatchPredicate()))
+                            .forEach(rule -> limits.add(new Limit(sentence(rule, axis), axis.name(), List.of())));
+                }
+            });
+            Map<String, List<String>> byNote = new LinkedHashMap<>();
+            alike.values().removeIf(points -> points.size() < 2);
+            alike.forEach((key, points) -> byNote.computeIfAbsent(
+                            points.stream()
+                                    .map(point -> point.values().get(axis.name()))
+                                    .collect(Collectors.joining(
+                                            ", ", axis.name() + " = ", " cannot differ: " + key.reason)),
+                            note -> new ArrayList<>())
+                    .addAll(points.stream().map(Point::toString).toList()));
+            byNote.forEach((note, points) -> limits.add(new Limit(note, axis.name(), points)));
+        }
+        return List.copyOf(limits);
+    }
+
+    /** Returns the settings that an axis sets. A key without an index applies to every item of a list. */
+    private static List<String> paths(Scenario scenario, Axis axis) {
+        Predicate<String> isSet = UnusedRules.below(Pattern.quote(axis.key())).asMatchPredicate();
+        return scenario.settings().stream()
+                .map(Setting::path)
+                .filter(path -> isSet.test(path) || isSet.test(path.replaceAll("\\[\\d+]", "")))
+                .toList();
+    }
+
+    private static String whyNoEffect(Scenario scenario, List<UnusedRules.Rule> rules, String path, Axis axis) {
+        return rules.stream()
+                .filter(rule -> rule.whole() && rule.keys().matcher(path).matches())
+                .map(rule -> sentence(rule, axis))
+                .findFirst()
+                .orElseGet(() -> senders(scenario)
+                        .filter(sender -> path.equals(sender.prefix + "forwarding.pieces")
+                                || path.equals(sender.prefix + "forwarding.piece-bytes"))
+                        // A user's rule may use parameters of these names for anything.
+                        .filter(sender -> !scenario.setting(sender.prefix + "forwarding.rule")
+                                .matches(".*[./].*"))
+                        .flatMap(sender -> Stream.ofNullable(sender.rule.pieces())
+                                .map(pieces -> "the number of pieces is " + pieces.needed(sender.bytes)
+                                        + ", the smaller of 'pieces' and the message's " + sender.bytes
+                                        + " bytes divided by 'piece-bytes'"))
+                        .findFirst()
+                        .orElse(""));
+    }
+
+    private static String sentence(UnusedRules.Rule rule, Axis axis) {
+        return rule.subject() + " does not use " + axis.key() + (rule.advice().isEmpty() ? "" : "; " + rule.advice());
+    }
+
+    /** @param prefix the start of the paths of its settings */
+    private record Sender(String prefix, ForwardingRule rule, int bytes) {}
+
+    private static Stream<Sender> senders(Scenario scenario) {
+        List<Sender> senders = new ArrayList<>();
+        for (int i = 0; i < scenario.applications().size(); i++) {
+            if (scenario.applications().get(i) instanceof Propagation each && each.rule() != null) {
+                senders.add(
+                        new Sender("applications[" + i + "].", each.rule(), (int) Math.round(1000 * each.kbytes())));
+            }
+        }
+        return senders.stream();
+    }
+
+    private static Stream<String> freeKnowledge(Scenario scenario) {
+        boolean departures = scenario.simulated()
+                && scenario.settings().stream()
+                        .anyMatch(setting -> setting.path().endsWith("churn.model")
+                                && !setting.value().equals("none"));
+        return senders(scenario).flatMap(sender -> {
+            Pieces pieces = sender.rule.pieces();
+            String knows = sender.rule.needsOverlay()
+                    ? "all links and their true delays"
+                    : pieces != null && pieces.direct() ? "all members and reaches them without links" : "";
+            return knows.isEmpty()
+                    ? Stream.empty()
+                    : Stream.of(scenario.setting(sender.prefix + "forwarding.rule") + " knows " + knows
+                            + ", at no cost in traffic"
+                            + (departures
+                                    ? "; it also knows at once who has left, whereas other rules still send to those peers"
+                                    : ""));
+        });
+    }
+}

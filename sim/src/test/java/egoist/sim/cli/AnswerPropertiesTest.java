@@ -1,0 +1,183 @@
+package egoist.sim.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import egoist.protocol.random.SplitMix64;
+import egoist.sim.Effort;
+import egoist.sim.report.Numbers;
+import egoist.sim.report.compare.internal.Answer;
+import egoist.sim.report.compare.internal.Verdict;
+import egoist.sim.report.html.HtmlReport;
+import egoist.sim.report.plot.LatexTable;
+import egoist.sim.report.results.ResultFolder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Properties that every answer has, tested on generated results. A failure names its seed. */
+class AnswerPropertiesTest {
+    private static final int CASES = Effort.cases(60, 3_000);
+
+    @TempDir
+    private Path folder;
+
+    private static Answer answer(Path results) {
+        return Answer.stored(new ResultFolder(results), note -> fail(note)).orElseThrow();
+    }
+
+    private static Answer.Entry entry(Answer answer, String name) {
+        return answer.entries()
+                .filter(entry -> entry.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static int rank(Verdict verdict) {
+        return switch (verdict) {
+            case BEST, NONE -> 2;
+            case UNCLEAR, UNTESTED, CANNOT_DIFFER -> 1;
+            case WORSE, CUT_OFF, DELIVERS_LESS, INCOMPLETE, BOUND -> 0;
+        };
+    }
+
+    /** Whatever is removed, the time of the rest becomes much shorter. */
+    @Test
+    void removingDeliveriesOrSeedsNeverImprovesAVerdict() throws IOException {
+        int lowered = 0;
+        for (int seed = 0; seed < CASES; seed++) {
+            SplitMix64 random = new SplitMix64(seed);
+            GeneratedResults results = new GeneratedResults(random, 2 + random.nextInt(3), true);
+            Verdict before = entry(answer(results.asAxis(folder)), "v0").verdict();
+            List<GeneratedResults.Seed> own = results.values.get(0);
+            double share = new double[] {0.002, 0.02, 0.4}[random.nextInt(3)];
+            int kind = random.nextInt(3);
+            own.replaceAll(each -> new GeneratedResults.Seed(
+                    each.time() / 2,
+                    each.delivered() * (kind == 0 ? 1 - share : 1),
+                    each.skipped() + (kind == 1 ? share : 0),
+                    each.cutOff()));
+            if (kind == 2) {
+                own.set(0, new GeneratedResults.Seed(Double.NaN, 1, 0, false));
+            }
+            Verdict after = entry(answer(results.asAxis(folder)), "v0").verdict();
+            assertTrue(rank(after) <= rank(before), "seed " + seed + ": " + before + " became " + after);
+            lowered += rank(after) < rank(before) ? 1 : 0;
+        }
+        assertTrue(lowered > CASES / 10, "cases in which the verdict fell: " + lowered);
+    }
+
+    @Test
+    void anAxisTwoFoldersAndTwoGroupsGetTheSameVerdicts() throws IOException {
+        Set<Verdict> seen = EnumSet.noneOf(Verdict.class);
+        for (int seed = 0; seed < CASES; seed++) {
+            boolean skips = seed % 3 == 0;
+            GeneratedResults results = new GeneratedResults(new SplitMix64(seed), 2, skips);
+            Answer swept = against(results.asAxis(folder.resolve("axis")));
+            Answer folders = Answer.between(
+                    new ResultFolder(results.asFolder(folder.resolve("v0"), 0)),
+                    new ResultFolder(results.asFolder(folder.resolve("v1"), 1)),
+                    swept.question(),
+                    0.05,
+                    0);
+            assertEquals(outcome(swept), outcome(folders), "seed " + seed);
+            if (!skips) {
+                assertEquals(
+                        outcome(swept), outcome(against(results.asGroups(folder.resolve("groups")))), "seed " + seed);
+            }
+            swept.entries().forEach(entry -> seen.add(entry.verdict()));
+        }
+        assertTrue(
+                seen.containsAll(List.of(
+                        Verdict.BEST,
+                        Verdict.UNCLEAR,
+                        Verdict.WORSE,
+                        Verdict.CUT_OFF,
+                        Verdict.DELIVERS_LESS,
+                        Verdict.INCOMPLETE)),
+                seen.toString());
+    }
+
+    private static Answer against(Path results) {
+        return Answer.of(new ResultFolder(results), answer(results).question().with("against", "v0"), 0.05, 0);
+    }
+
+    private static List<Object> outcome(Answer answer) {
+        return List.of(
+                answer.entries()
+                        .map(entry -> List.of(entry.name(), entry.verdict(), entry.mean()))
+                        .toList(),
+                answer.changes().rows().stream()
+                        .map(row -> List.of(row.verdict(), row.difference(), row.pValue()))
+                        .toList(),
+                answer.hasWorse(),
+                answer.hasBetter());
+    }
+
+    @Test
+    void allFormsAgreeOnWinnerNumbersAndNotes() throws IOException {
+        for (int seed = 0; seed < Effort.cases(6, 200); seed++) {
+            String results = new GeneratedResults(new SplitMix64(seed), 4, true)
+                    .asAxis(folder)
+                    .toString();
+            JsonNode json = JsonMapper.shared()
+                    .readTree(Run.egoist("compare", results, "--format=json")
+                            .expect(0)
+                            .out())
+                    .path("answer");
+            String terminal = Run.egoist("compare", results).out().replaceAll("\\s+", " ");
+            String markdown =
+                    Run.egoist("compare", results, "--format=markdown").out();
+            Run csv = Run.egoist("compare", results, "--format=csv", "--ranking");
+            String latex = LatexTable.of(answer(folder));
+            String report = HtmlReport.of(new ResultFolder(folder));
+            String where = "seed " + seed + ": " + terminal;
+            for (JsonNode sentence : json.path("summary")) {
+                Stream.of(terminal, markdown, latex, report)
+                        .forEach(form -> assertTrue(form.contains(sentence.asString()), where));
+            }
+            for (JsonNode note : json.path("notes")) {
+                Stream.of(terminal, markdown, latex, report, csv.err().replaceAll("\\s+", " "))
+                        .forEach(form -> assertTrue(form.contains(note.asString()), where));
+            }
+            assertEquals(4, json.path("values").size(), where);
+            for (JsonNode value : json.path("values")) {
+                String name = value.path("rule").asString();
+                String verdict = value.path("verdict").asString();
+                String mean = value.path("mean").isNull()
+                        ? "-"
+                        : (value.path("cut_off").asBoolean() ? "over " : "")
+                                + Numbers.fixed(value.path("mean").asDouble(), 0);
+                String shown = name + (verdict.equals("best") ? " *" : "");
+                Pattern row = Pattern.compile("\\| " + Pattern.quote(shown + " | " + mean) + "[^|]* \\| " + verdict);
+                assertTrue(row.matcher(terminal).find() && row.matcher(markdown).find(), where);
+                assertTrue(report.contains("[\"" + shown + "\",\"" + mean), where);
+                assertTrue(
+                        latex.contains((verdict.equals("best")
+                                        ? "\\textbf{" + name + "}"
+                                        : "\n" + name + (verdict.equals("worse") ? "$^\\dagger$" : ""))
+                                + " & " + mean),
+                        where);
+                String exact = value.path("mean").isNull()
+                        ? ""
+                        : Numbers.text(value.path("mean").asDouble());
+                assertTrue(
+                        csv.out()
+                                .lines()
+                                .anyMatch(line -> line.endsWith("," + name)
+                                        && line.contains("," + exact + ",")
+                                        && line.contains("," + verdict + ",")),
+                        where);
+            }
+        }
+    }
+}
