@@ -114,15 +114,11 @@ final class ReportData {
             notes.add(speedUp.clockNote());
         }
         manifest.path("notes").forEach(note -> notes.add(note.asString("")));
-        if (Answer.storedQuestion(folder).isEmpty()) {
-            manifest.path(Limit.FIELD)
-                    .valueStream()
-                    .map(limit -> limit.path("note").asString(""))
-                    .filter(note -> !notes.contains(note))
-                    .forEach(notes::add);
-        }
         manifest.path("policy_notes").forEach(note -> notes.add(note.asString("")));
-        meta.put("notes", notes);
+if (Answer.storedQuestion(folder).isEmpty()) {
+manifest.path(Limit.FIELD).forEach(limit -> notes.add(limit.path("note").asString("")));
+}
+        meta.put("notes", notes.stream().distinct().toList());
         meta.put("command", FolderModes.isRecording(folder) ? "" : Origins.command(manifest, folder.directory()));
         return meta;
     }

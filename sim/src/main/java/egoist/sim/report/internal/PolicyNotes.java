@@ -56,7 +56,7 @@ public final class PolicyNotes {
             }
             addWarnings(scenario, policy, degrees(scenario, policy), notes);
         }
-        addRelayLimits(scenario, notes);
+        notes.addAll(relayLimits(scenario));
         notes.addAll(BaselineNotes.of(scenario));
         if (weighted(scenario)) {
             notes.add("Peers are weighted as targets, as sources of messages and in the shares of propagation, so 90 %"
@@ -111,7 +111,8 @@ public final class PolicyNotes {
         return profile(policy).knows(policy.selection().values());
     }
 
-    private static void addRelayLimits(Scenario scenario, List<String> notes) {
+    /** Returns a note if messages may use more relays than a policy allows. */
+public static List<String> relayLimits(Scenario scenario) {
         String limited = labels(scenario, policy -> policy.made().mostRelays() == 1);
         Stream<String> applications = IntStream.range(0, scenario.applications().size())
                 .mapToObj(index -> scenario.setting("applications[" + index + "].application"))
@@ -120,9 +121,7 @@ public final class PolicyNotes {
         String ignoring = Stream.concat(
                         applications.distinct(), Stream.of("the block messages").filter(block -> scenario.publishes()))
                 .collect(Collectors.joining(", "));
-        if (!limited.isEmpty() && !ignoring.isEmpty()) {
-            notes.add("The limit on relays of " + limited + " applies to the costs, but not to " + ignoring + ".");
-        }
+        return limited.isEmpty() || ignoring.isEmpty() ? List.of() : List.of("The limit on relays of " + limited + " applies to the costs, but not to " + ignoring + ".");
     }
 
     private static void addKnowledge(Scenario scenario, List<String> notes) {

@@ -373,16 +373,24 @@ class ReportInBrowserTest {
         String report = report("rules", """
             {peers: 8, k: 3, seeds: 2, policies: [k-random], network: {latency: euclidean},
              applications: {application: propagation, message-kbytes: 1, validation: 0s},
-             sweep: {rule: {key: applications.forwarding, values: [flood, announce]}}, compare: {by: propagation-p90-ms, among: rule}}
+             sweep: {rule: {key: applications.forwarding, values: [flood, announce, gossip, gossipsub]}}, compare: {by: propagation-p90-ms, among: rule}}
             """);
         load(report, "light", 390);
 
         assertEquals(List.of(true, true, true, 390L), run("""
-            const chart = echarts.getInstanceByDom(document.querySelector('#answer .plot'));
+            const chart = echarts.getInstanceByDom(document.querySelectorAll('#answer .plot')[1]);
             const [flood, announce] = ['flood', 'announce'].map(name =>
               chart.convertToPixel('grid', chart.getOption().series.find(series => series.name === name).data[0]));
             return [flood[0] < announce[0], flood[1] < announce[1], [flood, announce].every(at => chart.containPixel('grid', at)),
               document.documentElement.scrollWidth];
+            """));
+        assertEquals(List.of(4L, true, 0L), run("""
+            const [reach, tradeOff] = document.querySelectorAll('#answer .plot');
+            const boxes = [...tradeOff.querySelectorAll('text')].map(text => text.getBoundingClientRect());
+            const overlap = (a, b) => a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+            return [echarts.getInstanceByDom(reach).getOption().series.filter(series => series.type === 'line').length,
+              echarts.getInstanceByDom(tradeOff).getOption().series.filter(series => series.label?.show).length > 1,
+              boxes.filter(a => boxes.some(b => overlap(a, b))).length];
             """));
     }
 
