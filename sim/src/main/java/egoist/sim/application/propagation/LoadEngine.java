@@ -64,7 +64,9 @@ final class LoadEngine implements UnrepairedMessages {
         this.running = running;
         this.settings = plan.sending();
         boolean predictable = running == null
-                && !settings.shared()
+                && (!settings.shared()
+                        || plan.load().published().values().stream()
+                                .allMatch(load -> load.rule().pieces() != null))
                 && !settings.slowStart()
                 && Arrays.stream(settings.downlinkMbps()).allMatch(Double::isInfinite);
         this.queues = new PieceQueues(settings, !predictable, running != null);

@@ -6,10 +6,7 @@ import static egoist.sim.engine.Carriage.LOST;
 import egoist.sim.network.internal.SendingModel;
 import egoist.sim.network.internal.SendingSettings;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,16 +20,17 @@ final class PieceQueues {
     private final boolean byPacket;
 
     private final int underWay;
-    /** Null if a copy's arrival is known when it starts, in which case it is in {@link #arrivals}. */
+    /** Null if a copy's arrival is known when it has left, in which case it is in {@link #arrivals}. */
     private final @Nullable SendingModel<Event> model;
 
     private final PendingArrivals arrivals = new PendingArrivals();
+    private final SharedUplinks shared;
     private final Sender[] senders;
     /** The times at which peers look for a copy to start. */
     private final TaskHeap starts = new TaskHeap();
 
     /** What the model of sending reports. */
-    private sealed interface Event permits Shipment, Connection, Part {}
+    sealed interface Event permits Shipment, Connection, Part {}
 
     /** A copy under way. As an event, it has arrived. */
     record Shipment(Flight flight, Transfer copy) implements Event {}
@@ -40,59 +38,20 @@ final class PieceQueues {
     /** The first packets of a copy have arrived. */
     private record Part() implements Event {}
 
-    /** A connection in use. As an event, its copy has left the uplink. */
-    private static final class Connection implements Event {
-        final Sender sender;
-        final int to;
-        /** The copies whose turn came while it was busy. */
-        final TurnQueue deferred = new TurnQueue();
-
-        boolean busy;
-
-        Connection(Sender sender, int to) {
-            this.sender = sender;
-            this.to = to;
-        }
-    }
-
-    /** The queues of one incarnation of a peer. */
-    private static final class Sender {
-        final int peer;
-        final TurnQueue waiting = new TurnQueue();
-        /** The deferred copies whose connections are free again. They are older than those that wait. */
-        final TurnQueue resumed = new TurnQueue();
-
-        final Map<Integer, Connection> connections = new HashMap<>();
-        /** The number of copies in all these queues. */
-        int copies;
-        /** Whether the peer is in {@link #starts}. */
-        boolean starting;
-        /** Without the model, the time at which the uplink is idle. */
-        double freeMicros;
-
-        Sender(int peer) {
-            this.peer = peer;
-        }
-
-        /** Returns the queue that has the next copy, if there is any. */
-        TurnQueue next() {
-            return resumed.firstTurn() <= waiting.firstTurn() ? resumed : waiting;
-        }
-    }
-
     PieceQueues(SendingSettings settings, boolean byModel, boolean byPacket) {
         this.settings = settings;
         this.byPacket = byPacket;
         this.underWay = byModel ? PieceLimits.IN_MODEL : PieceLimits.UNDER_WAY;
         this.model = byModel ? new SendingModel<>(settings) : null;
         this.senders = new Sender[settings.uplinkMbps().length];
+        this.shared = new SharedUplinks(settings.shared() && !byModel ? senders.length : 0, arrivals);
         Arrays.setAll(senders, Sender::new);
     }
 
     /** Submits a packed copy. Those of a lower turn are sent first. */
     void add(Flight flight, int from, int turn, long packed) {
         Sender sender = senders[from];
-        countWaiting(sender, flight, 1);
+        sender.countWaiting(flight, 1);
         sender.waiting.add(turn, flight, packed);
         schedule(flight.now, sender);
     }
@@ -103,17 +62,11 @@ final class PieceQueues {
      */
     void addFinal(Flight flight, int from, long packed) {
         Sender sender = senders[from];
-        if (sender.copies > 0 || freeMicros(sender) > flight.launch.expiryMicros()) {
+        if (sender.hasWaitingCopies() || freeMicros(sender) > flight.launch.expiryMicros()) {
             add(flight, from, 0, packed);
         } else {
             send(flight, sender, packed, null);
         }
-    }
-
-    private static void countWaiting(Sender sender, Flight flight, int more) {
-        sender.copies += more;
-        flight.pendingCopies += more;
-        flight.launch.limits().count(more);
     }
 
     private void schedule(long now, Sender sender) {
@@ -145,16 +98,16 @@ final class PieceQueues {
             long packed = queue.remove();
             Connection connection = connection(sender, flight, Transfer.receiver(packed));
             if (connection != null && connection.busy) {
-                connection.deferred.add(turn, flight, packed);
+                connection.defer(turn, flight, packed);
                 continue;
             }
             flight.now = now;
-            countWaiting(sender, flight, -1);
+            sender.countWaiting(flight, -1);
             boolean sent = now <= flight.launch.expiryMicros() && send(flight, sender, packed, connection);
             if (connection != null) {
                 connection.busy = true;
                 if (!sent) {
-                    release(connection);
+                    connection.release();
                 }
             }
             flight.launch.observer().changed();
@@ -165,19 +118,8 @@ final class PieceQueues {
 
     /** Returns the connection that a copy must wait for, or null if it waits only for the uplink. */
     private @Nullable Connection connection(Sender sender, Flight flight, int to) {
-        boolean waits = model != null && (settings.shared() || (settings.slowStart() && !flight.inDatagrams()));
-        return waits ? sender.connections.computeIfAbsent(to, key -> new Connection(sender, key)) : null;
-    }
-
-    /** Lets a connection's next copy compete for the uplink. */
-    private static void release(Connection connection) {
-        TurnQueue deferred = connection.deferred;
-        connection.busy = false;
-        if (deferred.isEmpty()) {
-            connection.sender.connections.remove(connection.to);
-        } else {
-            connection.sender.resumed.add(deferred.firstTurn(), deferred.firstFlight(), deferred.remove());
-        }
+        boolean waits = settings.shared() || (settings.slowStart() && !flight.inDatagrams());
+        return waits && (model != null || flight.bytes(0) > 0) ? sender.connection(to) : null;
     }
 
     /** Returns false if the copy is withdrawn. */
@@ -209,8 +151,13 @@ final class PieceQueues {
             transmit(flight, copy, bytes - sent, delay, delay == LOST ? null : new Shipment(flight, copy), connection);
             return true;
         }
-        sender.freeMicros = Math.max((double) flight.now, sender.freeMicros)
-                + SendingModel.micros(bytes, settings.uplinkMbps()[sender.peer]);
+        double micros = SendingModel.micros(bytes, settings.uplinkMbps()[sender.peer]);
+        if (connection != null) {
+            shared.add(
+                    flight.now, new SharedUplinks.Transmission(connection, flight, packed, copy.rank(), delay), micros);
+            return true;
+        }
+        sender.freeMicros = Math.max((double) flight.now, sender.freeMicros) + micros;
         if (delay != LOST) {
             arrivals.add(sender.freeMicros + delay, flight, sender.peer, packed, copy.rank());
         }
@@ -232,14 +179,14 @@ final class PieceQueues {
     }
 
     long nextArrivalMicros() {
-        return model == null ? arrivals.nextMicros() : model.nextMicros();
+        return model == null ? Math.min(shared.nextMicros(), arrivals.nextMicros()) : model.nextMicros();
     }
 
     /** Handles what is due at {@link #nextArrivalMicros}. */
     void deliver(long now) {
-        Event event = model == null ? arrivals.poll() : model.poll(now);
+        Event event = model != null ? model.poll(now) : shared.nextMicros() <= now ? shared.poll() : arrivals.poll();
         if (event instanceof Connection connection && connection.sender == senders[connection.sender.peer]) {
-            release(connection);
+            connection.release();
             schedule(now, connection.sender);
         } else if (event instanceof Shipment shipment) {
             Flight flight = shipment.flight;
@@ -255,7 +202,7 @@ final class PieceQueues {
 
     /** Drops all that a peer has not sent yet. */
     void disconnect(long now, int peer) {
-        drop(senders[peer], flight -> true);
+        senders[peer].drop(flight -> true);
         senders[peer] = new Sender(peer);
         Objects.requireNonNull(model).disconnect(now, peer);
     }
@@ -263,18 +210,7 @@ final class PieceQueues {
     /** Drops the copies of expired messages, whose turn may never come on a busy uplink. */
     void dropExpired(long now) {
         for (Sender sender : senders) {
-            drop(sender, flight -> flight.launch.expiryMicros() < now);
+            sender.drop(flight -> flight.launch.expiryMicros() < now);
         }
-    }
-
-    /** Leaves the resumed copies, because their connections are released only when they have had their turn. */
-    private static void drop(Sender sender, Predicate<Flight> test) {
-        Predicate<Flight> counted = flight -> {
-            boolean dropped = test.test(flight);
-            countWaiting(sender, flight, dropped ? -1 : 0);
-            return dropped;
-        };
-        sender.waiting.removeWhile(counted);
-        sender.connections.values().forEach(connection -> connection.deferred.removeWhile(counted));
     }
 }

@@ -21,7 +21,7 @@ final class PieceRequests {
     private final Pieces pieces;
     private final PieceStore store;
     private final PieceLimits limits;
-    private final Sender sender;
+    private final Outlet outlet;
     private final SplitMix64 random;
     private final @Nullable Requester[] requesters;
     /** The times at which peers act on their earliest notices. Most peers are complete before that. */
@@ -29,7 +29,7 @@ final class PieceRequests {
 
     private final ArrayDeque<Request> timeouts = new ArrayDeque<>();
 
-    interface Sender {
+    interface Outlet {
         /** Sends a request, and returns false if it is lost. */
         boolean request(int peer, int holder, int index);
     }
@@ -92,11 +92,11 @@ final class PieceRequests {
         }
     }
 
-    PieceRequests(Pieces pieces, PieceStore store, PieceLimits limits, int peers, long seed, Sender sender) {
+    PieceRequests(Pieces pieces, PieceStore store, PieceLimits limits, int peers, long seed, Outlet outlet) {
         this.pieces = pieces;
         this.store = store;
         this.limits = limits;
-        this.sender = sender;
+        this.outlet = outlet;
         this.random = new SplitMix64(seed);
         this.requesters = new Requester[peers];
     }
@@ -227,7 +227,7 @@ final class PieceRequests {
                     requester.requested.set(index, !store.recodes());
                     requester.open.add(request);
                     timeouts.add(request);
-                    request.lost = !sender.request(peer, holder.id, index);
+                    request.lost = !outlet.request(peer, holder.id, index);
                 }
             }
         }

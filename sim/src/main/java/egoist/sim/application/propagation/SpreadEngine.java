@@ -79,7 +79,8 @@ final class SpreadEngine {
                 && Arrays.stream(settings.downlinkMbps()).allMatch(Double::isInfinite);
         // Only the model keeps the packets of a connection in order when delays change.
         boolean ordered = pieced == null ? chunks == 1 : links instanceof FixedLinks;
-        this.predictable = bytes == 0 || (ordered && onlyUplinks && (!settings.shared() || forwarder.onlyPushes()));
+        this.predictable = bytes == 0
+                || (ordered && onlyUplinks && (!settings.shared() || forwarder.onlyPushes() || pieced != null));
     }
 
     /** Returns how long a message from the given source takes to each peer, and what is sent for it. */

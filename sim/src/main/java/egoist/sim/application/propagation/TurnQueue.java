@@ -37,7 +37,7 @@ final class TurnQueue {
         }
         int first = bounds[2 * turn];
         int end = bounds[2 * turn + 1];
-        if (end == 0 || end == items[turn].length) {
+        if (items[turn] == null || end == items[turn].length) {
             items[turn] = end == 0 ? new long[8] : Arrays.copyOfRange(items[turn], first, 2 * end - first + 8);
             flights[turn] = end == 0
                     ? new @Nullable Flight[8]
@@ -68,6 +68,8 @@ final class TurnQueue {
         int first = bounds[2 * turn]++;
         if (first + 1 == bounds[2 * turn + 1]) {
             turns &= ~(1L << turn);
+            bounds[2 * turn] = 0;
+            bounds[2 * turn + 1] = 0;
         }
         flights[turn][first] = null;
         return items[turn][first];

@@ -1,0 +1,80 @@
+package egoist.sim.application.propagation;
+
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connection that carries one copy at a time. As an event, that copy has left the uplink.
+ *
+ * <p>The copies whose turn came while it was busy are <em>deferred</em>, in the order of a {@link TurnQueue}. They are few,
+ * and connections are many, so one sorted list takes a fraction of the memory of a list for each turn.
+ */
+final class Connection implements PieceQueues.Event {
+    private static final long[] NO_NUMBERS = {};
+    private static final Flight[] NO_FLIGHTS = {};
+
+    final Sender sender;
+    final int to;
+    boolean busy;
+
+    /** The turn and the packed form of each deferred copy. */
+    private long[] numbers = NO_NUMBERS;
+
+    private @Nullable Flight[] flights = NO_FLIGHTS;
+    private int first;
+    private int end;
+
+    Connection(Sender sender, int to) {
+        this.sender = sender;
+        this.to = to;
+    }
+
+    boolean isIdle() {
+        return !busy && first == end;
+    }
+
+    void defer(int turn, Flight flight, long packed) {
+        if (end == flights.length) {
+            int room = 2 * (end - first) + 4;
+            flights = Arrays.copyOfRange(flights, first, first + room);
+            numbers = Arrays.copyOfRange(numbers, 2 * first, 2 * (first + room));
+            end -= first;
+            first = 0;
+        }
+        int at = end;
+        while (at > first && numbers[2 * at - 2] > turn) {
+            at--;
+        }
+        System.arraycopy(flights, at, flights, at + 1, end - at);
+        System.arraycopy(numbers, 2 * at, numbers, 2 * at + 2, 2 * (end - at));
+        flights[at] = flight;
+        numbers[2 * at] = turn;
+        numbers[2 * at + 1] = packed;
+        end++;
+    }
+
+    /** Lets the next deferred copy compete for the uplink. */
+    void release() {
+        busy = false;
+        if (first < end) {
+            sender.resumed.add(
+                    (int) numbers[2 * first], Objects.requireNonNull(flights[first]), numbers[2 * first + 1]);
+            flights[first++] = null;
+        }
+    }
+
+    /** Removes the deferred copies whose messages pass a test. */
+    void removeIf(Predicate<Flight> test) {
+        int kept = first;
+        for (int at = first; at < end; at++) {
+            if (!test.test(Objects.requireNonNull(flights[at]))) {
+                flights[kept] = flights[at];
+                System.arraycopy(numbers, 2 * at, numbers, 2 * kept++, 2);
+            }
+        }
+        Arrays.fill(flights, kept, end, null);
+        end = kept;
+    }
+}
