@@ -56,7 +56,7 @@ public interface ForwardingRule {
     /**
      * Returns how a message is cut into pieces that take their own paths, or null if the rule decides for whole
      * messages. With pieces, a problem has a {@link ForwardingProblem#piece}, notices and requests are for single pieces,
-     * and {@link #forwardsChunks} has no effect. Only the simulator's application {@code propagation} runs such a rule.
+     * and {@link #forwardsChunks} has no effect. Only the simulator runs such a rule, without repair.
      */
     default @Nullable Pieces pieces() {
         return null;

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /** Declares the built-in rules that have {@link Pieces}. */
 final class PieceRules {
-    private static final String ONLY = "; only in the application propagation";
+    private static final String ONLY = "; only in the simulator, without repair";
     private static final int MAX_PARTNERS = 1_000;
 
     private PieceRules() {}

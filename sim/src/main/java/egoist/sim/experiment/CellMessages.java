@@ -122,7 +122,7 @@ final class CellMessages implements AutoCloseable {
                 .forEach(peer ->
                         Arrays.stream(links[peer]).filter(members::get).forEach(to -> overlay.add(peer, to, 0)));
         int relays = scenario.policies().get(cell.policy()).made().mostRelays();
-        Surroundings known = Experiment.surroundings(
+        Surroundings known = CellSurroundings.of(
                         scenario,
                         shared,
                         overlay,

@@ -30,7 +30,6 @@ import egoist.sim.measure.SampledCosts;
 import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.misbehaviour.Claims;
 import egoist.sim.network.World;
-import egoist.sim.network.internal.PeerWeights;
 import egoist.sim.realtime.internal.Distortion;
 import egoist.sim.realtime.internal.Journals;
 import egoist.sim.realtime.internal.LiveCell;
@@ -264,28 +263,10 @@ public final class Experiment implements CellRun {
     private Surroundings surroundings(
             Scenario scenario, Cell cell, Replication run, long atMicros, @Nullable IntFunction<Overlay> views) {
         int[] all = IntStream.range(0, cell.peers()).toArray();
-        return surroundings(
+        return CellSurroundings.of(
                         scenario, worlds.of(cell), run.overlay(), Worlds.weights(scenario, cell.peers()), atMicros, all)
                 .routedBy(new Routing(
                         scenario.metric(cell.metric()).made().algebra(), run.mostRelays(), run.wirings(), views));
-    }
-
-    static Surroundings surroundings(
-            Scenario scenario,
-            Worlds.Shared shared,
-            Overlay links,
-            int @Nullable [] @Nullable [] weights,
-            long atMicros,
-            int[] members) {
-        World world = shared.world;
-        long seed = shared.seeds.seed("applications", 0);
-        return new Surroundings(
-                        links, world.delays(), world.bandwidths(), weights, atMicros, members, seed, world::place, null)
-                .withStakes(PeerWeights.byPeer(scenario.preference()))
-                .grouped(shared.groups)
-                .withSilent(shared.groups
-                        .claims(scenario.misbehaviour(), links.peers(), shared.seeds)
-                        .silent());
     }
 
     /** Measures how well the final overlay serves the scenario's applications, such as file transfer or games. */

@@ -178,7 +178,7 @@ public final class ScenarioFormat {
                         ProtocolBlock.shape(),
                         "timers and options of every peer, in modes protocol and live; a node's configuration takes the"
                                 + " same block"),
-                duration("duration", "1h", "1s", "length of a run, in modes protocol and live"),
+                duration("duration", "1h", "1s", "length of a run; in a game, of its messages"),
                 duration("warmup", "10m", "0s", "initial part of the duration that is not measured"),
                 duration("sample", "60s", SHORTEST_SAMPLE, "time between observations, in modes protocol and live"),
                 duration(

@@ -93,6 +93,9 @@ class ShippedScenariosTest {
                     "--set",
                     "applications.sources=1"));
         }
+        if (!Effort.THOROUGH && scenario.equals("load.yaml")) {
+            arguments.addAll(List.of("--set", "where=repair = false and mode = game and servers = 70% and rate < 1"));
+        }
         if (!Effort.THOROUGH && scenario.equals("blocks-and-votes.yaml")) {
             arguments.addAll(List.of("--set", "where=rule = tree and sending = serial", "--set", "duration=100s"));
         }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.config.Checked;
 import egoist.protocol.forwarding.ForwardingRules;
+import egoist.sim.Effort;
 import egoist.sim.scenario.ScenarioReader;
 import egoist.sim.scenario.Sweep;
 import java.io.IOException;
@@ -73,10 +74,7 @@ class UnrepairedMessagesTest {
         return value(one, name) / value(other, name);
     }
 
-    /**
-     * Each rule is a class with one message, on idle links. The shares select the same receiver although only {@code
-     * propagation} counts the source among 21 peers.
-     */
+    /** The shares select the same receiver, although only {@code propagation} counts the source among the 21 peers. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         game     | sending: serial
@@ -86,8 +84,9 @@ class UnrepairedMessagesTest {
         """)
     void aSingleMessageTakesExactlyAsLongAsInPropagation(String mode, String sending) {
         List<String> differences = new ArrayList<>();
-        for (String rule :
-                mode.equals("game") ? ForwardingRules.withPieceRules().names() : List.of("tree", "turbine")) {
+        for (String rule : Effort.THOROUGH || (sending.equals("sending: serial") && mode.equals("game"))
+                ? ForwardingRules.withPieceRules().names()
+                : List.of("tree", "gossip-coded")) {
             String keys = "forwarding: " + rule + ", validation: 7ms, quantiles: '49.9%, 89.9%, 99%', " + sending + "}";
             Replication run = run(
                     "mode=" + mode + "; protocol.epoch=5s",

@@ -99,7 +99,7 @@ record ResultsPage(String text) {
         COMMENT.matcher(column + row)
                 .results()
                 .flatMap(comment -> WORD.matcher(comment.group(1)).results())
-                .map(pair -> pair.group().split("=", 2))
+                .map(pair -> pair.group().replace("'", "").split("=", 2))
                 .forEach(pair -> keys.put(pair[0], pair[1]));
         return keys;
     }

@@ -4,8 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import egoist.sim.Effort;
+import egoist.sim.cli.Run;
 import egoist.sim.report.results.ResultFolder;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,14 +46,35 @@ class ExamplesTest {
 
     private record Row(String policy, String metric, int peers, int degree) {}
 
-    @Test
-    void pandas() throws Exception {
+    private static String pythonWithPandas() {
         String python = List.of("python3", "/usr/bin/python3").stream()
                 .filter(name -> succeeds(name, "-c", "import pandas"))
                 .findFirst()
                 .orElse("");
         assumeTrue(!python.isEmpty(), "needs Python with pandas");
-        agrees(output(python, EXAMPLES.resolve("ratios.py").toString(), run.toString()));
+        return python;
+    }
+
+    @Test
+    void pandas() throws Exception {
+        agrees(output(pythonWithPandas(), EXAMPLES.resolve("ratios.py").toString(), run.toString()));
+    }
+
+    @Test
+    void spiesGuessAsOftenAsTheManualSays() throws Exception {
+        assumeTrue(Effort.THOROUGH, "takes several seconds");
+        String python = pythonWithPandas();
+        String out = folder.resolve("spies").toString();
+        String[] command = {
+            "run", EXAMPLES.resolve("rules/spies.yaml").toString(), "--allow-programs", "-q", "--out", out
+        };
+        assertEquals(
+                0,
+                Run.parserFor(command)
+                        .setOut(new PrintWriter(new StringWriter()))
+                        .execute(command));
+        String printed = output(python, EXAMPLES.resolve("rules/spies.py").toString(), out);
+        assertEquals("rule dandelion.py 0.12 flood 0.44", printed.strip().replaceAll("\\s+", " "));
     }
 
     @Test

@@ -205,7 +205,7 @@ final class RivalProfiles {
                                         + "Egoist's version, links are fixed, half of those within the cluster follow each rule, and the nearest are"
                                         + " sought among at most 256 peers. Coordinates are computed once from the true delays, in two dimensions "
                                         + "with heights instead of three, so Mercury's defences against false coordinates are absent. The early "
-                                        + "outburst applies only to the application propagation, not to path costs. With the authors' settings (k = "
+                                        + "outburst applies only to messages that spread without repair, not to path costs. With the authors' settings (k = "
                                         + "8), propagation times on a network of 1,000 peers are within 3 % of those of their simulator. The policy "
                                         + "runs only in the simulator." + RING)
                         .style(36)

@@ -87,7 +87,7 @@ public final class Baselines {
                                         128,
                                         0,
                                         10_000,
-                                        "number of peers to which a source sends in the application propagation; 0 for only its neighbours"),
+                                        "number of peers to which a source sends a message that spreads without repair; 0 for only its neighbours"),
                                 LINKS),
                         Baselines::mercury);
     }
