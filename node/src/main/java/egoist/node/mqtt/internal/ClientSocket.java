@@ -12,6 +12,7 @@ import java.io.EOFException;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.util.Arrays;
@@ -46,6 +47,7 @@ final class ClientSocket {
     private final OutputStream out;
     private byte[] unsent = {};
     private int unsentBytes;
+    private volatile @Nullable SessionStore store;
     private volatile boolean insidePacket;
     private volatile boolean waitsForClient;
 
@@ -69,7 +71,7 @@ final class ClientSocket {
         void reserve(int bytes) throws InterruptedException, Rejection {
             release();
             if (bytes > SMALL_BYTES) {
-                awaitNode(() -> reserved = memory.reserve(bytes));
+                var unused = awaitNode(() -> reserved = memory.reserve(bytes));
             }
         }
 
@@ -91,7 +93,7 @@ final class ClientSocket {
          * Runs an action whose delay is not the client's silence. Only such actions are ever interrupted, because
          * interrupting a virtual thread elsewhere would close the socket before the last reply.
          */
-        void awaitNode(Wait action) throws InterruptedException, Rejection {
+        <T> T awaitNode(Wait<T> action) throws InterruptedException, Rejection {
             synchronized (this) {
                 if (cancelled) {
                     throw new InterruptedException();
@@ -99,7 +101,7 @@ final class ClientSocket {
                 waitsForNode = Thread.currentThread();
             }
             try {
-                action.run();
+                return action.run();
             } finally {
                 synchronized (this) {
                     moved();
@@ -130,8 +132,8 @@ final class ClientSocket {
         }
     }
 
-    interface Wait {
-        void run() throws InterruptedException, Rejection;
+    interface Wait<T> {
+        T run() throws InterruptedException, Rejection;
     }
 
     /**
@@ -214,11 +216,20 @@ final class ClientSocket {
 
     /** Returns whether all that the client has sent has been handled. */
     boolean isIdle() {
+        return !hasInput() && waitsForClient;
+    }
+
+    boolean hasInput() {
         try {
-            return socket.getInputStream().available() == 0 && waitsForClient;
+            return socket.getInputStream().available() > 0;
         } catch (IOException e) {
-            return true;
+            return false;
         }
+    }
+
+    /** Holds back all later output until the session's earlier changes are on disk. Many packets share one sync. */
+    void writeAfter(SessionStore session) {
+        store = session;
     }
 
     void write(byte[] bytes) throws IOException {
@@ -242,9 +253,24 @@ final class ClientSocket {
 
     void flush() throws IOException {
         if (unsentBytes > 0) {
+            awaitSync();
             out.write(unsent, 0, unsentBytes);
             unsentBytes = 0;
             output.moved();
+        }
+    }
+
+    private void awaitSync() throws IOException {
+        SessionStore session = store;
+        try {
+            if (session != null && session.needsSync()) {
+                var unused = output.awaitNode(() -> {
+                    session.awaitSync();
+                    return session;
+                });
+            }
+        } catch (InterruptedException e) {
+            throw new InterruptedIOException();
         }
     }
 

@@ -37,7 +37,8 @@ final class Connection implements Sessions.Owner {
     private final AtomicReference<@Nullable Ending> ending = new AtomicReference<>();
     private volatile String name;
     private volatile long maxSilenceNanos = Long.MAX_VALUE;
-    private @Nullable Session session;
+    private volatile @Nullable Session session;
+    private volatile long fatalSilenceNanos;
     private boolean explains = true;
 
     /** When the connection began to end, and why, unless the client ended it. */
@@ -81,6 +82,7 @@ final class Connection implements Sessions.Owner {
         Session claimed = claim.session();
         session = claimed;
         name = claimed.clientId();
+        socket.writeAfter(claimed.store);
         socket.input.moved(); // the wait for the session was not the client's silence
         if (request.keepAliveSeconds() > 0) {
             maxSilenceNanos = TimeUnit.SECONDS.toNanos(request.keepAliveSeconds()) * 3 / 2; // MQTT-3.1.2-24
@@ -124,7 +126,7 @@ final class Connection implements Sessions.Owner {
         } finally {
             socket.close();
             if (session != null) {
-                sessions.release(session);
+                sessions.release(session, fatalSilenceNanos);
             }
             ended.countDown();
         }
@@ -171,9 +173,12 @@ final class Connection implements Sessions.Owner {
                 socket.close();
             }
         } else if (silent > maxSilenceNanos || (socket.isInsidePacket() && silent > PACKET_SILENCE_NANOS)) {
+            fatalSilenceNanos = silent;
             end(new Rejection(Reason.SILENT, "sent nothing for " + TimeUnit.NANOSECONDS.toSeconds(silent) + " s"));
-        } else if (sender.hasFailedConfirmation()) {
-            end(new Rejection(Reason.UNCONFIRMED, "no partner has confirmed a message; reconnect and send it again"));
+        } else if (sender.hasFailedAnswer()) {
+            end(new Rejection(
+                    Reason.UNCONFIRMED,
+                    "a message was not stored, or no partner has confirmed it; reconnect and send it again"));
         } else if (socket.input.blocksOthers() || socket.output.blocksOthers()) {
             end(new Rejection(Reason.SILENT, "stalled in a large packet while other clients needed its memory"));
             socket.close();
@@ -190,15 +195,21 @@ final class Connection implements Sessions.Owner {
         }
         end(new Rejection(Reason.TAKEN_OVER, "another connection has the same client id"));
         closeAfter(LINGER_NANOS);
-        ended.await();
     }
 
-    /** Waits for a connection that is ending, and then closes its socket in any case. */
+    /** Returns whether the connection can end without a repeated message; see {@link Session#pause}. */
+    boolean pause() {
+        Session claimed = session;
+        return claimed == null || claimed.pause();
+    }
+
+    /** Waits for a connection that is ending, closes its socket after the timeout, and waits until it has released its session. */
     void closeAfter(long timeoutNanos) throws InterruptedException {
         try {
             ended.await(timeoutNanos, TimeUnit.NANOSECONDS);
         } finally {
             socket.close();
         }
+        ended.await();
     }
 }

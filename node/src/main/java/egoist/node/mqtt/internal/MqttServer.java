@@ -25,6 +25,8 @@ public final class MqttServer implements AutoCloseable {
     private static final int BACKLOG = 1024;
 
     private static final long POLL_MILLIS = 1000;
+    private static final long SETTLE_STEP_MILLIS = 10;
+    private static final int SETTLE_STEPS = 50;
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     private final ServerSocket listener;
@@ -85,6 +87,7 @@ public final class MqttServer implements AutoCloseable {
         MqttServer server = new MqttServer(new ServerSocket(), context, password);
         try {
             server.listener.bind(address, BACKLOG);
+            server.sessions.restore();
             server.timer.start();
             server.acceptor.start();
             return server;
@@ -174,14 +177,15 @@ public final class MqttServer implements AutoCloseable {
             // The port is released when the process exits.
         }
         acceptor.join();
-        sessions.publishAllWills(CLOSE_TIMEOUT);
+        sessions.publishAllWills();
     }
 
-    /** Sends the clients what is ready for them, and ends all connections and sessions. */
+    /** Sends the clients what is ready for them, and ends all connections, and the sessions that are not stored. */
     @Override
     public void close() {
         leave();
         timer.end();
+        awaitAcknowledgements();
         connections.forEach(connection -> connection.end(new Rejection(Reason.STOPPING, "the listener is closing")));
         long deadline = context.nanoClock.getAsLong() + CLOSE_TIMEOUT.toNanos();
         for (Connection connection : connections) {
@@ -191,6 +195,19 @@ public final class MqttServer implements AutoCloseable {
                 Thread.currentThread().interrupt();
             }
         }
-        sessions.all().forEach(Session::abandon);
+        sessions.close();
+    }
+
+    private void awaitAcknowledgements() {
+        try {
+            for (int step = 0;
+                    step < SETTLE_STEPS
+                            && connections.stream().filter(one -> !one.pause()).count() > 0;
+                    step++) {
+                Thread.sleep(SETTLE_STEP_MILLIS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

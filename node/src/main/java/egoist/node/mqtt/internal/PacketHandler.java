@@ -1,7 +1,8 @@
 package egoist.node.mqtt.internal;
 
+import egoist.node.mqtt.internal.MqttWire.FilterNote;
 import egoist.node.mqtt.internal.Rejection.Reason;
-import egoist.node.mqtt.internal.SessionFilters.Options;
+import egoist.node.topic.internal.Draft;
 import io.netty.handler.codec.mqtt.MqttMessage;
 import io.netty.handler.codec.mqtt.MqttMessageIdVariableHeader;
 import io.netty.handler.codec.mqtt.MqttMessageType;
@@ -21,6 +22,7 @@ import io.netty.handler.codec.mqtt.MqttVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /** Acts on the packets between CONNECT and DISCONNECT, on the connection's reading thread. */
 final class PacketHandler {
@@ -46,7 +48,7 @@ final class PacketHandler {
             case PUBACK, PUBCOMP -> session.acknowledged(Packets.packetId(packet));
             case PUBREC -> received((MqttPubReplyMessageVariableHeader) packet.variableHeader());
             case PUBREL -> {
-                session.published().remove(Packets.packetId(packet));
+                session.published.release(Packets.packetId(packet));
                 sender.reply(Packets.reply(MqttMessageType.PUBCOMP, Packets.packetId(packet), 0));
             }
             case SUBSCRIBE -> subscribe((MqttSubscribeMessage) packet);
@@ -57,51 +59,78 @@ final class PacketHandler {
     }
 
     private void publish(MqttPublishMessage packet) throws Rejection, InterruptedException {
-        int qos = packet.fixedHeader().qosLevel().value();
-        int packetId = packet.variableHeader().packetId();
         Publication message = Publication.of(packet, session.tag());
+        int qos = message.attributes().getQos();
+        int packetId = packet.variableHeader().packetId();
         if (qos == 0) {
-            publish(message, qos);
-        } else {
-            publishAndAcknowledge(message, qos, packetId);
-        }
-    }
-
-    private void publishAndAcknowledge(Publication message, int qos, int packetId)
-            throws Rejection, InterruptedException {
-        MqttMessageType reply = qos == 1 ? MqttMessageType.PUBACK : MqttMessageType.PUBREC;
-        PublishedIds published = session.published();
-        if (qos == 2 && published.contains(packetId)) {
-            sender.acknowledge(Packets.reply(reply, packetId, 0), published.confirmation(packetId));
+            var unused = submit(message, message.draft(context.topics));
             return;
         }
+        CompletableFuture<Integer> code = session.published.earlierAttempt(
+                packetId, qos, packet.fixedHeader().isDup());
         boolean confirm = context.settings.confirm();
-        if (confirm) {
-            sender.start(session, request.maxPacketBytes());
+        if (confirm || (code != null && !code.isDone())) {
+            sender.start(session, request.maxPacketBytes()); // the reader must not wait for a partner
         }
+        if (code == null) {
+            code = publish(message, packetId, confirm);
+            session.published.add(packetId, qos, code);
+        }
+        sender.acknowledge(
+                qos == 1 ? MqttMessageType.PUBACK : MqttMessageType.PUBREC, packetId, code, session.published);
+    }
+
+    /** Returns the reason code of a message with QoS 1 or 2, which is complete when it may be sent. */
+    private CompletableFuture<Integer> publish(Publication message, int packetId, boolean confirm)
+            throws Rejection, InterruptedException {
+        Draft draft = session.published.note(
+                message.draft(context.topics).confirmed(confirm),
+                packetId,
+                message.attributes().getQos());
         long position = confirm ? context.topics.position() : 0;
-        int code = publish(message, qos);
-        CompletableFuture<Boolean> confirmation = confirm && code == 0 ? context.topics.confirmation(position) : null;
-        if (qos == 2 && code == 0) {
-            published.add(packetId, confirmation);
+        CompletableFuture<Void> stored;
+        try {
+            stored = submit(message, draft);
+        } catch (Rejection e) {
+            if (!version5 || e.reason() == Reason.STOPPING) {
+                throw e;
+            }
+            return CompletableFuture.completedFuture(refuse(e));
         }
-        sender.acknowledge(Packets.reply(reply, packetId, code), confirmation);
+        CompletableFuture<Integer> code = stored.handle((done, failure) -> failure == null
+                ? 0
+                : refuse(new Rejection(Reason.NOT_STORED, cause(failure).getMessage())));
+        if (!confirm || SystemTopics.isBridgeState(message.topic())) {
+            return code;
+        }
+        CompletableFuture<Integer> confirmed =
+                context.topics.confirmation(position).thenApply(yes -> yes ? 0 : unconfirmed());
+        return code.thenCompose(result -> result == 0 ? confirmed : code);
+    }
+
+    /** A stored message reaches the members later even without a confirmation, so the client must not repeat it. */
+    private int unconfirmed() {
+        if (!context.topics.stores()) {
+            return Sender.NO_ANSWER;
+        }
+        context.warn("unconfirmed", session.clientId(), "no partner has confirmed a message; it is only on this disk");
+        return 0;
+    }
+
+    private static Throwable cause(Throwable failure) {
+        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+    }
+
+    private CompletableFuture<Void> submit(Publication message, Draft draft) throws Rejection, InterruptedException {
+        return SystemTopics.isBridgeState(message.topic())
+                ? CompletableFuture.completedFuture(null)
+                : socket.input.awaitNode(() -> context.publish(message, draft));
     }
 
     /** Returns the reason code. A refusal that no acknowledgement can express ends the connection (MQTT-3.3.5-2). */
-    private int publish(Publication message, int qos) throws Rejection, InterruptedException {
-        try {
-            if (!SystemTopics.isBridgeState(message.topic())) {
-                socket.input.awaitNode(() -> context.publish(message));
-            }
-            return 0;
-        } catch (Rejection e) {
-            if (!version5 || qos == 0 || e.reason() == Reason.STOPPING) {
-                throw e;
-            }
-            context.reject(session.clientId(), e);
-            return e.reason().code;
-        }
+    private int refuse(Rejection cause) {
+        context.reject(session.clientId(), cause);
+        return version5 ? cause.reason().code : Sender.NO_ANSWER;
     }
 
     private void received(MqttPubReplyMessageVariableHeader pubRec) {
@@ -133,14 +162,13 @@ final class PacketHandler {
     private int subscribe(String filter, MqttSubscriptionOption option, int id) {
         int qos = option.qos().value();
         try {
-            session.subscribe(
-                    filter,
-                    new Options(
-                            qos,
-                            option.isNoLocal() || request.bridge(),
-                            option.isRetainAsPublished() || request.bridge(),
-                            id),
-                    option.retainHandling());
+            FilterNote options = FilterNote.newBuilder()
+                    .setQos(qos)
+                    .setNoLocal(option.isNoLocal() || request.bridge())
+                    .setRetainAsPublished(option.isRetainAsPublished() || request.bridge())
+                    .setSubscriptionId(id)
+                    .build();
+            session.subscribe(filter, options, option.retainHandling());
             return qos;
         } catch (Rejection e) {
             context.reject(session.clientId(), e);

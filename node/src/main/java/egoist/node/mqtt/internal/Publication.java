@@ -6,6 +6,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import egoist.node.mqtt.internal.MqttWire.Attributes;
 import egoist.node.mqtt.internal.Rejection.Reason;
 import egoist.node.stream.rule.TopicRules;
+import egoist.node.topic.internal.Draft;
 import egoist.node.topic.internal.NodeTopics;
 import io.netty.handler.codec.mqtt.MqttProperties;
 import io.netty.handler.codec.mqtt.MqttProperties.BinaryProperty;
@@ -41,16 +42,13 @@ record Publication(String topic, ByteString payload, boolean retain, Attributes 
                 topic, payload, retain, attributes.toBuilder().setSession(tag).build());
     }
 
-    /** Returns false on a timeout. */
-    boolean publish(NodeTopics topics, Duration timeout) throws InterruptedException, Rejection {
-        try {
-            return topics.publish(topic, payload, retain, attributes.toByteString(), timeout);
-        } catch (IllegalArgumentException e) {
-            check();
-            throw new Rejection(Reason.LIMIT, e.getMessage());
-        } catch (IllegalStateException e) {
-            throw new Rejection(Reason.STOPPING, e.getMessage());
-        }
+    Draft draft(NodeTopics topics) {
+        Draft draft = new Draft(topic, payload)
+                .retained(retain)
+                .attributes(attributes.toByteString())
+                .durable(attributes.getQos() > 0 && topics.stores());
+        long seconds = Integer.toUnsignedLong(attributes.getExpirySeconds());
+        return seconds == 0 ? draft : draft.lifetime(Duration.ofSeconds(seconds));
     }
 
     /** Refuses a message that could never be published. */

@@ -1,43 +1,62 @@
 package egoist.node.mqtt.internal;
 
+import egoist.node.topic.internal.Draft;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The packet ids of a client's QoS 2 messages between PUBLISH and PUBREL, so that a repetition is not published again
- * (MQTT-4.3.3-2). Only the reader of the session's current connection uses it.
+ * The packet ids of a client's messages that must not be published again if the client repeats them: with QoS 2 until PUBREL
+ * (MQTT-4.3.3-2), also after a restart, and with QoS 1 until PUBACK is sent. Thread-safe.
  */
 final class PublishedIds {
-    private final BitSet ids = new BitSet();
-    private final Map<Integer, CompletableFuture<Boolean>> unconfirmed = new ConcurrentHashMap<>();
+    private final SessionStore store;
+    private final BitSet unreleased = new BitSet();
 
-    /** Returns whether the message is published. If its confirmation has failed, it is not. */
-    boolean contains(int id) {
-        CompletableFuture<Boolean> confirmation = confirmation(id);
-        return ids.get(id) && (confirmation == null || confirmation.getNow(true));
+    /** The reason codes of the messages whose acknowledgement has not been sent. */
+    private final Map<Integer, CompletableFuture<Integer>> unanswered = new HashMap<>();
+
+    PublishedIds(SessionStore store) {
+        this.store = store;
+        store.publishedIds().forEach(unreleased::set);
     }
 
-    /** Returns the confirmation that the message's PUBREC must wait for, or null. */
-    @Nullable
-    CompletableFuture<Boolean> confirmation(int id) {
-        return unconfirmed.get(id);
+    /** Returns the reason code of an earlier attempt, or null if there was none or it has failed. */
+    synchronized @Nullable CompletableFuture<Integer> earlierAttempt(int id, int qos, boolean duplicate) {
+        CompletableFuture<Integer> code = unanswered.get(id);
+        if (qos == 2 ? !unreleased.get(id) : !duplicate) {
+            return null;
+        } else if (code == null) {
+            return qos == 2 ? Sender.SUCCESS : null;
+        }
+        return code.getNow(0) == 0 ? code : null;
     }
 
-    void add(int id, @Nullable CompletableFuture<Boolean> confirmation) {
-        ids.set(id);
-        if (confirmation == null) {
-            unconfirmed.remove(id);
-        } else {
-            unconfirmed.put(id, confirmation);
-            var unused = confirmation.thenApply(confirmed -> confirmed && unconfirmed.remove(id, confirmation));
+    /** Returns a message that is stored together with its packet id, if that is needed. */
+    Draft note(Draft message, int id, int qos) {
+        return qos == 2 ? store.withPublishedId(message, id) : message;
+    }
+
+    synchronized void add(int id, int qos, CompletableFuture<Integer> code) {
+        unreleased.set(id, qos == 2);
+        unanswered.put(id, code);
+    }
+
+    /** Records that PUBACK or PUBREC is being sent. After a failure, the id is free (MQTT 5, section 4.3.3). */
+    synchronized void answered(int id, int code) {
+        unanswered.remove(id);
+        if (code != 0) {
+            unreleased.clear(id);
         }
     }
 
-    void remove(int id) {
-        ids.clear(id);
-        unconfirmed.remove(id);
+    /** Records a PUBREL. */
+    void release(int id) {
+        synchronized (this) {
+            unreleased.clear(id);
+        }
+        store.removePublishedId(id);
     }
 }

@@ -3,11 +3,15 @@ package egoist.node.mqtt.internal;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import egoist.node.mqtt.internal.Rejection.Reason;
 import io.netty.handler.codec.mqtt.MqttMessage;
+import io.netty.handler.codec.mqtt.MqttMessageType;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +22,15 @@ final class Sender {
     /** The maximum number of a client's messages that wait for their acknowledgement. A client that sends more, as MQTT.js does, is slowed. */
     static final int MAX_UNACKNOWLEDGED = 1024;
 
+    /** In place of a reason code: the connection must end, so that the client sends the message again. */
+    static final int NO_ANSWER = -1;
+
+    static final CompletableFuture<Integer> SUCCESS = CompletableFuture.completedFuture(0);
+
     private static final int MAX_REPLY_BYTES = 32 << 10;
+
+    /** How long a connection that is ending waits for its last messages to be stored. */
+    private static final long LAST_ANSWER_MILLIS = 500;
 
     private final ClientSocket socket;
     private final Codec codec;
@@ -30,7 +42,7 @@ final class Sender {
 
     /** Acknowledgements keep their order, but other replies overtake them, so that pings work without a partner. */
     @GuardedBy("this")
-    private final ArrayDeque<Unconfirmed> unconfirmed = new ArrayDeque<>();
+    private final ArrayDeque<Answer> answers = new ArrayDeque<>();
 
     @GuardedBy("this")
     private boolean woken;
@@ -46,7 +58,8 @@ final class Sender {
 
     private volatile @Nullable Ending ending;
 
-    private record Unconfirmed(CompletableFuture<Boolean> confirmation, MqttMessage acknowledgement) {}
+    private record Answer(
+            MqttMessageType type, int packetId, CompletableFuture<Integer> code, PublishedIds published) {}
 
     private record Ending(@Nullable MqttMessage lastPacket, boolean drain) {}
 
@@ -68,33 +81,60 @@ final class Sender {
         }
     }
 
-    /** Queues a PUBACK or PUBREC, to be sent once the confirmation, if there is one, has succeeded. */
-    synchronized void acknowledge(MqttMessage packet, @Nullable CompletableFuture<Boolean> confirmation) {
-        if (confirmation == null && unconfirmed.isEmpty()) {
-            reply(packet);
-        } else {
-            CompletableFuture<Boolean> awaited =
-                    confirmation == null ? unconfirmed.getLast().confirmation : confirmation;
-            unconfirmed.add(new Unconfirmed(awaited, packet));
-            var unused = awaited.thenRun(this::wake);
+    /** Queues a PUBACK or PUBREC, to be sent once its reason code is known. */
+    synchronized void acknowledge(
+            MqttMessageType type, int packetId, CompletableFuture<Integer> code, PublishedIds published) {
+        answers.add(new Answer(type, packetId, code, published));
+        if (!code.isDone()) {
+            var unused = code.thenRun(this::wake);
+        }
+        queueAnswers();
+    }
+
+    @GuardedBy("this")
+    private void queueAnswers() {
+        while (!failed && !answers.isEmpty() && answers.element().code.getNow(NO_ANSWER) != NO_ANSWER) {
+            Answer answer = answers.remove();
+            answer.published.answered(answer.packetId, answer.code.join());
+            reply(Packets.reply(answer.type, answer.packetId, answer.code.join()));
         }
     }
 
     /** Returns whether the next acknowledgement can never be sent. */
-    synchronized boolean hasFailedConfirmation() {
-        return !unconfirmed.isEmpty() && !unconfirmed.element().confirmation.getNow(true);
+    synchronized boolean hasFailedAnswer() {
+        return !answers.isEmpty() && answers.element().code.getNow(0) == NO_ANSWER;
     }
 
     /** Slows the reader while too many replies are waiting. */
-    synchronized void awaitRoom() throws InterruptedException {
-        while (started
-                && !failed
-                && !readerStopped
-                && (replies.size() > MAX_REPLY_BYTES || unconfirmed.size() > MAX_UNACKNOWLEDGED)) {
-            if (replies.size() > 0) {
-                wake();
+    void awaitRoom() throws InterruptedException {
+        if (!started && isCrowded()) {
+            flush();
+        }
+        synchronized (this) {
+            while (!failed && !readerStopped && isCrowded()) {
+                if (started && replies.size() > 0) {
+                    wake();
+                }
+                wait();
             }
-            wait();
+        }
+    }
+
+    private synchronized boolean isCrowded() {
+        return replies.size() > MAX_REPLY_BYTES || answers.size() > MAX_UNACKNOWLEDGED;
+    }
+
+    /** Returns whether the reason codes of all messages have become known in time. */
+    private boolean awaitAnswers(long timeoutMillis) throws InterruptedException {
+        CompletableFuture<?>[] codes;
+        synchronized (this) {
+            codes = answers.stream().map(Answer::code).toArray(CompletableFuture<?>[]::new);
+        }
+        try {
+            CompletableFuture.allOf(codes).get(timeoutMillis, TimeUnit.MILLISECONDS);
+            return true;
+        } catch (ExecutionException | TimeoutException e) {
+            return false;
         }
     }
 
@@ -103,19 +143,26 @@ final class Sender {
         notifyAll();
     }
 
-    /** Sends the queued replies. Called by the reader. */
+    /** Sends the queued replies. Called by the reader, which waits for the store if it has nothing to read and no writer. */
     void flush() {
+        boolean waiting;
         synchronized (this) {
-            if (replies.size() == 0) {
-                return;
-            } else if (started) {
+            waiting = !answers.isEmpty();
+            if (started && replies.size() > 0) {
                 wake();
+            }
+            if (started || (replies.size() == 0 && !waiting)) {
                 return;
             }
         }
         try {
+            if (waiting && (isCrowded() || !socket.hasInput())) {
+                var unused = socket.input.awaitNode(() -> awaitAnswers(Long.MAX_VALUE));
+            }
             writeReplies();
             socket.flush();
+        } catch (InterruptedException e) {
+            // The connection is ending, and finish() sends the replies.
         } catch (IOException e) {
             fail();
         }
@@ -196,9 +243,7 @@ final class Sender {
     private void writeReplies() throws IOException {
         byte[] bytes;
         synchronized (this) {
-            while (!unconfirmed.isEmpty() && unconfirmed.element().confirmation.getNow(false)) {
-                reply(unconfirmed.remove().acknowledgement);
-            }
+            queueAnswers();
             if (replies.size() == 0) {
                 return;
             }
@@ -223,6 +268,7 @@ final class Sender {
      * @param drain whether to send the messages that are ready too
      */
     void finish(@Nullable MqttMessage lastPacket, boolean drain) throws IOException, InterruptedException {
+        awaitAnswers(LAST_ANSWER_MILLIS);
         Ending end = new Ending(lastPacket, drain);
         if (!started) {
             writeLast(end);

@@ -2,11 +2,14 @@ package egoist.node.mqtt.internal;
 
 import egoist.node.NodeCounters;
 import egoist.node.NodeThreads;
+import egoist.node.topic.internal.Draft;
 import egoist.node.topic.internal.NodeTopics;
 import egoist.node.transport.Reporter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
@@ -36,7 +39,6 @@ final class ServerContext {
     volatile boolean leaving;
     private final String nodeId;
     private final Reporter reporter;
-    private final Semaphore turn = new Semaphore(1, true);
 
     ServerContext(
             String nodeId,
@@ -57,22 +59,19 @@ final class ServerContext {
         this.outputMemory = new PacketMemory(share);
     }
 
-    /**
-     * Publishes a client's message. While the node's queue is full, clients wait here in turn, because that queue wakes all
-     * its waiters for each message. Always taking turns would cost a switch of threads for each message.
-     */
-    void publish(Publication message) throws InterruptedException, Rejection {
+    /** Publishes a client's message, and waits while the node's queue is full. The result completes when it is stored. */
+    CompletableFuture<Void> publish(Publication message, Draft draft) throws InterruptedException, Rejection {
         requireOpen();
-        if (!message.publish(topics, Duration.ZERO)) {
-            turn.acquire();
-            try {
-                requireOpen();
-                message.publish(topics, NO_TIMEOUT);
-            } finally {
-                turn.release();
-            }
+        try {
+            CompletableFuture<Void> stored = Objects.requireNonNull(topics.submit(draft, NO_TIMEOUT));
+            received.increment();
+            return stored;
+        } catch (IllegalArgumentException e) {
+            message.check();
+            throw new Rejection(Rejection.Reason.LIMIT, e.getMessage());
+        } catch (IllegalStateException e) {
+            throw new Rejection(Rejection.Reason.STOPPING, e.getMessage());
         }
-        received.increment();
     }
 
     /** Returns the number by which a client's sessions on this node recognize its messages, also after a restart. */
@@ -89,6 +88,13 @@ final class ServerContext {
     void reject(String client, Rejection rejection) {
         counters.rejected(rejection.reason().label());
         reporter.rejected("", "mqtt-" + rejection.reason().label(), "MQTT client " + client + ": " + rejection.text());
+    }
+
+    /** Explains why a filter gets nothing. It is not refused, because few clients would subscribe again after a reload. */
+    void warnIfUnlisted(String client, String filter) {
+        if (!topics.rules().overlaps(filter)) {
+            warn("filter", client, topics.rules().unlisted(filter));
+        }
     }
 
     void warn(String reason, String client, String text) {

@@ -3,8 +3,8 @@ package egoist.node.mqtt.internal;
 import com.google.protobuf.ByteString;
 import egoist.node.internal.Filters;
 import egoist.node.mqtt.internal.MqttWire.Attributes;
+import egoist.node.mqtt.internal.MqttWire.FilterNote;
 import egoist.node.mqtt.internal.Rejection.Reason;
-import egoist.node.mqtt.internal.SessionFilters.Options;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.CatchUp;
 import egoist.node.topic.TopicGap;
@@ -14,62 +14,48 @@ import io.netty.handler.codec.mqtt.MqttProperties;
 import io.netty.handler.codec.mqtt.MqttProperties.IntegerProperty;
 import io.netty.handler.codec.mqtt.MqttSubscriptionOption.RetainedHandlingPolicy;
 import java.util.ArrayDeque;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one client that can outlast a connection: its subscription on the node, and the packet ids in use. An
- * unacknowledged message is only a position in the subscription, from which a new connection reads it again. Thread-safe.
+ * The state of one client that can outlast a connection: its subscription on the node, its filters, and the packet ids in
+ * use. Thread-safe.
  */
 final class Session {
-    private static final int MAX_PACKET_ID = 65_535;
-
+    final SessionStore store;
+    final PublishedIds published;
     private final String clientId;
     private final long tag;
     private final ServerContext context;
     private final Feed feed;
     private final SessionFilters filters = new SessionFilters();
-
-    /** The messages whose exchange with the client is incomplete, by packet id, in the order of sending. */
-    private final Map<Integer, InFlight> inFlight = new LinkedHashMap<>();
-
-    /** Those of {@link #inFlight} that the current connection has yet to send. */
-    private final ArrayDeque<InFlight> toRepeat = new ArrayDeque<>();
-
-    /** The ids of the QoS 2 messages for which the client has sent PUBREC. */
-    private final Set<Integer> awaitingPubComp = new LinkedHashSet<>();
-
-    private final PublishedIds published = new PublishedIds();
+    private final Window window;
 
     /** Reports on the reserved topics that are not items of the subscription. */
     private final ArrayDeque<Outgoing> reports = new ArrayDeque<>();
 
-    /** The copies of the last item read that have yet to be sent. */
-    private final ArrayDeque<Options> copies = new ArrayDeque<>();
-
-    private @Nullable Delivery copied;
-    private int lastPacketId;
-    private int window;
-    private boolean keepsRead;
+    private boolean paused;
+    private volatile long expirySeconds;
     private volatile Runnable wakeSender = () -> {};
 
-    private record InFlight(int packetId, long position, String topic, Options options) {}
-
     /**
-     * Opens a session without filters.
+     * Opens a session with the state that its store has.
      *
-     * @throws IllegalStateException if the node accepts no further subscription
+     * @throws IllegalStateException if that state is damaged
      */
-    Session(String clientId, ServerContext context) {
+    Session(String clientId, SessionStore store, ServerContext context) {
         this.clientId = clientId;
         this.tag = context.tag(clientId);
         this.context = context;
-        this.feed = context.topics.open();
+        this.store = store;
+        this.feed = store.feed;
+        this.published = new PublishedIds(store);
+        this.window = new Window(store);
+        this.expirySeconds = store.expirySeconds();
+        store.filters().forEach(filters::put);
+        // A crash can come between a filter and its note.
+        feed.filters().stream().filter(filter -> !filters.contains(filter)).forEach(feed::remove);
         feed.onReady(() -> wakeSender.run());
     }
 
@@ -82,46 +68,51 @@ final class Session {
         return tag;
     }
 
-    /** Prepares to repeat what is unacknowledged (MQTT-4.4.0-1), and returns the ids that need their PUBREL again. */
-    synchronized List<Integer> attach(ConnectRequest request, Runnable wake) {
-        window = request.window();
-        wakeSender = wake;
-        if (request.expirySeconds() > 0 && !keepsRead) {
-            keepsRead = true;
-            feed.keepRead();
+    /** Returns how long the client wants the session to outlast its connection. */
+    long expirySeconds() {
+        return expirySeconds;
+    }
+
+    void expireAfter(long seconds) {
+        if (seconds != expirySeconds) {
+            expirySeconds = seconds;
+            store.putExpiry(seconds);
         }
-        toRepeat.clear();
-        toRepeat.addAll(inFlight.values());
-        return List.copyOf(awaitingPubComp);
+    }
+
+    /** Begins a connection, and returns the packet ids that need their PUBREL again. */
+    synchronized List<Integer> attach(ConnectRequest request, Runnable wake) {
+        wakeSender = wake;
+        return window.attach(request.window(), request.expirySeconds() > 0);
     }
 
     void detach() {
         wakeSender = () -> {};
     }
 
-    synchronized void subscribe(String filter, Options options, RetainedHandlingPolicy retained) throws Rejection {
+    synchronized void subscribe(String filter, FilterNote options, RetainedHandlingPolicy retained) throws Rejection {
         Rejection.require(
                 !filter.startsWith("$share/"), Reason.SHARED_SUBSCRIPTION, "shared subscriptions are not supported");
         boolean catchUp = retained == RetainedHandlingPolicy.SEND_AT_SUBSCRIBE
                 || (retained == RetainedHandlingPolicy.SEND_AT_SUBSCRIBE_IF_NOT_YET_EXISTS
                         && !filters.contains(filter));
-        Reason failure = Reason.FILTER;
         try {
-            TopicRules.checkFilter(filter);
-            failure = Reason.NOT_ALLOWED;
-            if (!filter.startsWith("$")) {
+            if (!TopicRules.checkFilter(filter).startsWith("$")) {
                 feed.add(filter, catchUp ? CatchUp.RETAINED : CatchUp.NONE);
+                context.warnIfUnlisted(clientId, filter);
             } else if (!SystemTopics.matchesAny(filter)) {
                 throw new Rejection(
-                        failure,
+                        Reason.NOT_ALLOWED,
                         "the only topics with $ are " + SystemTopics.GAP + " and " + SystemTopics.CONNECTIVITY);
             }
         } catch (IllegalArgumentException e) {
-            throw new Rejection(failure, e.getMessage());
+            throw new Rejection(Reason.FILTER, e.getMessage());
         } catch (IllegalStateException e) {
             throw new Rejection(Reason.LIMIT, e.getMessage());
         }
-        filters.put(filter, options);
+        if (!options.equals(filters.put(filter, options))) {
+            store.putFilter(filter, options);
+        }
         if (catchUp && Filters.matches(filter, SystemTopics.CONNECTIVITY)) {
             reportConnectivity(true);
         }
@@ -129,7 +120,12 @@ final class Session {
 
     /** Returns whether the session had the filter. */
     synchronized boolean unsubscribe(String filter) {
-        return filters.remove(filter) && (filter.startsWith("$") || feed.remove(filter));
+        boolean found = filters.remove(filter);
+        if (found) {
+            store.removeFilter(filter);
+            feed.remove(filter);
+        }
+        return found;
     }
 
     synchronized void reportConnectivity(boolean retained) {
@@ -138,8 +134,9 @@ final class Session {
     }
 
     private void report(String topic, String text, boolean retained) {
-        for (Options options : filters.match(topic, "", false)) {
-            MqttProperties properties = Publication.properties(Attributes.getDefaultInstance(), options.id());
+        for (FilterNote options : filters.match(topic, "", false)) {
+            MqttProperties properties =
+                    Publication.properties(Attributes.getDefaultInstance(), options.getSubscriptionId());
             reports.add(new Outgoing(topic, ByteString.copyFromUtf8(text), 0, retained, 0, false, properties));
             wakeSender.run();
         }
@@ -149,73 +146,53 @@ final class Session {
     synchronized int nextSize() {
         if (!reports.isEmpty()) {
             return 0;
-        } else if (isWindowFull()) {
+        } else if (window.isFull() || paused) {
             return -1;
-        } else if (!toRepeat.isEmpty()) {
-            Delivery kept = feed.kept(toRepeat.element().position);
-            return kept == null ? 0 : kept.payload().size();
         }
-        Delivery next = copied != null ? copied : feed.peek();
-        return next == null ? -1 : next.payload().size();
-    }
-
-    private boolean isWindowFull() {
-        return inFlight.size() - toRepeat.size() + awaitingPubComp.size() >= window;
+        Window.Copy copy = window.peek();
+        Delivery item = copy == null ? feed.peek() : window.item(copy);
+        if (item == null) {
+            return copy == null ? -1 : 0;
+        }
+        return item.payload().size();
     }
 
     /** Takes the item that {@link #nextSize} has announced. Returns null if it is not for the client. */
     synchronized @Nullable Outgoing next() {
         if (!reports.isEmpty()) {
             return reports.remove();
-        } else if (!toRepeat.isEmpty()) {
-            return repeat(toRepeat.remove());
         }
-        Delivery item = copied != null ? copied : feed.next();
-        Outgoing message = item == null ? null : firstAttempt(item);
-        copied = copies.isEmpty() ? null : item;
-        releaseAcknowledged();
-        return message;
+        Delivery read = window.peek() == null ? feed.next() : null;
+        if (read != null && !window.addRepeated(read)) {
+            window.add(read, copies(read));
+        }
+        Window.Copy copy = window.peek();
+        Delivery item = copy == null ? null : window.item(copy);
+        if (copy != null && item != null) {
+            Outgoing message = outgoing(item, copy);
+            window.sent(copy);
+            return message;
+        } else if (copy != null && !window.readAgain(copy)) {
+            skip(copy.packetId, copy.topic(), "unacknowledged");
+        }
+        return null;
     }
 
-    private @Nullable Outgoing repeat(InFlight earlier) {
-        Delivery item = feed.kept(earlier.position);
-        if (item == null) {
-            skip(earlier.packetId, earlier.topic, "unacknowledged");
-            return null;
-        }
-        return outgoing(item, Publication.decode(item.attributes()), earlier.options, earlier.packetId, true);
-    }
-
-    private @Nullable Outgoing firstAttempt(Delivery item) {
+    /** Returns the options with which the client gets a new item, once for each copy. */
+    private List<FilterNote> copies(Delivery item) {
         Attributes attributes = Publication.decode(item.attributes());
         TopicGap gap = item.gap();
-        if (copied == null && gap != null) {
+        if (gap != null) {
             countGap(SystemTopics.gap(gap));
-            copies.addAll(filters.match(SystemTopics.GAP, "", false));
-        } else if (copied == null) {
-            copies.addAll(filters.match(item.topic(), item.storedFor(), attributes.getSession() == tag));
+            return filters.match(SystemTopics.GAP, "", false);
+        } else if (attributes.getExpirySeconds() != 0 && secondsLeft(item, attributes) == 0) {
+            return List.of();
         }
-        Options options = copies.poll();
-        if (options == null || (attributes.getExpirySeconds() != 0 && secondsLeft(item, attributes) == 0)) {
-            return null;
-        }
-        int packetId = 0;
-        if (qos(attributes, options) > 0) {
-            packetId = freePacketId();
-            inFlight.put(packetId, new InFlight(packetId, feed.position(), item.topic(), options));
-        }
-        return outgoing(item, attributes, options, packetId, false);
-    }
-
-    private int freePacketId() {
-        do {
-            lastPacketId = lastPacketId % MAX_PACKET_ID + 1;
-        } while (inFlight.containsKey(lastPacketId) || awaitingPubComp.contains(lastPacketId));
-        return lastPacketId;
-    }
-
-    private static int qos(Attributes attributes, Options options) {
-        return attributes.hasQos() ? Math.min(attributes.getQos(), options.qos()) : options.qos(); // MQTT-3.8.4-6
+        List<FilterNote> copies = filters.match(item.topic(), item.storedFor(), attributes.getSession() == tag);
+        copies.replaceAll(options -> attributes.hasQos() && attributes.getQos() < options.getQos() // MQTT-3.8.4-6
+                ? options.toBuilder().setQos(attributes.getQos()).build()
+                : options);
+        return copies;
     }
 
     private long secondsLeft(Delivery item, Attributes attributes) {
@@ -224,8 +201,9 @@ final class Session {
         return Math.max(0, Integer.toUnsignedLong(attributes.getExpirySeconds()) - Math.max(0, waited));
     }
 
-    private Outgoing outgoing(Delivery item, Attributes attributes, Options options, int packetId, boolean repeated) {
-        MqttProperties properties = Publication.properties(attributes, options.id());
+    private Outgoing outgoing(Delivery item, Window.Copy copy) {
+        Attributes attributes = Publication.decode(item.attributes());
+        MqttProperties properties = Publication.properties(attributes, copy.options.getSubscriptionId());
         if (attributes.hasExpirySeconds()) {
             properties.add(new IntegerProperty(
                     MqttProperties.PUBLICATION_EXPIRY_INTERVAL, (int) secondsLeft(item, attributes)));
@@ -234,10 +212,10 @@ final class Session {
         return new Outgoing(
                 gap == null ? item.topic() : SystemTopics.GAP,
                 gap == null ? item.payload() : ByteString.copyFromUtf8(SystemTopics.gap(gap)),
-                qos(attributes, options),
-                !item.storedFor().isEmpty() || (options.retainAsPublished() && item.publishedRetained()),
-                packetId,
-                repeated,
+                copy.options.getQos(),
+                !item.storedFor().isEmpty() || (copy.options.getRetainAsPublished() && item.publishedRetained()),
+                copy.packetId,
+                copy.isRepeated(),
                 properties);
     }
 
@@ -258,44 +236,23 @@ final class Session {
 
     /** Ends the exchange of a message after PUBACK or PUBCOMP. */
     synchronized void acknowledged(int packetId) {
-        if (isWindowFull()) {
+        if (window.isFull()) {
             wakeSender.run();
         }
-        awaitingPubComp.remove(packetId);
-        toRepeat.remove(inFlight.remove(packetId));
-        releaseAcknowledged();
+        window.acknowledged(packetId);
     }
 
-    /** Records a PUBREC, after which the message must not be sent again (MQTT-4.3.3-1). */
+    /** Records a PUBREC. */
     synchronized void received(int packetId) {
-        if (inFlight.containsKey(packetId)) {
-            acknowledged(packetId);
-            awaitingPubComp.add(packetId);
-        }
+        window.received(packetId);
     }
 
-    private void releaseAcknowledged() {
-        if (keepsRead) {
-            feed.acknowledge(
-                    inFlight.isEmpty()
-                            ? feed.position() - (copied == null ? 0 : 1)
-                            : inFlight.values().iterator().next().position - 1);
-        }
-    }
-
-    PublishedIds published() {
-        return published;
-    }
-
-    /** Closes a session that its client has not given up, and logs if messages are lost with it. */
-    synchronized void abandon() {
-        if (feed.peek() != null) {
-            context.warn("session", clientId, "its session has ended with undelivered messages");
-        }
-        close();
-    }
-
-    void close() {
-        feed.close();
+    /**
+     * Sends a stored session nothing more, because a restart would repeat what the client has no time to acknowledge. Returns
+     * whether the connection can end without that.
+     */
+    synchronized boolean pause() {
+        paused = store.isStored();
+        return !paused || window.isSettled();
     }
 }

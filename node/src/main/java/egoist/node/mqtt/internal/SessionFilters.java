@@ -1,37 +1,28 @@
 package egoist.node.mqtt.internal;
 
 import egoist.node.internal.FilterIndex;
+import egoist.node.mqtt.internal.MqttWire.FilterNote;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The options with which a session has subscribed to each of its filters. Not thread-safe. */
 final class SessionFilters {
-    private final Map<String, Options> byFilter = new HashMap<>();
+    private final Map<String, FilterNote> byFilter = new HashMap<>();
 
     /** Only the filters with wildcards, because most are plain topics, for which an index takes much more memory. */
     private final FilterIndex<String> wildcards = new FilterIndex<>();
 
-    /**
-     * The options of one filter, or the combined options of several.
-     *
-     * @param id the subscription identifier of MQTT 5, or 0
-     */
-    record Options(int qos, boolean noLocal, boolean retainAsPublished, int id) {
-        private Options with(Options other) {
-            return new Options(
-                    Math.max(qos, other.qos), // MQTT-3.3.5-1
-                    noLocal && other.noLocal,
-                    retainAsPublished || other.retainAsPublished,
-                    0);
-        }
-    }
-
-    void put(String filter, Options options) {
-        if (byFilter.put(filter, options) == null && hasWildcard(filter)) {
+    /** Returns the filter's previous options, or null. */
+    @Nullable
+    FilterNote put(String filter, FilterNote options) {
+        FilterNote previous = byFilter.put(filter, options);
+        if (previous == null && hasWildcard(filter)) {
             wildcards.add(filter, filter);
         }
+        return previous;
     }
 
     boolean remove(String filter) {
@@ -57,27 +48,34 @@ final class SessionFilters {
      * @param storedFor the filter that has asked for this retained message, or else an empty string
      * @param own whether this session has published the message
      */
-    List<Options> match(String topic, String storedFor, boolean own) {
+    List<FilterNote> match(String topic, String storedFor, boolean own) {
         List<String> matching = new ArrayList<>();
         matching.add(storedFor.isEmpty() ? topic : storedFor);
         if (storedFor.isEmpty()) {
             wildcards.match(topic, matching::add);
         }
-        List<Options> copies = new ArrayList<>(1);
-        Options shared = null;
+        List<FilterNote> copies = new ArrayList<>(1);
+        FilterNote shared = null;
         for (String filter : matching) {
-            Options one = byFilter.get(filter);
-            if (one == null || (own && one.noLocal)) {
+            FilterNote one = byFilter.get(filter);
+            if (one == null || (own && one.getNoLocal())) {
                 continue;
-            } else if (one.id != 0) {
+            } else if (one.getSubscriptionId() != 0) {
                 copies.add(one);
             } else {
-                shared = shared == null ? one : shared.with(one);
+                shared = shared == null ? one : merge(shared, one);
             }
         }
         if (shared != null) {
             copies.add(shared);
         }
         return copies;
+    }
+
+    private static FilterNote merge(FilterNote one, FilterNote other) {
+        return FilterNote.newBuilder()
+                .setQos(Math.max(one.getQos(), other.getQos())) // MQTT-3.3.5-1
+                .setRetainAsPublished(one.getRetainAsPublished() || other.getRetainAsPublished())
+                .build();
     }
 }

@@ -2,9 +2,9 @@ package egoist.node.mqtt.internal;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import egoist.node.mqtt.internal.Rejection.Reason;
+import egoist.node.topic.internal.Will;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -15,9 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The sessions of a server: which connection owns each, when it expires, and when its will is due. Thread-safe. */
 final class Sessions {
-    /** How long wills wait for a node whose publishers are being slowed. */
-    private static final Duration WILL_TIMEOUT = Duration.ofSeconds(10);
-
     private final ServerContext context;
     private final SecureRandom random = new SecureRandom();
 
@@ -27,13 +24,16 @@ final class Sessions {
     private static final class Entry {
         private final Session session;
         private @Nullable Owner owner;
-        private @Nullable Publication will;
+        private @Nullable Will will;
         private long willDelaySeconds;
-        private long expirySeconds;
         private long leftNanos;
 
-        private Entry(Session session) {
+        /** When the client closed its connection or fell silent. */
+        private long heardNanos;
+
+        private Entry(Session session, long nowNanos) {
             this.session = session;
+            this.leftNanos = nowNanos;
         }
     }
 
@@ -45,42 +45,45 @@ final class Sessions {
 
     record Claim(Session session, boolean resumed) {}
 
-    private record Will(String clientId, Publication message) {}
-
     Sessions(ServerContext context) {
         this.context = context;
+    }
+
+    /** Takes over the stored sessions. Their expiry starts again, because their clients could not connect meanwhile. */
+    synchronized void restore() {
+        for (String id : SessionStore.clientIds(context.topics)) {
+            try {
+                open(id, true);
+            } catch (Rejection e) {
+                context.warn("session", id, "its session was not restored: " + e.text());
+            }
+        }
     }
 
     /** Gives a session to a connection, after an earlier connection with the same client id has ended (MQTT-3.1.4-2). */
     Claim claim(ConnectRequest request, Owner owner) throws Rejection, InterruptedException {
         String id = request.clientId().isEmpty() ? "egoist" + Long.toHexString(random.nextLong()) : request.clientId();
-        List<Will> due = new ArrayList<>();
-        try {
-            while (true) {
-                Owner earlier;
-                synchronized (this) {
-                    Entry entry = entries.get(id);
-                    earlier = entry == null ? null : entry.owner;
-                    if (earlier == null) {
-                        Entry taken = entry == null || request.cleanStart() ? create(id, due) : entry;
-                        taken.owner = owner;
-                        taken.will =
-                                request.will() == null ? null : request.will().from(taken.session.tag());
-                        taken.willDelaySeconds = request.willDelaySeconds();
-                        taken.expirySeconds = request.expirySeconds();
-                        return new Claim(taken.session, taken.equals(entry));
-                    }
+        while (true) {
+            Owner earlier;
+            synchronized (this) {
+                context.requireOpen();
+                Entry entry = entries.get(id);
+                earlier = entry == null ? null : entry.owner;
+                if (earlier == null) {
+                    Entry taken =
+                            entry == null || request.cleanStart() ? create(id, request.expirySeconds() > 0) : entry;
+                    replaceWill(taken, request);
+                    taken.owner = owner;
+                    taken.session.expireAfter(request.expirySeconds());
+                    return new Claim(taken.session, taken.equals(entry));
                 }
-                earlier.displace();
             }
-        } finally {
-            publish(due, WILL_TIMEOUT);
+            earlier.displace();
         }
     }
 
     @GuardedBy("this")
-    private Entry create(String id, List<Will> due) throws Rejection {
-        context.requireOpen();
+    private Entry create(String id, boolean persistent) throws Rejection {
         int limit = context.settings.clients();
         Entry replaced = entries.get(id);
         if (replaced == null && entries.size() >= limit) {
@@ -95,42 +98,66 @@ final class Sessions {
                     "its session was discarded, because mqtt.clients allows only " + limit);
         }
         if (replaced != null) {
-            remove(replaced, due);
+            remove(replaced);
         }
+        return open(id, persistent);
+    }
+
+    @GuardedBy("this")
+    private Entry open(String id, boolean persistent) throws Rejection {
+        SessionStore store = null;
         try {
-            Entry entry = new Entry(new Session(id, context));
+            store = new SessionStore(context.topics, id, persistent);
+            Entry entry = new Entry(new Session(id, store, context), context.nanoClock.getAsLong());
             entries.put(id, entry);
             return entry;
         } catch (IllegalStateException e) {
+            if (store != null) {
+                store.discard();
+            }
             throw new Rejection(Reason.LIMIT, e.getMessage());
+        }
+    }
+
+    /** Hands the will to the node, whose members deliver it if this machine fails. */
+    private void replaceWill(Entry entry, ConnectRequest request) throws Rejection {
+        cancelWill(entry); // MQTT 5, statement 3.1.3-9
+        Publication will = request.will();
+        if (will != null) {
+            entry.willDelaySeconds = request.willDelaySeconds();
+            Duration delay = Duration.ofSeconds(Math.min(entry.willDelaySeconds, limit(request.expirySeconds())));
+            try {
+                entry.will = context.topics.will(
+                        entry.session.clientId(), will.from(entry.session.tag()).draft(context.topics), delay);
+            } catch (IllegalArgumentException | IllegalStateException e) {
+                throw new Rejection(Reason.LIMIT, e.getMessage());
+            }
         }
     }
 
     /** Applies a client's DISCONNECT. */
     synchronized void disconnected(Session session, boolean keepWill, long expirySeconds) {
-        Entry entry = entry(session);
-        entry.will = keepWill ? entry.will : null;
-        entry.expirySeconds = expirySeconds;
+        if (!keepWill) {
+            cancelWill(entry(session));
+        }
+        session.expireAfter(expirySeconds);
     }
 
-    /** Ends a connection's ownership. The will comes first, so that it precedes all messages of the next connection. */
-    void release(Session session) {
-        List<Will> due = new ArrayList<>();
-        Entry entry;
-        synchronized (this) {
-            entry = entry(session);
-            if (entry.willDelaySeconds == 0 || entry.expirySeconds == 0) {
-                takeWill(entry, due);
-            }
-        }
-        publish(due, WILL_TIMEOUT);
-        synchronized (this) {
-            session.detach();
-            entry.owner = null;
-            entry.leftNanos = context.nanoClock.getAsLong();
-            if (entry.expirySeconds == 0 && !context.leaving) {
-                remove(entry, due);
-            }
+    /**
+     * Ends a connection's ownership. The will precedes all messages of the next connection.
+     *
+     * @param silentNanos the silence for which the connection was ended, or 0
+     */
+    synchronized void release(Session session, long silentNanos) {
+        Entry entry = entry(session);
+        session.detach();
+        entry.owner = null;
+        entry.leftNanos = context.nanoClock.getAsLong();
+        entry.heardNanos = entry.leftNanos - silentNanos;
+        if (session.expirySeconds() == 0) {
+            remove(entry);
+        } else if (entry.willDelaySeconds == 0) {
+            publishWill(entry);
         }
     }
 
@@ -140,62 +167,71 @@ final class Sessions {
     }
 
     /** Publishes the delayed wills and ends the sessions whose time has come. */
-    void expire() {
-        List<Will> due = new ArrayList<>();
-        synchronized (this) {
-            long now = context.nanoClock.getAsLong();
-            for (Entry entry :
-                    entries.values().stream().filter(one -> one.owner == null).toList()) {
-                long away = TimeUnit.NANOSECONDS.toSeconds(now - entry.leftNanos);
-                if (away
-                        >= Math.min(
-                                entry.expirySeconds,
-                                context.settings.sessionExpiry().toSeconds())) {
-                    entry.session.abandon();
-                    remove(entry, due);
-                } else if (away >= entry.willDelaySeconds) {
-                    takeWill(entry, due);
-                }
+    synchronized void expire() {
+        long now = context.nanoClock.getAsLong();
+        for (Entry entry : absent()) {
+            long away = TimeUnit.NANOSECONDS.toSeconds(now - entry.leftNanos);
+            if (away >= limit(entry.session.expirySeconds())) {
+                abandon(entry);
+            } else if (away >= entry.willDelaySeconds) {
+                publishWill(entry);
             }
         }
-        publish(due, WILL_TIMEOUT);
-    }
-
-    void publishAllWills(Duration timeout) {
-        List<Will> due = new ArrayList<>();
-        synchronized (this) {
-            entries.values().forEach(entry -> takeWill(entry, due));
-        }
-        publish(due, timeout);
     }
 
     @GuardedBy("this")
-    private void remove(Entry entry, List<Will> due) {
-        entries.remove(entry.session.clientId());
-        entry.session.close();
-        takeWill(entry, due);
+    private List<Entry> absent() {
+        return entries.values().stream().filter(entry -> entry.owner == null).toList();
     }
 
-    private static void takeWill(Entry entry, List<Will> due) {
+    private long limit(long expirySeconds) {
+        return Math.min(expirySeconds, context.settings.sessionExpiry().toSeconds());
+    }
+
+    synchronized void publishAllWills() {
+        entries.values().forEach(this::publishWill);
+    }
+
+    /** Leaves the stored sessions to the node, and ends the others. Their connections must have ended. */
+    synchronized void close() {
+        for (Entry entry : absent()) {
+            if (entry.session.store.isStored()) {
+                entries.remove(entry.session.clientId());
+                entry.session.store.keep(Duration.ofSeconds(limit(entry.session.expirySeconds())));
+            } else {
+                abandon(entry);
+            }
+        }
+    }
+
+    /** Ends a session that its client has not given up. */
+    @GuardedBy("this")
+    private void abandon(Entry entry) {
+        if (entry.session.store.feed.peek() != null) {
+            context.warn("session", entry.session.clientId(), "its session has ended with undelivered messages");
+        }
+        remove(entry);
+    }
+
+    @GuardedBy("this")
+    private void remove(Entry entry) {
+        entries.remove(entry.session.clientId());
+        entry.session.store.discard();
+        publishWill(entry);
+    }
+
+    private void publishWill(Entry entry) {
         if (entry.will != null) {
-            due.add(new Will(entry.session.clientId(), entry.will));
+            entry.will.publish(
+                    Duration.ofNanos(entry.owner != null ? 0 : context.nanoClock.getAsLong() - entry.heardNanos));
             entry.will = null;
         }
     }
 
-    private void publish(List<Will> wills, Duration timeout) {
-        long began = context.nanoClock.getAsLong();
-        for (Will will : wills) {
-            try {
-                Duration left = timeout.minusNanos(context.nanoClock.getAsLong() - began);
-                Rejection.require(
-                        will.message.publish(context.topics, left), Reason.LIMIT, "the node is at its rate limit");
-            } catch (Rejection e) {
-                context.warn("will", will.clientId, "its will was not published: " + e.text());
-            } catch (InterruptedException e) {
-                context.warn("will", will.clientId, "its will was not published: the listener is closing");
-                Thread.currentThread().interrupt();
-            }
+    private static void cancelWill(Entry entry) {
+        if (entry.will != null) {
+            entry.will.cancel();
+            entry.will = null;
         }
     }
 
@@ -204,7 +240,6 @@ final class Sessions {
     }
 
     synchronized int connected() {
-        return (int)
-                entries.values().stream().filter(entry -> entry.owner != null).count();
+        return entries.size() - absent().size();
     }
 }

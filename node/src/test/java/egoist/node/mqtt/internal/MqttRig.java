@@ -58,7 +58,7 @@ final class MqttRig implements AutoCloseable {
             throws IOException, GeneralSecurityException {
         Credentials credentials = Credentials.sharedKey(
                 Identity.selfSigned(name, "mqtt"), OverlayKeys.of("a key for MQTT tests"), DenyList.empty());
-        Node node = Node.start(NodeSettings.of(
+        return startNode(NodeSettings.of(
                         "mqtt",
                         new Endpoint(Loopback.HOST, 0),
                         folder.resolve(name),
@@ -66,6 +66,10 @@ final class MqttRig implements AutoCloseable {
                         PeerRecipe.bestResponse(2))
                 .withBootstraps(List.of(bootstraps))
                 .withMessages(messages));
+    }
+
+    static Node startNode(NodeSettings settings) throws IOException {
+        Node node = Node.start(settings);
         node.follow(TopicRules.parse("t from all, home/# from all, sensors/# from all, orders from boss"));
         return node;
     }

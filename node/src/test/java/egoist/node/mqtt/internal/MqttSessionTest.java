@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import egoist.node.Await;
 import egoist.node.Node;
 import egoist.node.mqtt.internal.MqttWire.Attributes;
+import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.MessageSettings;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -68,9 +69,23 @@ class MqttSessionTest extends OneServer {
     }
 
     @Test
-    void letsAClientRepeatAMessageThatNoPartnerHasConfirmed(@TempDir Path folder) throws Exception {
-        try (Node alone =
-                        MqttRig.startNode(folder, "n2", MessageSettings.DEFAULT.withRetention(Duration.ofSeconds(1)));
+    void publishesAMessageOnceThatItsClientRepeatsWhileNoPartnerConfirmsIt() throws Exception {
+        rig.server.follow(MqttRig.settings(2, true));
+        RawClient reader = rig.connect("reader").subscribe("t", 0);
+        rig.resume("writer", false)
+                .send("32 't' 0008 <a>", "34 't' 0009 <b>")
+                .ping()
+                .close();
+        reader.expect("30 't' <a>", "30 't' <b>");
+        rig.resume("writer", true).send("3a 't' 0008 <a>", "3c 't' 0009 <b>", "30 't' <c>");
+        reader.expect("30 't' <c>");
+    }
+
+    @Test
+    void withoutAStoreLetsAClientRepeatAMessageThatNoPartnerHasConfirmed(@TempDir Path folder) throws Exception {
+        MessageSettings inMemory =
+                MessageSettings.DEFAULT.withRetention(Duration.ofSeconds(1)).withStore(0, Duration.ofDays(1));
+        try (Node alone = MqttRig.startNode(folder, "n2", inMemory);
                 MqttRig own = new MqttRig(alone)) {
             own.server.follow(MqttRig.settings(1, true));
             own.resume("writer", false).send("34 't' 0009 <a>").expectClosed();
@@ -78,6 +93,22 @@ class MqttSessionTest extends OneServer {
             own.resume("writer", true).send("3c 't' 0009 <a>").expect("50 0009");
             assertEquals(2, own.server.status().received());
         }
+    }
+
+    @Test
+    void repeatsFromTheStoreWhatNoLongerFitsIntoMemory() throws Exception {
+        RawClient reader = rig.resume("reader", false).subscribe("t", 2);
+        RawClient writer = rig.connect("writer").send("34 't' 0001 <a>").expect("50 0001");
+        reader.expect("34 't' 0001 <a>").close();
+        for (int i = 0; i < 2; i++) {
+            writer.write(RawClient.frame(RawClient.parse("32 't' 0002"), 3 << 20))
+                    .expect("40 0002");
+            node.publish("home/large", new byte[3 << 20]);
+        }
+        RawClient again = rig.resume("reader", true).expect("3c 't' 0001 <a>");
+        assertEquals(3 << 20, again.expectStart("32 't' 0002").length());
+        assertEquals(3 << 20, again.expectStart("32 't' 0003").length());
+        assertEquals(0, rig.server.status().gaps());
     }
 
     @Test
@@ -127,14 +158,26 @@ class MqttSessionTest extends OneServer {
     void appliesTheRulesForTopics() throws Exception {
         rig.connect("a")
                 .send("82 0001 'other' 00 'a\tb' 00 '$share/g/t' 00 '$SYS/broker/#' 00 '+' 00")
-                .expect("90 0001 80 80 80 80 00")
+                .expect("90 0001 00 80 80 80 00")
                 .send("30 'orders' <not from boss>", "30 'other' <unlisted>", "30 't' <a>")
                 .expect("30 't' <a>");
         assertTrue(rig.log.get(0).contains("other from all"), rig.log::toString);
         rig.connect5("b", "00")
                 .send("82 0001 00 'other' 00 'a\tb' 00 '$share/g/t' 00", "32 '$SYS/egoist/gap' 0002 00 <false>")
-                .expect("90 0001 00 87 8f 9e")
+                .expect("90 0001 00 00 8f 9e")
                 .expectStart("40 0002 90");
+    }
+
+    @Test
+    void appliesACorrectedRuleToARunningClient() throws Exception {
+        TopicRules rules = rig.context.topics.rules();
+        RawClient reader = rig.connect("reader").subscribe("garden/#", 0);
+        try {
+            node.follow(TopicRules.parse(rules + ", garden/# from all"));
+            reader.send("30 'garden/rain' <1>").expect("30 'garden/rain' <1>");
+        } finally {
+            node.follow(rules);
+        }
     }
 
     @Test

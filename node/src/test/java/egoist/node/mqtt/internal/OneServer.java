@@ -6,6 +6,7 @@ import egoist.node.Await;
 import egoist.node.Node;
 import egoist.node.topic.MessageSettings;
 import egoist.node.topic.Subscription;
+import egoist.node.topic.internal.NodeTopics;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
@@ -36,6 +37,8 @@ abstract class OneServer {
     @AfterEach
     void stopServer() throws Exception {
         rig.close();
+        NodeTopics topics = rig.context.topics;
+        SessionStore.clientIds(topics).forEach(id -> new SessionStore(topics, id, true).discard());
         awaitDelivery();
     }
 

@@ -12,7 +12,9 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -102,6 +104,16 @@ public final class RawClient implements AutoCloseable {
                     () -> new String(actual, StandardCharsets.UTF_8));
         }
         return this;
+    }
+
+    void expectInAnyOrder(String... packets) throws IOException {
+        Set<String> expected = new HashSet<>();
+        Set<String> actual = new HashSet<>();
+        for (String packet : packets) {
+            expected.add(HEX.formatHex(parse(packet)));
+            actual.add(HEX.formatHex(read()));
+        }
+        assertEquals(expected, actual);
     }
 
     /** Returns the rest of a packet that must start with these bytes. */

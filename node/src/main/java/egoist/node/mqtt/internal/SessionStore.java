@@ -1,0 +1,176 @@
+package egoist.node.mqtt.internal;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Empty;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Parser;
+import egoist.node.mqtt.internal.MqttWire.CopyNote;
+import egoist.node.mqtt.internal.MqttWire.ExpiryNote;
+import egoist.node.mqtt.internal.MqttWire.FilterNote;
+import egoist.node.topic.internal.Draft;
+import egoist.node.topic.internal.Feed;
+import egoist.node.topic.internal.NodeTopics;
+import egoist.node.topic.internal.StoredSession;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The subscription of a session, and the notes from which it is restored; {@code mqtt.proto} gives their format. A session
+ * that is only in memory has no notes. Changes reach the disk in order, and {@link #awaitSync} keeps the client from hearing
+ * of them earlier. Thread-safe.
+ */
+final class SessionStore {
+    private static final String NAMES = "mqtt/";
+    private static final String EXPIRY = "expiry";
+    private static final String FILTER = "filter/";
+    private static final String IN = "in/";
+    private static final String OUT = "out/";
+
+    final Feed feed;
+    private final @Nullable StoredSession stored;
+    private final AtomicBoolean unsynced = new AtomicBoolean();
+
+    /** Opens or creates the state of a client. Throws {@link IllegalStateException} if the node accepts no further one. */
+    SessionStore(NodeTopics topics, String clientId, boolean persistent) {
+        this.stored = persistent && topics.stores() ? topics.session(NAMES + clientId) : null;
+        this.feed = stored == null ? topics.open() : stored.feed();
+    }
+
+    /** Returns the client ids of the sessions that an earlier listener has left. */
+    static List<String> clientIds(NodeTopics topics) {
+        return topics.stores()
+                ? topics.sessionNames(NAMES).stream()
+                        .map(name -> name.substring(NAMES.length()))
+                        .toList()
+                : List.of();
+    }
+
+    boolean isStored() {
+        return stored != null;
+    }
+
+    long expirySeconds() {
+        return read(EXPIRY, Function.identity(), ExpiryNote.parser())
+                .getOrDefault("", ExpiryNote.getDefaultInstance())
+                .getSeconds();
+    }
+
+    Map<String, FilterNote> filters() {
+        return read(FILTER, Function.identity(), FilterNote.parser());
+    }
+
+    List<Integer> publishedIds() {
+        return List.copyOf(read(IN, Integer::valueOf, Empty.parser()).keySet());
+    }
+
+    Map<Integer, CopyNote> copies() {
+        return read(OUT, Integer::valueOf, CopyNote.parser());
+    }
+
+    private <K, V> Map<K, V> read(String prefix, Function<String, K> key, Parser<V> parser) {
+        Map<K, V> found = new HashMap<>();
+        Map<String, ByteString> notes = stored == null ? Map.of() : stored.notes();
+        notes.forEach((name, value) -> {
+            try {
+                if (name.startsWith(prefix)) {
+                    found.put(key.apply(name.substring(prefix.length())), parser.parseFrom(value));
+                }
+            } catch (InvalidProtocolBufferException | NumberFormatException e) {
+                throw new IllegalStateException("its note '" + name + "' is damaged", e);
+            }
+        });
+        return found;
+    }
+
+    void putExpiry(long seconds) {
+        change(session -> session.put(
+                EXPIRY, ExpiryNote.newBuilder().setSeconds(seconds).build().toByteString()));
+    }
+
+    void putFilter(String filter, FilterNote options) {
+        change(session -> session.put(FILTER + filter, options.toByteString()));
+    }
+
+    void removeFilter(String filter) {
+        change(session -> session.remove(FILTER + filter));
+    }
+
+    /** Adds the packet id of a QoS 2 message to the transaction that stores the message. */
+    Draft withPublishedId(Draft message, int packetId) {
+        return stored == null ? message : message.noting(stored, IN + packetId, ByteString.EMPTY);
+    }
+
+    void removePublishedId(int packetId) {
+        change(session -> session.remove(IN + packetId));
+    }
+
+    void putCopy(int packetId, CopyNote copy) {
+        change(session -> session.put(OUT + packetId, copy.toByteString()));
+    }
+
+    /** Needs no sync, because a crash would only repeat a PUBREL. */
+    void removeCopy(int packetId) {
+        if (stored != null) {
+            stored.remove(OUT + packetId);
+        }
+    }
+
+    /** Deletes a message, if it is stored. Needs no sync, because a copy with QoS 2 has its note. */
+    void release(long storedId) {
+        if (stored != null && storedId != 0) {
+            stored.release(storedId);
+        }
+    }
+
+    /** Makes the stored messages that have not been released unread. */
+    void redeliver() {
+        if (stored != null) {
+            stored.redeliver();
+        }
+    }
+
+    private void change(Consumer<StoredSession> action) {
+        if (stored != null) {
+            action.accept(stored);
+            unsynced.set(true);
+        }
+    }
+
+    boolean needsSync() {
+        return unsynced.get();
+    }
+
+    /** Waits until all changes are on disk. */
+    void awaitSync() throws InterruptedException {
+        try {
+            if (stored != null && unsynced.getAndSet(false)) {
+                stored.sync().get();
+            }
+        } catch (ExecutionException e) {
+            // The node reports its failing disk as a problem, and the session carries on in memory.
+        }
+    }
+
+    /** Leaves a stored session to collect messages for a later listener. */
+    void keep(Duration time) {
+        if (stored != null) {
+            stored.keepFor(time);
+            stored.detach();
+        }
+    }
+
+    void discard() {
+        if (stored == null) {
+            feed.close();
+        } else {
+            stored.discard();
+        }
+    }
+}
