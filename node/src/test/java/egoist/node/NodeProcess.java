@@ -22,25 +22,9 @@ import tools.jackson.databind.json.JsonMapper;
 final class NodeProcess implements AutoCloseable {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
-    /** The JVM option that release 3876b80 does not have. */
-    private static final String OPTIMIZE_STREAMS =
-            "-XX:CompileCommand=CompileThresholdScaling,egoist.node.stream.*::*,0.02";
-    /** The JVM options of node processes. */
+    /** The JVM options of node processes: those of the package's service, with a smaller heap. */
     static final List<String> OPTIONS = List.of(
-            "-Xms8m",
-            "-Xmn4m",
-            "-Xmx48m",
-            "-Xss256k",
-            "-XX:+UseSerialGC",
-            "-XX:-UsePerfData",
-            "-XX:Tier4InvocationThreshold=100000",
-            "-XX:Tier4CompileThreshold=100000",
-            "-XX:Tier4BackEdgeThreshold=1000000",
-            "-XX:CompileCommand=quiet",
-            "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.01",
-            OPTIMIZE_STREAMS,
-            "-XX:+UnlockDiagnosticVMOptions",
-            "-XX:ArchiveRelocationMode=0");
+            "@" + Path.of("packaging/egoist-node.options").toAbsolutePath(), "-Xmn4m", "-Xmx48m", "-Xss256k");
 
     private static final QuickStart PLAIN = new QuickStart(OPTIONS, ClassPath.text());
 

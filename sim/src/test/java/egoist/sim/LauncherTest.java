@@ -272,6 +272,27 @@ class LauncherTest {
     }
 
     @Test
+    void givesANodeItsOptionsUnlessTheUserChoseOthers() throws Exception {
+        script(folder.resolve("java/bin/java"), """
+            case $1 in -version) echo 'openjdk version "17"' >&2 ;; *) echo "$@" ;; esac
+            """);
+        Files.createFile(Files.createDirectory(project.resolve("lib")).resolve("egoist-node.jar"));
+        Path options = Path.of("node/packaging/egoist-node.options");
+        Files.createDirectories(project.resolve(options).getParent());
+        Files.copy(ROOT.resolve(options), project.resolve(options));
+
+        String plain = shell("project/egoist node status").output;
+        List<String> listed = Files.readAllLines(ROOT.resolve(options)).stream()
+                .filter(line -> line.startsWith("-"))
+                .toList();
+        assertTrue(plain.startsWith(String.join(" ", listed)) && !plain.contains("-Xmx"), plain);
+        String sized = shell("JDK_JAVA_OPTIONS=-Xms1g project/egoist node status").output;
+        assertTrue(sized.contains("SerialGC") && !sized.contains("-Xms"), sized);
+        String other = shell("JDK_JAVA_OPTIONS=-XX:+UseG1GC project/egoist node status").output;
+        assertTrue(other.contains("Tier4") && !other.contains("SerialGC") && !other.contains("-Xms"), other);
+    }
+
+    @Test
     void showsWhyJavaDoesNotStart() throws Exception {
         script(folder.resolve("java/bin/java"), "echo 'Could not reserve enough space' >&2; exit 1");
         Outcome outcome = egoist(project);
