@@ -47,7 +47,7 @@ import picocli.CommandLine.Spec;
         exitCodeList = {
             "0:nothing got worse, or better with --fail-on better",
             "1:a bug in Egoist",
-            "2:a folder contains no usable run, or the runs have nothing in common",
+            "2:a folder contains no usable run, or nothing could be tested",
             "3:something got worse, or better with --fail-on better"
         })
 final class CompareCommand implements Callable<Integer> {
@@ -147,7 +147,7 @@ final class CompareCommand implements Callable<Integer> {
         if (answer.question().against().isEmpty() || answer.entries().allMatch(entry -> entry.change() == null)) {
             throw new UserError(
                     "nothing was tested: that needs a reference (--against, or run A) and another value that both have "
-                            + answer.outcome() + " in every seed");
+                            + answer.outcome()  + " in every seed, not cut off by a deadline");
         }
         return ExitCodes.OK;
     }
@@ -189,6 +189,10 @@ final class CompareCommand implements Callable<Integer> {
         out.flush();
         PrintWriter err = spec.commandLine().getErr();
         err.print(forPeople ? "" : table.notes(false));
+int alone = answer.changes().onlyA().size() + answer.changes().onlyB().size();
+if (after != null && alone > 0 && (ranking || format == ResultTable.Format.CSV)) {
+    err.println("note: " + alone + " rows were not tested, because only one of the runs has their values");
+}
         if (differences
                 && answer.entries()
                         .anyMatch(entry -> !entry.treatment().widerIsBetter()

@@ -3,6 +3,7 @@ package egoist.sim.cli;
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.sim.report.compare.internal.Answer;
+import egoist.sim.report.compare.internal.AnswerTable;
 import egoist.sim.report.plot.LatexTable;
 import egoist.sim.report.plot.PlotFiles;
 import egoist.sim.report.plot.Size;
@@ -120,7 +121,8 @@ final class PlotCommand implements Callable<Integer> {
                 throw new IllegalArgumentException("no point of the run has " + condition);
             }
             Optional<Answer> answer = asked.answer(folder, spec.commandLine().getErr());
-            for (Path file : PlotFiles.write(folder, target, format, choice(condition), answer)) {
+            answer.ifPresent(given -> spec.commandLine().getErr().append(new AnswerTable(given).notes(false)).flush());
+for (Path file : PlotFiles.write(folder, target, format, choice(condition), answer)) {
                 spec.commandLine().getOut().println(file);
             }
             PrintWriter listed = spec.commandLine().getOut();

@@ -1,11 +1,15 @@
 package egoist.sim.report;
 
 import egoist.protocol.annotation.Internal;
+import egoist.sim.messages.internal.DeliveryLog;
 import egoist.sim.report.internal.Table;
+import egoist.sim.report.results.Treatment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Formats the measurements other than costs as a terminal table. Measures with many values, such as distributions,
@@ -34,7 +38,11 @@ public final class MeasureTable {
         table.add("n", MeasureSummary.Row::peers);
         table.add("k", MeasureSummary.Row::degree);
         table.addLeft("policy", MeasureTable::policy);
-        table.add("mean", row -> Numbers.fixed(row.value().mean(), decimals.apply(row)));
+        Set<Map.Entry<Treatment, String>> cutOff = rows.stream()
+    .filter(row -> row.measure().endsWith(DeliveryLog.CUT_OFF))
+    .map(row -> Map.entry(MeasureSummary.treatment(row), row.measure().replace(DeliveryLog.CUT_OFF, row.at())))
+    .collect(Collectors.toSet());
+table.add("mean", row -> (cutOff.contains(Map.entry(MeasureSummary.treatment(row), row.measure())) ? "over " : "") + Numbers.fixed(row.value().mean(), decimals.apply(row)));
         table.add("+-95 %", row -> Numbers.fixed(row.value().halfWidth(), decimals.apply(row)));
         table.add("ratio to BR", row -> Numbers.fixed(row.ratio().mean(), 3));
         table.add("+-95 %", row -> Numbers.fixed(row.ratio().halfWidth(), 3));

@@ -57,7 +57,7 @@ class AnswerLimitsTest {
                 "| flood | over 200 | cut off |");
         assertSays(
                 run.err(), "✗ measure(messages-p90-ms).random-regular < 300", "cut off by the deadline", "✓ measure");
-        assertSays(Run.egoist("compare", results(), results()).out(), "| over 200.00 | over 200.00 |");
+        assertSays(Run.egoist("compare", results(), results()).expect(2).out(), "| over 200.00 | over 200.00 |");
     }
 
     @Test
@@ -135,7 +135,7 @@ class AnswerLimitsTest {
         Programs.assumeInstalled("python3");
         Path rule = Files.writeString(
                 folder.resolve("slip.py"),
-                "forward_chunks = True\nwait = 3\n\ndef forward(message):\n    return [wait / 0]\n");
+                "forward_chunks = True\nwait = 3\nMAX_WAIT_MICROS = 1\n\ndef forward(message):\n    mesh_degree = 4\n    return [wait / 0]\n");
         String warning = "slip.py sets 'forward_chunks', which Egoist does not read; did you mean 'forwards_chunks'?";
         egoist("run", GAME + """
                 applications: {application: propagation, sources: 1}
@@ -145,7 +145,8 @@ class AnswerLimitsTest {
         String out =
                 Run.egoist("compare", results(), "--against=flood").expect(3).out();
         assertSays(out, "| slip.py | - | incomplete |", "some cells of the run failed", warning);
-        assertFalse(out.contains("'wait'"), out);
+        assertSays(out, "sets 'mesh_degree' inside a function");
+assertFalse(out.contains("'wait'") || out.contains("MAX_WAIT"), out);
         assertSays(Run.egoist("check", "--rule", rule.toString()).out(), "warning: " + warning);
     }
 

@@ -348,17 +348,23 @@ def described(name: str, parameter: inspect.Parameter, about: str) -> dict[str, 
 
 
 def misspelt(module: types.ModuleType, role: str) -> list[str]:
-    """Warns of each top-level name that the script never uses, and that resembles a variable which Egoist would read."""
+    """Warns of each name that the script sets but never uses, and that resembles a variable which Egoist would read."""
     valid = ["ring", "both_ways"] if role == "choose" else ["needs_overlay", "mesh_degree", "forwards_chunks", "wait_micros", "piece_settings"]
-    with open(path, "rb") as file:
-        used = {node.id for node in ast.walk(ast.parse(file.read())) if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Load)}
     unset = [name for name in valid if not hasattr(module, name)]
-    return [
-        f"sets '{name}', which Egoist does not read; did you mean '{near}'?"
-        for name, value in vars(module).items()
-        if name not in {*used, *valid, role} and not name.startswith("_") and not isinstance(value, (type, types.ModuleType))
-        for near in difflib.get_close_matches(name.lower(), unset, n=1, cutoff=0.6)
-    ]
+    with open(path, "rb") as file:
+        nodes = list(ast.walk(ast.parse(file.read())))
+    used = {node.id for node in nodes if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Load)}
+    names = {node.id for node in nodes if isinstance(node, ast.Name)}
+    names |= {node.name for node in nodes if isinstance(node, ast.FunctionDef) and node.name.startswith("piece")}
+    warnings = []
+    for name in sorted(names - used):
+        if name in unset:
+            warnings.append(f"sets '{name}' inside a function, but Egoist reads it only at the top level")
+        elif name not in valid and hasattr(module, name) and not name.startswith("_"):
+            # A name in capitals is usually a constant of the script's own.
+            for near in difflib.get_close_matches(name.lower(), unset, n=1, cutoff=0.9 if name.isupper() else 0.6):
+                warnings.append(f"sets '{name}', which Egoist does not read; did you mean '{near}'?")
+    return warnings
 
 
 def describe(module: types.ModuleType, role: str) -> dict[str, Any]:

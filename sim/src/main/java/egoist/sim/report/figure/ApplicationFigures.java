@@ -4,6 +4,7 @@ import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.report.Summary;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows.MeasureMean;
+import egoist.sim.report.results.internal.ObservationTable;
 import egoist.sim.sweep.Point;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,10 +20,12 @@ record ApplicationFigures(
     /** Returns the charts of each label of a run. */
     static List<ApplicationFigures> of(ResultFolder folder) {
         boolean weighted = folder.manifest().path("weighted_peers").asBoolean(false);
-        List<ApplicationFigures> all = new ArrayList<>();
+        ObservationTable seeds = ObservationTable.of(folder, false);
+List<ApplicationFigures> all = new ArrayList<>();
         Figures.groups(folder.measureMeans(), mean -> MeasureLabels.label(mean.measure()))
                 .forEach((label, own) -> {
                     List<MeasureMean> means = own.stream()
+.filter(mean -> !mean.measure().endsWith("-ms") || mean.value().count() >= seeds.planned(mean.treatment()).size())
                             .map(mean -> new MeasureMean(
                                     mean.treatment(), MeasureLabels.plain(mean.measure()), mean.at(), mean.value()))
                             .toList();

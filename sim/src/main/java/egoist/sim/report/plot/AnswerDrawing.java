@@ -128,7 +128,7 @@ record AnswerDrawing(Answer answer, Answer.Setting setting) implements Drawing {
             graphics.fill(new Rectangle2D.Double(start, y - height / 2, x.applyAsDouble(value.mean()) - start, height));
         }
         graphics.setColor(Legend.INK);
-        if (value.count() > 1) {
+        if (value.count() > 1 && !entry.candidate().cutOff()) {
             graphics.draw(new Line2D.Double(
                     x.applyAsDouble(value.mean() - value.halfWidth()),
                     y,

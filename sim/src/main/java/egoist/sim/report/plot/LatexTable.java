@@ -91,14 +91,14 @@ public final class LatexTable {
         answer.entries().forEach(entry -> {
             List<String> cells = new ArrayList<>(table.cells(entry));
             cells.replaceAll(cell -> LatexText.of(cell.replaceFirst("(?<=\\d) \\+-(?=\\d)", " ± ")));
-            cells.set(name, marked(entry.name(), entry.verdict()));
+            cells.set(name, marked(entry.name(), entry.verdict() == Verdict.BEST ? Verdict.BEST : Verdict.NONE));
             lines.add(cells);
         });
         return Stream.of(List.of(text.heading() + " (" + text.caption() + ")"), text.summary(), layout.legend())
                         .flatMap(List::stream)
                         .map(line -> "% " + line.replaceAll("\\s+", " ").replaceFirst("^\\* ", "bold, ") + "\n")
                         .collect(Collectors.joining())
-                + tabular(table.headings().stream().map(LatexText::of).toList(), name + 1, lines, text.notes());
+                + "{\\footnotesize\\setlength{\\tabcolsep}{3pt}%\n" + tabular(table.headings().stream().map(LatexText::of).toList(), name + 1, lines, text.notes()) + "}\n";
     }
 
     /** @param names the number of columns that are aligned to the left */
@@ -109,7 +109,7 @@ public final class LatexTable {
                 + rows.stream().map(row).collect(Collectors.joining()) + "\\hline\n"
                 + notes.stream()
                         .map(note -> row.apply(List.of("\\multicolumn{" + head.size()
-                                + "}{p{0.9\\linewidth}}{\\footnotesize Note: " + LatexText.of(note) + "}")))
+                                + "}{p{0.9\\linewidth}}{Note:  " + LatexText.of(note) + "}")))
                         .collect(Collectors.joining())
                 + "\\end{tabular}\n";
     }

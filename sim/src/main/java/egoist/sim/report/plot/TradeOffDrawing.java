@@ -32,12 +32,15 @@ record TradeOffDrawing(TradeOff tradeOff, Map<String, String> at, Map<String, Po
     @Override
     public List<Legend.Entry> legend() {
         return tradeOff.points().stream()
-                .map(point -> Legend.entry(point.name(), Legend.style(styles, point.name())))
+                .map(point -> new Legend.Entry(point.name() + (point.competes() ? "" : " (not ranked)"), color(point), new BasicStroke(1.5f), Legend.style(styles, point.name()).marker()))
                 .toList();
     }
 
-    @Override
-    public void paintPanel(Graphics2D graphics, int width, int height, Scale shared) {
+    private Color color(TradeOff.Point point) {
+return point.competes() ? Color.decode(Legend.style(styles, point.name()).color()) : Color.LIGHT_GRAY;
+}
+
+@Override public void paintPanel(Graphics2D graphics, int width, int height, Scale shared) {
         Axes axes = new Axes(
                 XAxis.powers(shared.xMin(), shared.xMax()),
                 Ruler.between(shared.yMin(), shared.yMax()),
@@ -64,7 +67,7 @@ record TradeOffDrawing(TradeOff tradeOff, Map<String, String> at, Map<String, Po
             double y = point.y().mean();
             double across = point.x().count() > 1 ? point.x().halfWidth() : 0;
             double up = point.y().count() > 1 ? point.y().halfWidth() : 0;
-            graphics.setColor(point.competes() ? Color.decode(style.color()) : Color.LIGHT_GRAY);
+            graphics.setColor(color(point));
             graphics.draw(new Line2D.Double(
                     axes.x(Math.max(shared.xMin(), x - across)),
                     axes.y(Math.max(shared.yMin(), y - up)),

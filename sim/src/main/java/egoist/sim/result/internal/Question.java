@@ -149,9 +149,7 @@ public record Question(String by, String among, String against, String group, St
         }
         Set<String> names = new LinkedHashSet<>(
                 GroupColumns.ALL.stream().map(ResultColumn::name).toList());
-        // Without the application propagation, the times in groups.csv are those of a message that nobody published.
-        if (measures.stream().anyMatch(name -> name.endsWith("messages-copies"))
-                && measures.stream().noneMatch(name -> name.endsWith("propagation-reached"))) {
+        if (hasOnlyMessages(measures)) {
             names.removeIf(name -> name.endsWith("-ms"));
         }
         measures.stream()
@@ -166,8 +164,13 @@ public record Question(String by, String among, String against, String group, St
                 names);
     }
 
-    /**
-     * Checks {@code among}, {@code where} and {@code against}.
+    /** Returns whether a run has messages but no application propagation. The times in {@code groups.csv} are then not theirs. */
+public static boolean hasOnlyMessages(Collection<String> measures) {
+    return measures.stream().anyMatch(name -> name.endsWith("messages-copies")) && measures.stream().noneMatch(name -> name.endsWith("propagation-reached"));
+}
+
+/**
+ * Checks {@code among}, {@code where} and {@code against}.
      *
      * @param axes the values of each axis
      * @throws InvalidException if a key names something that does not exist

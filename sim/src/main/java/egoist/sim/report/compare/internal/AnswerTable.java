@@ -140,8 +140,7 @@ public final class AnswerTable {
                         text.summary(),
                         "notes",
                         text.notes(),
-                        "values",
-                        data().objects())));
+                        "level", answer.level(), "tolerance", answer.tolerance(), "values", data().objects())));
     }
 
     /** Explains the verdicts and the columns. */

@@ -9,6 +9,7 @@ import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.ObservationTable;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Outcomes;
+import egoist.sim.result.internal.Question;
 import java.util.Collection;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Holds assertions to the rules of an answer: a mean proves nothing by missing seeds, by a deadline or by delivering less. */
 public final class AssertionDoubts implements Doubts {
     private final ResultFolder folder;
-    private @Nullable ObservationTable observations;
+    private @Nullable ObservationTable read;
 
     public AssertionDoubts(ResultFolder folder) {
         this.folder = folder;
@@ -31,7 +32,10 @@ public final class AssertionDoubts implements Doubts {
         String subject = term.figure() + " of "
                 + (term.finding().policy() + " " + term.finding().group()).strip() + " ("
                 + term.finding().setting() + ")";
-        if (!own.values().isComplete()) {
+        if (!term.finding().group().isEmpty() && name(term).endsWith("-ms") && Question.hasOnlyMessages(observations().names())) {
+    return Optional.of(new Doubt(subject + " is the time of a message that nobody published; use a term like measure(messages-reception-p90-ms:group-" + term.finding().group() + ")", Double.NaN));
+}
+if (!own.values().isComplete()) {
             return Optional.of(new Doubt(subject + " lacks some seeds", Double.NaN));
         }
         ResultColumn outcome = Outcomes.column(name(term), false);
@@ -59,9 +63,14 @@ public final class AssertionDoubts implements Doubts {
         return MeasureLabels.plain(name(term)).replaceFirst(ObservationTable.OF_GROUP + ".*", "");
     }
 
-    private Candidate candidate(Term term) {
-        // Most scenarios have no assertions, and need not read the table.
-        observations = observations == null ? ObservationTable.of(folder, true) : observations;
+    /** Most scenarios have no assertions, and need not read the table. */
+private ObservationTable observations() {
+    read = read == null ? ObservationTable.of(folder, true) : read;
+    return read;
+}
+
+private Candidate candidate(Term term) {
+ObservationTable observations = observations();
         Assertion.Setting at = term.finding().setting();
         Treatment treatment = new Treatment(term.finding().policy(), at.degree(), at.peers(), at.metric(), at.point());
         String name = name(term);

@@ -2,6 +2,8 @@ package egoist.sim.report.compare.internal;
 
 import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.SeedValues;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -47,7 +49,14 @@ public record Candidate(
         return new Candidate(treatment, required, planned, beside, cutOff, noEffect, curve);
     }
 
-    boolean cannotDifferFrom(Candidate other) {
+    /** Returns a copy with only the given seeds. */
+Candidate only(List<Integer> seeds) {
+    Map<Beside, SeedValues> fewer = new HashMap<>(beside);
+    fewer.replaceAll((column, all) -> SeedValues.of(seeds, Integer::intValue, all::at));
+    return new Candidate(treatment, SeedValues.of(seeds, Integer::intValue, values::at), planned, fewer, cutOff, noEffect, curve);
+}
+
+boolean cannotDifferFrom(Candidate other) {
         return !noEffect.isEmpty() && noEffect.equals(other.noEffect);
     }
 }

@@ -24,7 +24,7 @@ import org.apache.commons.math3.stat.inference.TTest;
 record Judge(
         ResultColumn outcome, double level, double tolerance, BiFunction<Treatment, List<Integer>, Pairing> pairing) {
     /** A shortfall in delivery, in percentage points, that counts even if the seeds are too few to prove it. */
-    private static final double LARGE_SHORTFALL = 1;
+    static final double LARGE_SHORTFALL = 1;
 
     /** @param recorded whether one side is the single observation of a real overlay */
     record Pairing(boolean paired, boolean sameNetwork, boolean recorded) {
@@ -101,18 +101,15 @@ record Judge(
         return new Comparison.Row(pair.b.treatment(), test.meanA, test.meanB, test.difference, relative, p, verdict);
     }
 
-    private Comparison.Verdict verdict(Pair pair, Comparison.Verdict byOutcome) {
-        if (deliversLess(pair.b, pair.a)) {
-            return byOutcome == Comparison.Verdict.WORSE ? byOutcome : Comparison.Verdict.DELIVERS_LESS;
-        }
-        if (deliversLess(pair.a, pair.b)) {
-            return byOutcome == Comparison.Verdict.BETTER ? byOutcome : Comparison.Verdict.DELIVERS_MORE;
-        }
-        // A lower bound can lose, but it can neither win nor be equal.
-        boolean unknown = (pair.b.cutOff() && byOutcome != Comparison.Verdict.WORSE)
-                || (pair.a.cutOff() && byOutcome != Comparison.Verdict.BETTER);
-        return unknown ? Comparison.Verdict.CUT_OFF : byOutcome;
+private Comparison.Verdict verdict(Pair pair, Comparison.Verdict byMeans) {
+    // A lower bound can lose, but it can neither win nor be equal.
+    boolean open = (pair.b.cutOff() && byMeans != Comparison.Verdict.WORSE) || (pair.a.cutOff() && byMeans != Comparison.Verdict.BETTER);
+    Comparison.Verdict verdict = open ? Comparison.Verdict.CUT_OFF : byMeans;
+    if (verdict != Comparison.Verdict.WORSE && deliversLess(pair.b, pair.a)) {
+        return Comparison.Verdict.DELIVERS_LESS;
     }
+    return verdict != Comparison.Verdict.BETTER && deliversLess(pair.a, pair.b) ? Comparison.Verdict.DELIVERS_MORE : verdict;
+}
 
     /**
      * Returns the two-sided p-value of a paired t-test. If all differences are equal, the result is 1 if they are zero

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 
 /** Reads one outcome of one treatment, together with what the outcome leaves out and the traffic that it needs. */
 final class OutcomeValues {
-    /** A time until a percentage has a message, as a mean over the messages. */
-    private static final Pattern TIME = Pattern.compile("(?:messages|propagation)-(?:p|time-ms:)([0-9.]+)(?:-ms)?");
+    /** A time until a percentage of all receivers has a message. */
+    private static final Pattern TIME = Pattern.compile("messages-(?:p|delivery-p|time-ms:)([0-9.]+)(?:-ms|-ms:all)?");
 
     private final ObservationTable observations;
     private final Treatment treatment;
@@ -121,7 +121,7 @@ final class OutcomeValues {
         if (!name.startsWith("messages-")) {
             return false;
         }
-        // Results of 0.5 and earlier lack the mark, but a share that was not delivered was not reached either.
+        // Times of deliveries and results of 0.5 lack the mark, but a share that was not delivered was not reached either.
         Matcher time = TIME.matcher(name);
         return values(DeliveryLog.CUT_OFF + ":" + name).average() > 0
                 || (time.matches()

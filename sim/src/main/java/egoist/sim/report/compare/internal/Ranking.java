@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
@@ -20,22 +21,23 @@ import java.util.stream.Collectors;
  *
  * @param tests the tests against the leaders, adjusted together
  */
-public record Ranking(List<Comparison.Row> tests, Map<Treatment, Verdict> verdicts) {
+public record Ranking(Set<Treatment> leaders, List<Comparison.Row> tests, Map<Treatment, Verdict> verdicts) {
     /** The usual level of significance. */
     public static final double LEVEL = 0.05;
 
     static Ranking of(Collection<List<Candidate>> settings, ComparedAxis axis, Judge judge) {
         Map<Treatment, Verdict> verdicts = new HashMap<>();
-        List<Judge.Pair> pairs = new ArrayList<>();
+        List<Candidate> leaders = new ArrayList<>();
+List<Judge.Pair> pairs = new ArrayList<>();
         for (List<Candidate> setting : settings) {
             bar(setting, axis, judge, verdicts);
             setting.stream()
                     .filter(each -> !verdicts.containsKey(each.treatment()))
                     .min(bestFirst(judge.outcome()))
-                    .ifPresent(leader -> setting.stream()
-                            .filter(each ->
-                                    !each.treatment().equals(leader.treatment()) && !axis.isBound(each.treatment()))
-                            .forEach(rival -> pairs.add(new Judge.Pair(leader, rival))));
+                    .ifPresent(leader -> {
+    leaders.add(leader);
+    setting.stream().filter(each -> !each.treatment().equals(leader.treatment()) && !axis.isBound(each.treatment())).forEach(rival -> pairs.add(new Judge.Pair(leader, rival)));
+});
         }
         List<Comparison.Row> tests = judge.rows(pairs);
         Map<Treatment, Comparison.Verdict> tested =
@@ -52,11 +54,9 @@ public record Ranking(List<Comparison.Row> tests, Map<Treatment, Verdict> verdic
                 verdicts.merge(pair.a().treatment(), leader, BinaryOperator.maxBy(Comparator.naturalOrder()));
             }
         }
-        pairs.stream()
-                .map(Judge.Pair::a)
-                .filter(Candidate::cutOff)
+        leaders.stream().filter(Candidate::cutOff)
                 .forEach(leader -> verdicts.put(leader.treatment(), Verdict.CUT_OFF));
-        return new Ranking(tests, verdicts);
+        return new Ranking(leaders.stream().map(Candidate::treatment).collect(Collectors.toSet()), tests, verdicts);
     }
 
     /** Gives a verdict to the candidates of a setting that cannot win. */

@@ -1,6 +1,7 @@
 package egoist.sim.report.results.internal;
 
 import egoist.sim.measure.internal.MeasureLabels;
+import egoist.sim.messages.internal.DeliveryLog;
 import egoist.sim.report.Interval;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows;
@@ -8,6 +9,7 @@ import egoist.sim.report.results.ResultRows.MeasureMean;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.GroupColumns;
+import egoist.sim.result.internal.Question;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,7 +55,7 @@ public record GroupSummary(Treatment treatment, String group, int seeds, Map<Res
 
     /**
      * Returns the rows for tables and charts. Without the application propagation, {@code groups.csv} has the times of
-     * a default message. If peers published messages, the times of their first class take its place.
+     * a default message. If peers published messages, the times of their first class take its place, unless the deadline cut them off.
      */
     public static List<GroupSummary> shown(ResultFolder folder) {
         List<GroupSummary> rows = of(folder);
@@ -63,14 +65,14 @@ public record GroupSummary(Treatment treatment, String group, int seeds, Map<Res
         String label = rows.isEmpty() ? "" : firstClass(folder);
         for (GroupSummary row : rows) {
             List<MeasureMean> own = means.getOrDefault(row.treatment, List.of());
-            if (own.stream().anyMatch(mean -> mean.measure().endsWith(PUBLISHED))
-                    && own.stream().noneMatch(mean -> mean.measure().endsWith("propagation-reached"))) {
+            if (Question.hasOnlyMessages(own.stream().map(MeasureMean::measure).toList())) {
                 MESSAGE_TIMES.forEach((column, name) -> row.figures.put(
                         column,
                         own.stream()
                                 .filter(mean -> mean.measure().equals(MeasureLabels.labelled(label, name))
                                         && mean.at().equals("group-" + row.group))
-                                .map(MeasureMean::value)
+                                .filter(mean -> own.stream().noneMatch(other -> other.measure().equals(MeasureLabels.labelled(label, DeliveryLog.CUT_OFF)) && other.at().equals(name + ":" + mean.at())))
+.map(MeasureMean::value)
                                 .findFirst()
                                 .orElse(Interval.NONE)));
             }
