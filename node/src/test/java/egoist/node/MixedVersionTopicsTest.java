@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.CatchUp;
 import egoist.node.topic.Topics;
+import egoist.node.topic.internal.Draft;
 import egoist.node.topic.internal.NodeTopics;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -17,13 +18,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A real node of version 0.4 is the only path between two nodes that use what it cannot express. */
+/** A real node of version 0.4 or 0.5 is the only path between two nodes that use what it cannot express. */
 @Tag("live")
 @Timeout(1200)
 class MixedVersionTopicsTest {
@@ -33,11 +36,12 @@ class MixedVersionTopicsTest {
     @TempDir
     private Path directory;
 
-    @Test
-    void aReleasedNodeForwardsEverythingAndDeliversItsTopicsWithoutAGap() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"c128a94", "1feff4f7"})
+    void aReleasedNodeForwardsEverythingAndDeliversItsTopicsWithoutAGap(String commit) throws Exception {
         Path key = Files.writeString(directory.resolve("overlay.key"), LocalOverlay.SECRET + "\n");
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
-        QuickStart released = new QuickStart(NodeProcess.OPTIONS, ReleasedJar.of("c128a94"));
+        QuickStart released = new QuickStart(NodeProcess.OPTIONS, ReleasedJar.of(commit));
         try (LocalOverlay overlay =
                         new LocalOverlay(directory, NET, LocalOverlay.usual(2).with("epoch", "3s"));
                 NodeProcess old = new NodeProcess(9, NET, 2, directory, released)
@@ -80,6 +84,11 @@ class MixedVersionTopicsTest {
                 Inbox inbox = new Inbox(late, late.topics().subscribe(List.of("+"), CatchUp.NONE));
                 topics.publish("news", TEXT);
                 expect(events, 202);
+                inbox.expect(source, "x");
+                topics.will("client", new Draft("news", ByteString.EMPTY), Duration.ZERO)
+                        .cancel();
+                topics.publishDurably("news", TEXT).get();
+                expect(events, 203);
                 inbox.expect(source, "x");
 
                 HttpURLConnection post = request(old, "publish");

@@ -70,7 +70,9 @@ public final class Manifest {
         this.keys = keys;
         this.paths = new ManifestPaths(directory);
         limits.addAll(sweep.limits());
-sweep.scenarios().values().forEach(scenario -> PolicyNotes.relayLimits(scenario).forEach(this::limit));
+        sweep.scenarios()
+                .values()
+                .forEach(scenario -> PolicyNotes.relayLimits(scenario).forEach(this::limit));
         keys.data().forEach((file, digest) -> digests.put(paths.record(Path.of(file)), digest));
     }
 

@@ -107,15 +107,17 @@ knowledge.forEach((note, points) -> limits.add(new Limit(note, "", points)));
         List<Sender> senders = new ArrayList<>();
         for (int i = 0; i < scenario.applications().size(); i++) {
             if (scenario.applications().get(i) instanceof Propagation each && each.rule() != null) {
-                senders.add(
-                        new Sender("applications[" + i + "].", each.rule(), (int) Math.round(1000 * each.kbytes()), true)); } }
-// With repair, peers run the nodes' code, which knows only what messages have brought it.
-scenario.messages().published().forEach((name, load) -> {
-    if (!load.repair()) {
-        String rule = MessagesBlock.path(scenario, name, "forwarding.rule");
-        senders.add(new Sender(rule.replace("forwarding.rule", ""), load.rule(), load.bytes(), false));
-    }
-});
+                senders.add(new Sender(
+                        "applications[" + i + "].", each.rule(), (int) Math.round(1000 * each.kbytes()), true));
+            }
+        }
+        // With repair, peers run the nodes' code, which knows only what messages have brought it.
+        scenario.messages().published().forEach((name, load) -> {
+            if (!load.repair()) {
+                String rule = MessagesBlock.path(scenario, name, "forwarding.rule");
+                senders.add(new Sender(rule.replace("forwarding.rule", ""), load.rule(), load.bytes(), false));
+            }
+        });
         return senders.stream();
     }
 
@@ -133,7 +135,8 @@ scenario.messages().published().forEach((name, load) -> {
                     ? Stream.empty()
                     : Stream.of(scenario.setting(sender.prefix + "forwarding.rule") + " knows " + knows
                             + ", at no cost in traffic"
-                            + (departures && sender.isApplication ? "; it also knows at once who has left, whereas other rules still send to those peers"
+                            + (departures && sender.isApplication
+                                    ? "; it also knows at once who has left, whereas other rules still send to those peers"
                                     : ""));
         });
     }

@@ -141,7 +141,10 @@ public final class RenewalIssuer {
             List<X509Certificate> ofKey = records.certificates(known.get(0).getPublicKey());
             X509Certificate latest = Collections.max(ofKey, CertificateAuthority.BY_ISSUE);
             return ofKey.stream()
-                    .filter(one -> one.getNotBefore().toInstant().equals(latest.getNotBefore().toInstant()) && !records.isRevoked(one))
+                    .filter(one -> one.getNotBefore()
+                                    .toInstant()
+                                    .equals(latest.getNotBefore().toInstant())
+                            && !records.isRevoked(one))
                     .toList();
         }
     }

@@ -21,6 +21,7 @@ final class Checkpoints {
     private final RetainedStore retained;
     private final GlobalId self;
     private List<Store.Work> wills = new ArrayList<>();
+    private boolean ended;
 
     Checkpoints(Object lock, StoredSessions sessions, Positions positions, RetainedStore retained, GlobalId self) {
         this.lock = lock;
@@ -55,7 +56,7 @@ final class Checkpoints {
         List<Store.Work> changes = wills;
         wills = new ArrayList<>();
         Store store = sessions.store;
-        if (!store.isEnabled()) {
+        if (!store.isEnabled() || ended) {
             return;
         }
         store.write(
@@ -77,6 +78,12 @@ final class Checkpoints {
                         }
                     }
                 });
+    }
+
+    /** Writes the last checkpoint. The sessions are about to stop collecting, so later positions would skip messages. */
+    void end() {
+        write(true);
+        ended = true;
     }
 
     private static void writePositions(Database database, Map<GlobalId, Long> reached) throws SQLException {

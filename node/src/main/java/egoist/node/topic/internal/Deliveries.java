@@ -66,6 +66,9 @@ final class Deliveries {
         /** Takes an accepted retained message, which may replace one of this node's. */
         void yieldTo(Delivery message);
 
+        /** Learns that a retained message has ended to which this node may have yielded. */
+        void exposed();
+
         /** Asks for a page. Without a position, it starts at {@code sinceMillis}. */
         void ask(Ask ask, long sinceMillis);
 
@@ -301,6 +304,22 @@ final class Deliveries {
         });
     }
 
+    /** Delivers a batch that the core has not seen yet, if it directly follows the last one of its source. */
+    void deliverIfNext(GlobalId id, long incarnation, long first, Body body, long ageMillis, Runnable before) {
+        change(() -> {
+            SourceRun source = sources.get(id);
+            if (source != null
+                    && source.origin.incarnation() == incarnation
+                    && first >= 0
+                    && first == source.next
+                    && !unreported.contains(source)) {
+                before.run();
+                source.next += body.count();
+                deliver(source(id, incarnation), body, clock.nanos() - 1_000_000 * ageMillis);
+            }
+        });
+    }
+
     private void deliver(SourceRun source, Body body, long signedNanos) {
         GlobalId id = source.origin.member();
         List<Delivery> live = new ArrayList<>(body.entries().size());
@@ -447,9 +466,9 @@ final class Deliveries {
         });
     }
 
-    /** Writes all that has changed. */
-    synchronized void save() {
-        checkpoints.write(true);
+    /** Writes all that has changed, for the last time. */
+    synchronized void end() {
+        checkpoints.end();
     }
 
     synchronized long retainedStamp(String topic) {

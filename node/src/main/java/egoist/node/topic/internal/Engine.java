@@ -5,11 +5,13 @@ import egoist.node.NodeThreads;
 import egoist.node.identity.GlobalId;
 import egoist.node.topic.MessageSettings;
 import egoist.node.transport.MessageLinks;
+import egoist.node.view.NodeProblem;
 import egoist.protocol.Peer;
 import egoist.protocol.forwarding.internal.Interest;
 import egoist.protocol.forwarding.internal.Packet;
 import egoist.protocol.forwarding.internal.PartnerSet;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -23,7 +25,7 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the {@link Core} under a lock. Reader and writer threads call it directly, which saves a handover for each chunk.
+ * Runs the {@link Core} under a lock. Reader and writer threads, and a lone publisher, call it directly, which saves a handover for each chunk.
  * One more thread signs batches, fires timers and follows the links; it exists only while there are messages.
  *
  * <p>The peer's thread never takes the lock: it only supplies snapshots of the links.
@@ -31,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 final class Engine implements Lanes.Owner {
     private static final long MAINTAIN_MICROS = 200_000;
     private static final long IDLE_CHECK_MICROS = 1_000_000;
+    /** After this pause, a publisher signs its message itself. In a faster stream it would slow itself. */
+    private static final long QUIET_MICROS = 5_000;
+
     private static final long NEVER = Long.MAX_VALUE;
     private static final long BURST_NANOS = 1_000_000_000L;
 
@@ -54,6 +59,9 @@ final class Engine implements Lanes.Owner {
     private final AtomicReference<LinkWatch.@Nullable View> nextView = new AtomicReference<>();
     private volatile @Nullable Thread thread;
     private volatile boolean closed;
+
+    /** The thread between {@link #beforeMessage} and {@link #afterMessage} that expects to send its message itself. */
+    private final AtomicReference<@Nullable Thread> quietPublisher = new AtomicReference<>();
     /** The partners that the core knows; null before the first message. */
     private volatile @Nullable PartnerSet partners;
 
@@ -73,9 +81,15 @@ final class Engine implements Lanes.Owner {
     private long custodyEnd;
     private final BatchPace pace = new BatchPace();
 
-    // Used only by the engine's thread.
+    /** Held from the removal of a batch from the queue to its publication. It is taken before the other lock. */
+    private final ReentrantLock signing = new ReentrantLock();
+
+    // Guarded by signing.
     private Signer.@Nullable Cut unsigned;
     private long batchMicros;
+    private volatile long signedMicros;
+
+    // Used only by the engine's thread.
     private long maintainMicros;
 
     /**
@@ -101,7 +115,7 @@ final class Engine implements Lanes.Owner {
         this.onPeerThread = onPeerThread;
         this.queue = queue;
         this.incarnation = incarnation;
-        queue.onReady(this::wake);
+        queue.onReady(this::ready);
         this.watch = new LinkWatch(links, settings.forwarding().needsOverlay());
         Uplink uplink = new Uplink(this::uplinkBytesPerSecond, links.clock()::nanos);
         this.lanes = new Lanes(
@@ -117,6 +131,7 @@ final class Engine implements Lanes.Owner {
                 new Pacer(() -> settings.totalBitsPerSecond() / Byte.SIZE, BURST_NANOS, links.clock()::nanos),
                 new Pacer(() -> BatchPace.CHECKS_PER_SECOND, BURST_NANOS, links.clock()::nanos),
                 this::receive,
+                outcomes,
                 source -> call(ready -> ready.ignored(source)));
     }
 
@@ -250,6 +265,12 @@ final class Engine implements Lanes.Owner {
         });
     }
 
+    private void ready() {
+        if (!Thread.currentThread().equals(quietPublisher.get())) {
+            wake();
+        }
+    }
+
     private void wake() {
         start();
         LockSupport.unpark(thread);
@@ -309,10 +330,61 @@ final class Engine implements Lanes.Owner {
             requestView();
             lanes.maintain();
         }
+        signing.lock();
+        try {
+            return signAndExpire(now);
+        } finally {
+            signing.unlock();
+        }
+    }
+
+    private void cutNext(long now) {
         if (unsigned == null && (now >= batchMicros || queue.fillsBatch())) {
             Body body = queue.poll(BatchPace.maxBytes(settings.sourceBitsPerSecond()));
             unsigned = body == null ? null : Signer.cut(body); // hashes up to 4 MB, so not under the lock
         }
+    }
+
+    /** Must precede a message, and be followed by {@link #afterMessage} on the same thread. */
+    void beforeMessage() {
+        if (links.clock().micros() - signedMicros >= QUIET_MICROS) {
+            quietPublisher.compareAndSet(null, Thread.currentThread());
+        }
+    }
+
+    /** Sends a small message on its publisher's thread if the engine is idle, which saves waking the engine's thread. */
+    void afterMessage() {
+        if (Thread.currentThread().equals(quietPublisher.get())) {
+            quietPublisher.set(null);
+            if (!sendNow(links.clock().micros()) || !queue.isEmpty()) {
+                wake();
+            }
+        }
+    }
+
+    private boolean sendNow(long now) {
+        if (!signing.tryLock()) {
+            return false;
+        }
+        try {
+            if (unsigned == null && !queue.fillsBatch() && lock.tryLock()) {
+                try {
+                    if (core != null && current && !closed) {
+                        cutNext(now);
+                        publish(core, now);
+                    }
+                } finally {
+                    lock.unlock();
+                }
+            }
+            return unsigned == null;
+        } finally {
+            signing.unlock();
+        }
+    }
+
+    private long signAndExpire(long now) {
+        cutNext(now);
         lock.lock();
         try {
             Core ready = applyView();
@@ -356,7 +428,9 @@ final class Engine implements Lanes.Owner {
                 core.requireCustody(custodySince, custodyEnd);
                 core.want(profile.interest());
                 if (lowered) {
-                    links.warn("", "message-memory", HeapShare.warning(settings));
+                    links.problems(
+                            "message-memory",
+                            List.of(NodeProblem.warning(NodeProblem.Cause.RESOURCES, HeapShare.warning(settings))));
                 }
             } else {
                 core.follow(view);
@@ -381,6 +455,7 @@ final class Engine implements Lanes.Owner {
                 return now + delay;
             }
             unsigned = null;
+            signedMicros = now;
             batchMicros = pace.signed(cut.count(), now);
             ready.publish(cut);
         }

@@ -65,6 +65,16 @@ final class Exchange implements Deliveries.Publisher {
         queue.update(own -> own.yieldTo(message, self.toString()));
     }
 
+    /** A member that never had the newer message still has the one that this node gave up for it. */
+    @Override
+    public void exposed() {
+        synchronized (queue) {
+            if (queue.own.takeYielded()) {
+                queue.addReset();
+            }
+        }
+    }
+
     @Override
     public void ask(Ask ask, long sinceMillis) {
         if (ask.getSource().equals(selfBytes)) {

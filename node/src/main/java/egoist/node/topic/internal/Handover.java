@@ -17,13 +17,18 @@ final class Handover {
     private final boolean joins;
     private final UnconfirmedFile file;
 
+    /** Whether all messages were confirmed at the end, or were for no other member. */
+    private volatile boolean finished;
+
     Handover(NodeSettings settings, MessageLinks links, Engine engine, Publishing publishing) {
         this.publishing = publishing;
         this.engine = engine;
         this.links = links;
         this.joins = !settings.bootstraps().isEmpty();
         this.file = new UnconfirmedFile(
-                settings.dataDirectory(), UnconfirmedFile.bootId(), text -> links.warn("", "disk", text));
+                settings.dataDirectory(),
+                UnconfirmedFile.bootId(),
+                problems -> links.problems("unconfirmed", problems));
     }
 
     /** Reports an unconfirmed end of the previous run to all subscribers. Must precede the first message. */
@@ -83,6 +88,7 @@ final class Handover {
         try {
             boolean alone = !joins && links.ids() <= 1;
             confirmed = flush(alone ? Duration.ZERO : timeout, false);
+            finished = confirmed;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -94,6 +100,6 @@ final class Handover {
     }
 
     void close() {
-        file.close(isKnownToPartner());
+        file.close(finished || isKnownToPartner());
     }
 }

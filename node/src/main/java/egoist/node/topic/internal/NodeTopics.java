@@ -94,7 +94,7 @@ public final class NodeTopics implements Topics, AutoCloseable {
         this.member = settings.role() != NodeSettings.Role.BOOTSTRAP;
         this.connectivity = new ConnectivityWatch(text -> links.warn("", "message-listener", text));
         if (!member) {
-            stop("a bootstrap node has no links, so it carries no messages; use a member");
+            state.stop("a bootstrap node has no links, so it carries no messages; use a member");
         } else {
             links.accept(engine.lanes()::accepted);
             engine.want(Interest.NONE);
@@ -151,7 +151,13 @@ public final class NodeTopics implements Topics, AutoCloseable {
     }
 
     private Publishing.@Nullable Accepted add(Draft draft, long timeoutNanos) throws InterruptedException {
-        Publishing.Accepted accepted = state.publishing.publish(draft, timeoutNanos);
+        Publishing.Accepted accepted;
+        engine.beforeMessage();
+        try {
+            accepted = state.publishing.publish(draft, timeoutNanos);
+        } finally {
+            engine.afterMessage();
+        }
         if (accepted != null) {
             List<RuleIndex.Rule> matching = deliveries.rules().matching(draft.topic);
             matching.forEach(rule -> rule.published().increment());
@@ -393,21 +399,15 @@ public final class NodeTopics implements Topics, AutoCloseable {
     /** Refuses further messages, and waits for the partners to receive the published ones. */
     public void leave(Duration timeout) {
         engine.queue().stop("the node is leaving");
-        state.save();
+        state.publishing.saveRetained();
         handover.finish(timeout);
-    }
-
-    private void stop(String reason) {
-        engine.queue().stop(reason);
-        subscriptions.stop(reason);
     }
 
     @Override
     public void close() {
-        stop("the node has stopped");
+        state.stop("the node has stopped");
         engine.close();
         poller.end();
-        state.save();
         storeThread.close();
         handover.close();
         streams.saveSourceNames();

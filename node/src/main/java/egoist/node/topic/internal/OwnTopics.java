@@ -46,6 +46,7 @@ final class OwnTopics {
     private long bytes;
     private long numberBase;
     private boolean retains;
+    private boolean yielded;
 
     private boolean requested;
 
@@ -197,7 +198,15 @@ final class OwnTopics {
         Body.Entry own = retained.get(other.topic());
         if (own != null && RetainedStore.replaces(other, own.stamp(), self)) {
             remove(own.topic());
+            yielded = true;
         }
+    }
+
+    /** Returns whether this node has given up a message since the last call. */
+    boolean takeYielded() {
+        boolean was = yielded;
+        yielded = false;
+        return was;
     }
 
     void requestRestatement() {

@@ -40,6 +40,10 @@ final class Positions {
         private long position = NONE;
 
         private boolean inStep;
+
+        /** Whether this run has been in step, so that all later messages are for its subscribers whatever their age. */
+        private boolean followed;
+
         private boolean asked;
         private long askedAfter;
         private long askedMillis;
@@ -62,7 +66,7 @@ final class Positions {
 
     /** Sets a position from the disk. */
     void restore(GlobalId id, long sequence) {
-        source(id).inStep &= source(id).position == sequence;
+        source(id).inStep = false;
         source(id).position = sequence;
     }
 
@@ -93,6 +97,10 @@ final class Positions {
         return follows(id) && source(id).position > 0;
     }
 
+    boolean hasFollowed(GlobalId id) {
+        return source(id).followed;
+    }
+
     long run(GlobalId id) {
         return source(id).run;
     }
@@ -121,6 +129,7 @@ final class Positions {
     void missed(GlobalId id) {
         Source source = sources.get(id);
         if (source != null && source.inStep) {
+            source.followed |= source.run >= 0;
             source.inStep = false;
             source.asked = false;
         }

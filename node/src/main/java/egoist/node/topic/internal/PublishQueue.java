@@ -218,6 +218,11 @@ final class PublishQueue {
         }
     }
 
+    /** Makes the members ask for this node's log, wills and retained messages. */
+    void addReset() {
+        addParcel(Body.NO_TOPIC, Parcel.newBuilder().setReset(true).build(), clock.millis());
+    }
+
     /** Sends a request to all members. The asker repeats it if necessary. */
     synchronized void addAsk(Parcel parcel, long millis) {
         if (stopped.isEmpty() && bytes < HARD_BYTES) {
@@ -377,7 +382,7 @@ final class PublishQueue {
         }
         if (owesReset && bytes < MAX_BYTES) {
             owesReset = false;
-            addParcel(Body.NO_TOPIC, Parcel.newBuilder().setReset(true).build(), clock.millis());
+            addReset();
         }
         restate();
         notifyAll();

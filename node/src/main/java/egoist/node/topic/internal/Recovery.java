@@ -132,7 +132,7 @@ final class Recovery {
         if (position != Long.MAX_VALUE) {
             page.getGapsList().forEach(gap -> report(source, gap));
             replay(source, page, position, sentMillis);
-            if (page.getLast() && !id.equals(surroundings.self())) {
+            if (page.getLast()) {
                 wills.replace(id, accepted(source, page.getWillsList()), positions.run(id));
                 request(intake.retained.requestNow(id));
             }
@@ -155,13 +155,14 @@ final class Recovery {
     private void replay(SourceRun source, Page page, long position, long sentMillis) {
         List<Delivery> earlier = new ArrayList<>();
         List<Delivery> current = new ArrayList<>();
+        boolean followed = positions.hasFollowed(source.origin.member());
         for (Item item : page.getItemsList()) {
             if (item.getMark().getSequence() > position && isValid(item)) {
                 Body.Entry entry =
                         Items.entry(item).with(Items.checked(item.getMark())).shifted(sentMillis - page.getNowMillis());
                 Origin origin = new Origin(
                         source.origin.member(), source.origin.id(), source.origin.name(), item.getIncarnation());
-                boolean early = current.isEmpty() && sentMillis - item.getAgeMillis() < wantedMillis;
+                boolean early = !followed && current.isEmpty() && sentMillis - item.getAgeMillis() < wantedMillis;
                 Delivery message = Delivery.ofMessage(
                         origin, entry, sessions.clock.toNanos(entry.mark().getMillis()));
                 intake.published(source, message, true, early ? earlier : current);
@@ -188,7 +189,9 @@ final class Recovery {
     /** Makes this node read what its sessions and its retained messages lack of its own messages. */
     void recoverOwn() {
         positions.ask(surroundings.self());
-        request(intake.retained.requestNow(surroundings.self()));
+        if (!positions.isBehind(surroundings.self())) {
+            request(intake.retained.requestNow(surroundings.self()));
+        }
     }
 
     /** Must be called once a second while the node has rules. */
@@ -221,7 +224,8 @@ final class Recovery {
         if (mayAsk) {
             recoverOwn();
         }
-        request(intake.retained.poll(holders, surroundings::isRemoved));
+        request(intake.retained.poll(
+                holders, surroundings::isRemoved, () -> publisher.accept(Deliveries.Publisher::exposed)));
     }
 
     /** Delivers a will for its source, whose true state this node fetches if it returns. */

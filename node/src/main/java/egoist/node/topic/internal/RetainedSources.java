@@ -119,9 +119,10 @@ final class RetainedSources {
      * Withdraws the messages of removed members, and of those that run without any. The messages of a member that is away
      * stay. Must be called once a second.
      *
+     * @param exposed runs if a message has ended that may have replaced others
      * @return the sources to ask for a restatement
      */
-    List<GlobalId> poll(Map<GlobalId, Holder> holders, Predicate<GlobalId> removed) {
+    List<GlobalId> poll(Map<GlobalId, Holder> holders, Predicate<GlobalId> removed, Runnable exposed) {
         Map.copyOf(sources).forEach((id, source) -> {
             Holder holder = holders.get(id);
             boolean unannounced = holder != null && holder.alive && holder.run == 0;
@@ -133,6 +134,7 @@ final class RetainedSources {
         });
         if (store.takeExposed()) {
             missedAll();
+            exposed.run();
         }
         List<GlobalId> asked = new ArrayList<>();
         holders.forEach((id, holder) -> {

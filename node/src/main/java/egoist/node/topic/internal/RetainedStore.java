@@ -131,7 +131,7 @@ final class RetainedStore {
             return sameWill && old.withdrawn < 0 ? ANTICIPATED : CORRECTION;
         } else if (!sameSource) {
             return old.withdrawn >= 0 || replaces(message, known.stamp(), old.message.source()) ? CORRECTION : OUTDATED;
-        } else if (known.stamp() == entry.stamp() && known.number() == entry.number()) {
+        } else if (isSame(old, entry)) {
             old.confirmed = true;
             return old.withdrawn < 0 ? NO_NEWS : old.withdrawn;
         } else if (entry.stamp() >= known.stamp()) {
@@ -140,6 +140,16 @@ final class RetainedStore {
             return known.isDurable() ? NO_NEWS : OUTDATED; // a durable one is replayed after this message
         }
         return CORRECTION;
+    }
+
+    /** Expiry and withdrawal empty a message. After a crash, its source may use its stamp and number again. */
+    private static boolean isSame(Value old, Body.Entry entry) {
+        Body.Entry known = old.message.entry;
+        return known.stamp() == entry.stamp()
+                && known.number() == entry.number()
+                && (old.isTombstone()
+                        || known.mark().hasLifetimeMillis()
+                        || known.payload().equals(entry.payload()));
     }
 
     /** Returns whether a message is the current one of its topic. */
@@ -255,11 +265,10 @@ final class RetainedStore {
         of(source).forEach(value -> value.confirmed = false);
     }
 
-    /** Withdraws what a source no longer retains. Its deletions stay, because it may only lack the room for them. */
+    /** Withdraws what a source no longer retains. That includes deletions, which a node that starts later would lack. */
     void withdrawUnconfirmed(GlobalId source, long version) {
         for (Value value : of(source)) {
-            if (!value.confirmed
-                    && (!value.isTombstone() || value.message.entry.mark().getPresumed())) {
+            if (!value.confirmed) {
                 withdraw(value, version);
             }
         }

@@ -100,9 +100,11 @@ final class TopicState {
         }
     }
 
-    /** Queues the writes that would otherwise wait for the next second. */
-    void save() {
+    /** Refuses further messages, queues the last writes, and ends the subscriptions. The store must be closed next. */
+    void stop(String reason) {
+        queue.stop(reason);
         publishing.saveRetained();
-        deliveries.save();
+        deliveries.end();
+        subscriptions.stop(reason);
     }
 }

@@ -2,6 +2,7 @@ package egoist.node.topic.internal;
 
 import egoist.node.files.DurableFiles;
 import egoist.node.state.internal.DataDirectory;
+import egoist.node.view.NodeProblem;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -9,11 +10,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * The file by which a node learns that its previous run may have ended with messages of which no partner knew. Thread-safe.
+ * The file by which a node learns that its previous run may have ended with plain messages of which no partner knew. It is
+ * not in the store, which plain messages never open and which may be off. Thread-safe.
  *
  * <p>The first message of a run creates the file durably, and a confirmed end deletes it. In between, it holds the
  * machine's boot id whenever all messages are confirmed. Those writes are not synced, which would delay publishers, so
@@ -26,7 +29,7 @@ final class UnconfirmedFile {
     private final Path directory;
     private final Path file;
     private final byte[] bootId;
-    private final Consumer<String> warnings;
+    private final Consumer<List<NodeProblem>> problems;
     private boolean created;
     private boolean marked;
     private boolean failing;
@@ -37,11 +40,11 @@ final class UnconfirmedFile {
      *
      * @param bootId identifies this start of the machine; empty if it is unknown
      */
-    UnconfirmedFile(Path directory, String bootId, Consumer<String> warnings) {
+    UnconfirmedFile(Path directory, String bootId, Consumer<List<NodeProblem>> problems) {
         this.directory = directory;
         this.file = directory.resolve(NAME);
         this.bootId = bootId.getBytes(StandardCharsets.US_ASCII);
-        this.warnings = warnings;
+        this.problems = problems;
     }
 
     /** Returns Linux's boot id, or an empty string on other systems. */
@@ -95,6 +98,9 @@ final class UnconfirmedFile {
             try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
                 out.write(marked ? UNCONFIRMED : bootId);
             }
+            if (failing) {
+                problems.accept(List.of());
+            }
             failing = false;
         } catch (IOException e) {
             failed(e);
@@ -103,8 +109,7 @@ final class UnconfirmedFile {
 
     private void failed(IOException e) {
         if (!failing) {
-            warnings.accept(DataDirectory.unwritable(directory, e).text()
-                    + "; its next run cannot tell whether this one has lost messages");
+            problems.accept(List.of(DataDirectory.unwritable(directory, e)));
         }
         failing = true;
     }

@@ -18,7 +18,7 @@
  * <p>Only {@code LinkWatch} and {@code ConnectivityWatch} run on the peer's thread. The engine's thread starts with the first
  * message, the store's with its first work, and the one that polls with the first rule or the first thing to keep.
  *
- * <p>Locks are taken in this order: the store's while it works, {@code Engine}, {@code PublishQueue}, {@code Deliveries},
+ * <p>Locks are taken in this order: the store's while it works, {@code Engine}'s two, {@code PublishQueue}, {@code Deliveries},
  * {@code Subscriptions}, and then any one of {@code MemberNames}, the store's queue and the others. {@code Deliveries}
  * therefore calls the publishing half only after it has released its lock. No later lock is held while the disk is in use,
  * except while the node starts.

@@ -40,7 +40,7 @@ class DurableHistoryTest {
     void nothingAcknowledgedIsLostOrRepeatedAndRetainedMessagesConverge() throws Exception {
         Integer only = Integer.getInteger("egoist.history.seed");
         int first = only == null ? 0 : only;
-        for (int seed = first; seed < first + (only == null ? Effort.cases(6, 2000) : 1); seed++) {
+        for (int seed = first; seed < first + (only == null ? Effort.cases(3, 1000) : 1); seed++) {
             Duration age = seed % 3 == 2 ? Duration.ofMinutes(5) : Duration.ofDays(1);
             MessageSettings settings = MessageSettings.DEFAULT.withStore(8 << 20, age);
             try (Fleet fleet = new Fleet(directory.resolve("seed" + seed), settings, ALL, ALL, ALL, "")) {

@@ -73,7 +73,7 @@ final class Fleet implements AutoCloseable {
 
         /** Stops in order, and starts again. */
         void restart() {
-            state.save();
+            state.stop("restart");
             runStore();
             crash();
             start();

@@ -52,8 +52,9 @@ class Machine implements Surroundings, Store.Host {
                 new Store(directory, settings.storeBytes() > 0, this),
                 new MessageCounters());
         state.load();
-        state.deliveries.follow(TopicRules.parse(rules));
         state.wills.poll();
+        runStore(); // on a node, the store's thread may be faster than the first rules
+        state.deliveries.follow(TopicRules.parse(rules));
     }
 
     /** Ends the run, and loses all that is not committed. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.node.view.NodeProblem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,13 +14,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class UnconfirmedFileTest {
-    private final List<String> warnings = new ArrayList<>();
+    private final List<NodeProblem> warnings = new ArrayList<>();
 
     @TempDir
     private Path folder;
 
     private UnconfirmedFile run(String bootId) {
-        return new UnconfirmedFile(folder.resolve("data"), bootId, warnings::add);
+        return new UnconfirmedFile(folder.resolve("data"), bootId, warnings::addAll);
     }
 
     @Test

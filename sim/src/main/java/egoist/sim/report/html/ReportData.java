@@ -115,9 +115,10 @@ final class ReportData {
         }
         manifest.path("notes").forEach(note -> notes.add(note.asString("")));
         manifest.path("policy_notes").forEach(note -> notes.add(note.asString("")));
-if (Answer.storedQuestion(folder).isEmpty()) {
-manifest.path(Limit.FIELD).forEach(limit -> notes.add(limit.path("note").asString("")));
-}
+        if (Answer.storedQuestion(folder).isEmpty()) {
+            manifest.path(Limit.FIELD)
+                    .forEach(limit -> notes.add(limit.path("note").asString("")));
+        }
         meta.put("notes", notes.stream().distinct().toList());
         meta.put("command", FolderModes.isRecording(folder) ? "" : Origins.command(manifest, folder.directory()));
         return meta;

@@ -112,7 +112,7 @@ public final class PolicyNotes {
     }
 
     /** Returns a note if messages may use more relays than a policy allows. */
-public static List<String> relayLimits(Scenario scenario) {
+    public static List<String> relayLimits(Scenario scenario) {
         String limited = labels(scenario, policy -> policy.made().mostRelays() == 1);
         Stream<String> applications = IntStream.range(0, scenario.applications().size())
                 .mapToObj(index -> scenario.setting("applications[" + index + "].application"))
@@ -121,7 +121,9 @@ public static List<String> relayLimits(Scenario scenario) {
         String ignoring = Stream.concat(
                         applications.distinct(), Stream.of("the block messages").filter(block -> scenario.publishes()))
                 .collect(Collectors.joining(", "));
-        return limited.isEmpty() || ignoring.isEmpty() ? List.of() : List.of("The limit on relays of " + limited + " applies to the costs, but not to " + ignoring + ".");
+        return limited.isEmpty() || ignoring.isEmpty()
+                ? List.of()
+                : List.of("The limit on relays of " + limited + " applies to the costs, but not to " + ignoring + ".");
     }
 
     private static void addKnowledge(Scenario scenario, List<String> notes) {
