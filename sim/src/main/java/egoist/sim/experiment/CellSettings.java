@@ -44,7 +44,7 @@ record CellSettings(Setting actual, Setting honest) {
         Claims claims = shared.groups.claims(scenario.misbehaviour(), cell.peers(), shared.seeds);
         PeerConfig audited = scenario.misbehaviour().audited(config);
         MessagePlan messages = scenario.publishes() && scenario.messages().repair()
-                ? CellMessages.plan(scenario, cell, shared, null)
+                ? CellPublishing.plan(scenario, cell, shared, null)
                 : null;
         return new CellSettings(
                 Setting.of(audited, shared.world, shared.seeds, options.withClaims(claims))

@@ -148,7 +148,7 @@ public final class Experiment implements CellRun {
                 Replication run = floods.run(watch, stopped);
                 return run == null ? null : new Outcome(run.with(overhead(run)), floods.world());
             }
-            try (CellMessages messages = new CellMessages(scenario, cell, worlds.of(cell), watch)) {
+            try (CellPublishing messages = new CellPublishing(scenario, cell, worlds.of(cell), watch)) {
                 Replication run = scenario.simulated()
                         ? simulate(scenario, cell, messages, stopped)
                         : play(scenario, cell, messages, stopped);
@@ -217,7 +217,7 @@ public final class Experiment implements CellRun {
         return ExceededLimits.notes(grid.scenario(run.cell()), groups(run.cell()), run);
     }
 
-    private @Nullable Replication play(Scenario scenario, Cell cell, CellMessages messages, BooleanSupplier stopped) {
+    private @Nullable Replication play(Scenario scenario, Cell cell, CellPublishing messages, BooleanSupplier stopped) {
         GameRun game = new GameRun(scenario, cell, worlds.of(cell), keepsRewirings(cell), this::threadsEach);
         GameWatch listener = watch.game(cell);
         Replication run = game.play(
@@ -305,7 +305,7 @@ public final class Experiment implements CellRun {
     }
 
     private @Nullable Replication simulate(
-            Scenario scenario, Cell cell, CellMessages messages, BooleanSupplier stopped) {
+            Scenario scenario, Cell cell, CellPublishing messages, BooleanSupplier stopped) {
         Worlds.Shared shared = worlds.of(cell);
         Metric metric = scenario.metric(cell.metric()).made();
         Scenario.Chosen<WiringPolicy> choice = scenario.policies().get(cell.policy());
@@ -382,7 +382,7 @@ public final class Experiment implements CellRun {
             Setting setting,
             Observations seen,
             Stage stage,
-            CellMessages messages,
+            CellPublishing messages,
             BooleanSupplier stopped) {
         return scenario.mode() == Mode.LIVE
                 ? new LiveRun(

@@ -22,7 +22,7 @@ final class SimulationRun {
     private final Observations observations;
     private final CellWatch watch;
     private @Nullable CheckpointFile file;
-    private @Nullable CellMessages messages;
+    private @Nullable CellPublishing messages;
     private final Snapshot<ObservationState> snapshot;
     private final Supplier<Simulator> newSimulator;
 
@@ -49,7 +49,7 @@ final class SimulationRun {
     }
 
     /** Makes the run carry a cell's messages. */
-    SimulationRun with(CellMessages own) {
+    SimulationRun with(CellPublishing own) {
         messages = own;
         file = own.allowsCheckpoints() ? file : null;
         return this;

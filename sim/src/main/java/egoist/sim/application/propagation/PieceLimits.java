@@ -17,6 +17,9 @@ final class PieceLimits {
     /** What a connection outside the overlay counts. */
     static final int CONNECTION = 2;
 
+    /** What one of many messages counts, besides its state for each peer. */
+    static final int MESSAGE = 40;
+
     private static final long MAX_WAITING = 20_000_000;
 
     private final String advice;

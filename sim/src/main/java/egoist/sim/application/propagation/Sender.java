@@ -58,7 +58,7 @@ final class Sender {
     }
 
     private int slot(int to) {
-        int slot = to * 0x9E3779B9 >>> Integer.numberOfLeadingZeros(connections.length - 1);
+        int slot = (to * 0x9E3779B9) >>> Integer.numberOfLeadingZeros(connections.length - 1);
         while (connections[slot] != null && receivers[slot] != to) {
             slot = (slot + 1) & (connections.length - 1);
         }

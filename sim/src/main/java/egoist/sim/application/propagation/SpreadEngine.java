@@ -97,9 +97,8 @@ final class SpreadEngine {
 
     /** Returns a message, not yet published, whose copies pass through queues that it shares with others. */
     Flight among(PieceQueues queues, Launch launch) {
-        launch.limits()
-                .count(links.peers()
-                        * (1 + (pieced == null ? 0 : pieced.pieces().total(bytes) / 2)));
+        int perPeer = 1 + (pieced == null ? 0 : pieced.pieces().total(bytes) / 2);
+        launch.limits().count(PieceLimits.MESSAGE + links.peers() * perPeer);
         return pieced != null ? new PiecedMessage(pieced, launch, queues) : new Message(launch, null, queues);
     }
 

@@ -22,7 +22,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Prepares the block {@code messages} for one cell, and holds the files of its raw data open. */
-final class CellMessages implements AutoCloseable {
+final class CellPublishing implements AutoCloseable {
     /** Rules plan with delays that are at most this old. */
     private static final long MAX_AGE_MICROS = 10_000_000;
 
@@ -36,7 +36,7 @@ final class CellMessages implements AutoCloseable {
 
     private int[][] latestLinks = {};
 
-    CellMessages(Scenario scenario, Cell cell, Worlds.Shared shared, CellWatch watch) {
+    CellPublishing(Scenario scenario, Cell cell, Worlds.Shared shared, CellWatch watch) {
         this.scenario = scenario;
         this.cell = cell;
         this.shared = shared;
