@@ -147,7 +147,7 @@ final class CompareCommand implements Callable<Integer> {
         if (answer.question().against().isEmpty() || answer.entries().allMatch(entry -> entry.change() == null)) {
             throw new UserError(
                     "nothing was tested: that needs a reference (--against, or run A) and another value that both have "
-                            + answer.outcome()  + " in every seed, not cut off by a deadline");
+                            + answer.outcome() + " in every seed, not cut off by a deadline");
         }
         return ExitCodes.OK;
     }
@@ -189,10 +189,10 @@ final class CompareCommand implements Callable<Integer> {
         out.flush();
         PrintWriter err = spec.commandLine().getErr();
         err.print(forPeople ? "" : table.notes(false));
-int alone = answer.changes().onlyA().size() + answer.changes().onlyB().size();
-if (after != null && alone > 0 && (ranking || format == ResultTable.Format.CSV)) {
-    err.println("note: " + alone + " rows were not tested, because only one of the runs has their values");
-}
+        int alone = answer.changes().onlyA().size() + answer.changes().onlyB().size();
+        if (after != null && alone > 0 && (ranking || format == ResultTable.Format.CSV)) {
+            err.println("note: " + alone + " rows were not tested, because only one of the runs has their values");
+        }
         if (differences
                 && answer.entries()
                         .anyMatch(entry -> !entry.treatment().widerIsBetter()

@@ -121,8 +121,11 @@ final class PlotCommand implements Callable<Integer> {
                 throw new IllegalArgumentException("no point of the run has " + condition);
             }
             Optional<Answer> answer = asked.answer(folder, spec.commandLine().getErr());
-            answer.ifPresent(given -> spec.commandLine().getErr().append(new AnswerTable(given).notes(false)).flush());
-for (Path file : PlotFiles.write(folder, target, format, choice(condition), answer)) {
+            answer.ifPresent(given -> spec.commandLine()
+                    .getErr()
+                    .append(new AnswerTable(given).notes(false))
+                    .flush());
+            for (Path file : PlotFiles.write(folder, target, format, choice(condition), answer)) {
                 spec.commandLine().getOut().println(file);
             }
             PrintWriter listed = spec.commandLine().getOut();

@@ -50,7 +50,8 @@ final class QuestionArguments {
     @Option(
             names = "--among",
             paramLabel = "AXIS",
-            description = "what to compare: policy, k, n, metric, mode, an axis of the sweep, application, class or group")
+            description =
+                    "what to compare: policy, k, n, metric, mode, an axis of the sweep, application, class or group")
     @Nullable
     String among;
 
@@ -162,7 +163,7 @@ final class QuestionArguments {
                 folder.measureMeans().stream()
                         .map(mean -> Question.application(mean.measure()))
                         .collect(Collectors.toSet()));
-axes.putIfAbsent(Question.CLASS, axes.getOrDefault(Question.APPLICATION, Set.of()));
+        axes.putIfAbsent(Question.CLASS, axes.getOrDefault(Question.APPLICATION, Set.of()));
         return axes.entrySet().stream()
                 .filter(axis -> axis.getValue().contains(value))
                 .map(Map.Entry::getKey)

@@ -76,7 +76,8 @@ final class ValidateCommand implements Callable<Integer> {
         own.notes().forEach(line -> spec.commandLine().getOut().println("note: " + line));
         Stream.concat(
                         read.limits().stream()
-                                .filter(limit -> !limit.axis().isEmpty() && !limit.points().isEmpty())
+                                .filter(limit -> !limit.axis().isEmpty()
+                                        && !limit.points().isEmpty())
                                 .map(Limit::note),
                         ScriptProgram.warnings(own.opened().stream().map(KeptProgram::facts)))
                 .forEach(line -> spec.commandLine().getOut().println("warning: " + line));

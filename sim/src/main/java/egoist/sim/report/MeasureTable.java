@@ -39,10 +39,14 @@ public final class MeasureTable {
         table.add("k", MeasureSummary.Row::degree);
         table.addLeft("policy", MeasureTable::policy);
         Set<Map.Entry<Treatment, String>> cutOff = rows.stream()
-    .filter(row -> row.measure().endsWith(DeliveryLog.CUT_OFF))
-    .map(row -> Map.entry(MeasureSummary.treatment(row), row.measure().replace(DeliveryLog.CUT_OFF, row.at())))
-    .collect(Collectors.toSet());
-table.add("mean", row -> (cutOff.contains(Map.entry(MeasureSummary.treatment(row), row.measure())) ? "over " : "") + Numbers.fixed(row.value().mean(), decimals.apply(row)));
+                .filter(row -> row.measure().endsWith(DeliveryLog.CUT_OFF))
+                .map(row ->
+                        Map.entry(MeasureSummary.treatment(row), row.measure().replace(DeliveryLog.CUT_OFF, row.at())))
+                .collect(Collectors.toSet());
+        table.add(
+                "mean",
+                row -> (cutOff.contains(Map.entry(MeasureSummary.treatment(row), row.measure())) ? "over " : "")
+                        + Numbers.fixed(row.value().mean(), decimals.apply(row)));
         table.add("+-95 %", row -> Numbers.fixed(row.value().halfWidth(), decimals.apply(row)));
         table.add("ratio to BR", row -> Numbers.fixed(row.ratio().mean(), 3));
         table.add("+-95 %", row -> Numbers.fixed(row.ratio().halfWidth(), 3));

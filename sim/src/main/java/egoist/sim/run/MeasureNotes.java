@@ -19,10 +19,14 @@ final class MeasureNotes {
         List<String> notes = new ArrayList<>(ring(rows));
         notes.addAll(withoutRoom(rows));
         notes.addAll(graphSamples(rows));
-        if (rows.stream().anyMatch(row -> row.measure().endsWith(DeliveryLog.CUT_OFF) && row.at().matches("messages-(reception-)?p[0-9.]+-ms(:group-.*)?"))) {
-    notes.add("the deadline cut off some times of messages, so they are lower bounds and charts leave them out; " + DeliveryLog.CUT_OFF + " in measures.csv names them");
-}
-List<String> incomplete = rows.stream()
+        if (rows.stream()
+                .anyMatch(row -> row.measure().endsWith(DeliveryLog.CUT_OFF)
+                        && row.at().matches("messages-(reception-)?p[0-9.]+-ms(:group-.*)?"))) {
+            notes.add(
+                    "the deadline cut off some times of messages, so they are lower bounds and charts leave them out; "
+                            + DeliveryLog.CUT_OFF + " in measures.csv names them");
+        }
+        List<String> incomplete = rows.stream()
                 .filter(row -> row.at().isEmpty()
                         && row.value().count() > 0
                         && row.value().count() < row.seeds())

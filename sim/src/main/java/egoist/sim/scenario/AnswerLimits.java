@@ -29,11 +29,15 @@ final class AnswerLimits {
     static List<Limit> of(Sweep sweep) {
         Set<Limit> limits = new LinkedHashSet<>();
         Map<String, List<String>> knowledge = new LinkedHashMap<>();
-Map<Point, List<UnusedRules.Rule>> rules = new HashMap<>();
+        Map<Point, List<UnusedRules.Rule>> rules = new HashMap<>();
         sweep.scenarios().forEach((point, scenario) -> {
             rules.put(point, UnusedRules.of(scenario));
-            freeKnowledge(scenario).forEach(note -> knowledge.computeIfAbsent(note, key -> new ArrayList<>()).add(point.toString())); });
-knowledge.forEach((note, points) -> limits.add(new Limit(note, "", points)));
+            freeKnowledge(scenario)
+                    .forEach(note -> knowledge
+                            .computeIfAbsent(note, key -> new ArrayList<>())
+                            .add(point.toString()));
+        });
+        knowledge.forEach((note, points) -> limits.add(new Limit(note, "", points)));
         for (Axis axis : sweep.base().axes()) {
             Map<Alike, List<Point>> alike = new LinkedHashMap<>();
             sweep.scenarios().forEach((point, scenario) -> {

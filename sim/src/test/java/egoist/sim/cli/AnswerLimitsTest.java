@@ -146,7 +146,7 @@ class AnswerLimitsTest {
                 Run.egoist("compare", results(), "--against=flood").expect(3).out();
         assertSays(out, "| slip.py | - | incomplete |", "some cells of the run failed", warning);
         assertSays(out, "sets 'mesh_degree' inside a function");
-assertFalse(out.contains("'wait'") || out.contains("MAX_WAIT"), out);
+        assertFalse(out.contains("'wait'") || out.contains("MAX_WAIT"), out);
         assertSays(Run.egoist("check", "--rule", rule.toString()).out(), "warning: " + warning);
     }
 

@@ -125,19 +125,26 @@ class AnswerPropertiesTest {
     }
 
     @Test
-void aLongerRunIsComparedOnTheSeedsOfTheShorterOne() throws IOException {
-    GeneratedResults results = new GeneratedResults(new SplitMix64(1), 1, false);
-    List<GeneratedResults.Seed> seeds = results.values.get(0);
-    seeds.clear();
-    DoubleStream.of(110, 131).forEach(time -> seeds.add(new GeneratedResults.Seed(time, 1, 0, false)));
-    String shorter = results.asFolder(folder.resolve("short"), 0).toString();
-    seeds.clear();
-    DoubleStream.of(100, 120, 900).forEach(time -> seeds.add(new GeneratedResults.Seed(time, 1, 0, false)));
-    String out = Run.egoist("compare", results.asFolder(folder.resolve("long"), 0).toString(), shorter, "--ranking").expect(3).out();
-    assertTrue(out.startsWith("long is significantly best: the time until 90 % have a message is 110 ms") && out.contains("compared: 2 of 3"), out);
-}
+    void aLongerRunIsComparedOnTheSeedsOfTheShorterOne() throws IOException {
+        GeneratedResults results = new GeneratedResults(new SplitMix64(1), 1, false);
+        List<GeneratedResults.Seed> seeds = results.values.get(0);
+        seeds.clear();
+        DoubleStream.of(110, 131).forEach(time -> seeds.add(new GeneratedResults.Seed(time, 1, 0, false)));
+        String shorter = results.asFolder(folder.resolve("short"), 0).toString();
+        seeds.clear();
+        DoubleStream.of(100, 120, 900).forEach(time -> seeds.add(new GeneratedResults.Seed(time, 1, 0, false)));
+        String out = Run.egoist(
+                        "compare", results.asFolder(folder.resolve("long"), 0).toString(), shorter, "--ranking")
+                .expect(3)
+                .out();
+        assertTrue(
+                out.startsWith("long is significantly best: the time until 90 % have a message is 110 ms")
+                        && out.contains("compared: 2 of 3"),
+                out);
+    }
 
-@Test void allFormsAgreeOnWinnerNumbersAndNotes() throws IOException {
+    @Test
+    void allFormsAgreeOnWinnerNumbersAndNotes() throws IOException {
         for (int seed = 0; seed < Effort.cases(6, 200); seed++) {
             String results = new GeneratedResults(new SplitMix64(seed), 4, true)
                     .asAxis(folder)
@@ -175,10 +182,8 @@ void aLongerRunIsComparedOnTheSeedsOfTheShorterOne() throws IOException {
                 assertTrue(row.matcher(terminal).find() && row.matcher(markdown).find(), where);
                 assertTrue(report.contains("[\"" + shown + "\",\"" + mean), where);
                 assertTrue(
-                        latex.contains((verdict.equals("best")
-                                        ? "\\textbf{" + name + "}"
-                                        : "\n" + name)
-                                + " & " + mean),
+                        latex.contains(
+                                (verdict.equals("best") ? "\\textbf{" + name + "}" : "\n" + name) + " & " + mean),
                         where);
                 String exact = value.path("mean").isNull()
                         ? ""

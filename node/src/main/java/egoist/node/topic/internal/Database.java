@@ -19,7 +19,7 @@ import org.sqlite.SQLiteConfig;
 /**
  * The SQLite file {@code messages.db}, with its schema. The blobs are messages of {@code durable.proto}. Not thread-safe.
  *
- * <p>Version 1 of the format is that of Egoist 0.6.
+ * <p>Version 1 of the format is that of commit b7100726 (Egoist 0.6).
  */
 final class Database implements AutoCloseable {
     static final String NAME = "messages.db";

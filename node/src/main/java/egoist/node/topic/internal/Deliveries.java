@@ -480,11 +480,11 @@ final class Deliveries {
     }
 
     /** Returns the time of a new will of this node, which is at least {@code millis} and supersedes all known ones. */
-    synchronized long claimWill(long key, long millis) {
-        return wills.claim(surroundings.self(), key, millis);
+    synchronized long claimWill(long key, String topic, long millis) {
+        return wills.claim(surroundings.self(), key, topic, millis);
     }
 
     synchronized boolean isSuperseded(DurableWire.Testament own) {
-        return wills.isSuperseded(surroundings.self(), own.getKey(), own.getSince());
+        return wills.isSuperseded(surroundings.self(), own);
     }
 }

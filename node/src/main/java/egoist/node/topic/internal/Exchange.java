@@ -8,6 +8,8 @@ import egoist.node.topic.internal.DurableWire.Page;
 import egoist.node.topic.internal.DurableWire.Parcel;
 import egoist.protocol.forwarding.internal.Interest;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Sends this node's requests for the retained messages and the logs of other members, and answers theirs. Both travel in
@@ -21,6 +23,9 @@ final class Exchange implements Deliveries.Publisher {
     private final PublishQueue queue;
     private final GlobalId self;
     private final ByteString selfBytes;
+
+    /** The members whose page is being read. One request at a time bounds the work that a member can cause. */
+    private final Set<GlobalId> reading = ConcurrentHashMap.newKeySet();
 
     Exchange(TopicState state, GlobalId self) {
         this.state = state;
@@ -99,6 +104,9 @@ final class Exchange implements Deliveries.Publisher {
                 return;
             }
         }
+        if (!asker.equals(self) && !reading.add(asker)) {
+            return;
+        }
         long maxAgeMillis = state.clock.millis() - sinceMillis + TRANSIT_MILLIS;
         int maxBytes = Math.max(0, Math.min(Positions.MAX_PAGE_BYTES, ask.getMaxBytes()));
         state.store.read(
@@ -108,6 +116,7 @@ final class Exchange implements Deliveries.Publisher {
                     }
                 },
                 failure -> {
+                    reading.remove(asker);
                     if (failure != null) {
                         page.clearItems().clearGaps().addGaps(DurableLog.unknownGap());
                         page.setEnd(state.log.tail()).setLast(true);

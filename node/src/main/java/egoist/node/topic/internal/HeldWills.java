@@ -28,14 +28,23 @@ final class HeldWills {
     /** The time for this node to find the members after its own start. */
     private static final long JOINING_MILLIS = 30_000;
 
-    private static final int MAX_CLAIMS = 16_384;
+    private static final int CLAIMS_BYTES = 2 << 20;
+    private static final int CLAIM_BYTES = 160;
 
     private final Consumer<Store.Work> changes;
     private final MessageClock clock;
     private final Map<GlobalId, Source> sources = new LinkedHashMap<>();
 
     /** The latest will with each key, on any node. It outlasts that will. */
-    private final RecentTopics<Long, Claim> claims = new RecentTopics<>(MAX_CLAIMS, key -> 1, claim -> {});
+    private final RecentTopics<Key, Claim> claims =
+            new RecentTopics<>(CLAIMS_BYTES, key -> CLAIM_BYTES + Body.topicBytes(key.topic), claim -> {});
+
+    /** The topic keeps a member from superseding a will on a topic on which the rules do not accept it. */
+    private record Key(long hash, String topic) {
+        Key(Testament will) {
+            this(will.getKey(), will.getMessage().getTopic());
+        }
+    }
 
     private record Claim(GlobalId source, long since) {}
 
@@ -86,18 +95,19 @@ final class HeldWills {
         source.changedMillis = clock.steadyMillis() + JOINING_MILLIS;
         source.wills.put(will.getKey(), will);
         source.bytes += will.getSerializedSize();
-        claimed(id, will.getKey(), will.getSince());
+        claimed(id, new Key(will), will.getSince());
     }
 
     /** Returns the time of a new will, which is at least {@code millis} and supersedes all known ones. */
-    long claim(GlobalId id, long key, long millis) {
+    long claim(GlobalId id, long hash, String topic, long millis) {
+        Key key = new Key(hash, topic);
         Claim latest = claims.get(key);
         long since = latest == null ? millis : Math.max(millis, latest.since + 1);
         claimed(id, key, since);
         return since;
     }
 
-    private void claimed(GlobalId id, long key, long since) {
+    private void claimed(GlobalId id, Key key, long since) {
         Claim latest = claims.get(key);
         if (latest == null || since > latest.since) {
             claims.put(key, new Claim(id, since));
@@ -105,17 +115,23 @@ final class HeldWills {
     }
 
     /** Returns whether the client of a will has moved to another node. */
-    boolean isSuperseded(GlobalId id, long key, long since) {
+    boolean isSuperseded(GlobalId id, Testament will) {
+        return isSuperseded(id, new Key(will), will.getSince());
+    }
+
+    private boolean isSuperseded(GlobalId id, Key key, long since) {
         Claim latest = claims.get(key);
         return latest != null && latest.since > since && !latest.source.equals(id);
     }
 
-    boolean isSuperseded(GlobalId id, Mark mark) {
-        return mark.getWill() != 0 && isSuperseded(id, mark.getWill(), mark.getWillSince());
+    boolean isSuperseded(Delivery message) {
+        Mark mark = message.entry.mark();
+        return mark.getWill() != 0
+                && isSuperseded(message.origin.member(), new Key(mark.getWill(), message.topic()), mark.getWillSince());
     }
 
     void put(GlobalId id, Testament will) {
-        claimed(id, will.getKey(), will.getSince());
+        claimed(id, new Key(will), will.getSince());
         Source source = source(id);
         Testament old = source.wills.put(will.getKey(), will);
         if (!will.equals(old)) {
@@ -175,7 +191,7 @@ final class HeldWills {
                     clock.steadyMillis() - source.changedMillis - (now.alive() ? RESTARTED_MILLIS : FAILED_MILLIS);
             for (Testament will : List.copyOf(source.wills.values())) {
                 boolean orphan = !now.alive() || now.run() != will.getRun();
-                if (isSuperseded(id, will.getKey(), will.getSince()) && !will.getDelivered()) {
+                if (isSuperseded(id, will) && !will.getDelivered()) {
                     remove(id, will.getKey(), will.getSince());
                 } else if (!will.getDelivered() && (gone || (orphan && waited >= will.getDelayMillis()))) {
                     put(id, will.toBuilder().setDelivered(true).build());

@@ -119,7 +119,7 @@ final class Intake {
         matching.forEach(rule -> (accepted ? rule.delivered() : rule.refused()).increment());
         if (accepted && message.publishedRetained()) {
             retain(message, replayed, items);
-        } else if (accepted && !told && !wills.isSuperseded(source.origin.member(), mark) && !isExpired(message)) {
+        } else if (accepted && !told && !wills.isSuperseded(message) && !isExpired(message)) {
             items.add(message);
         }
     }

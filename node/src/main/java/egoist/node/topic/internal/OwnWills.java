@@ -153,7 +153,7 @@ final class OwnWills {
         synchronized (queue) {
             Testament will = Testament.newBuilder()
                     .setKey(key)
-                    .setSince(deliveries.claimWill(key, surroundings.stampMillis()))
+                    .setSince(deliveries.claimWill(key, draft.topic, surroundings.stampMillis()))
                     .setDelayMillis(delay.toMillis())
                     .setMessage(Items.of(draft.entry(draft.retained ? 1 : 0, clock)))
                     .setRun(run)

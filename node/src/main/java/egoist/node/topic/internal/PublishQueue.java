@@ -150,7 +150,7 @@ final class PublishQueue {
 
     @GuardedBy("this")
     private boolean isFull() {
-        return bytes + heldBytes >= MAX_BYTES;
+        return bytes - restatedBytes + heldBytes >= MAX_BYTES; // pages must not keep the publishers out
     }
 
     private synchronized boolean canSkipStream(Draft draft) {

@@ -82,6 +82,8 @@ final class TopicState {
                 row -> Map.entry(GlobalId.parse(row.getString(1)), Testament.parseFrom(row.getBytes(2))))) {
             if (will.getKey().equals(surroundings.self())) {
                 wills.restore(will.getValue());
+            } else if (will.getValue().getMessage().getSource().isEmpty()) { // this node has had another key
+                store.insist(open -> HeldWills.delete(open, will.getKey(), will.getValue()));
             } else {
                 deliveries.restoreWill(will.getKey(), will.getValue());
             }

@@ -5,12 +5,16 @@ import static egoist.node.topic.internal.Machine.read;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import egoist.node.topic.CatchUp;
 import egoist.node.topic.MessageSettings;
 import egoist.node.topic.Topics;
+import egoist.protocol.forwarding.internal.Interest;
+import egoist.protocol.forwarding.internal.MemberProfile;
+import egoist.protocol.forwarding.internal.Profiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -312,6 +316,44 @@ class StoreTest {
         old.publish(Duration.ofSeconds(4));
         fleet.run(3);
         assertEquals("plug=online, plug=online", read(feed));
+    }
+
+    @Test
+    void aBacklogOfManyPagesMeetsTheLiveMessagesInOrder() {
+        StoredSession session = session(hub);
+        fleet.run(1);
+        hub.crash();
+        List<String> expected = new ArrayList<>();
+        for (int i = 0; i < 300; i++) {
+            if (i == 250) {
+                hub.start();
+                session = session(hub);
+            }
+            sensor.publish(durable("a", i + " ".repeat(10_000)));
+            expected.add("a=" + i);
+            sensor.runStore();
+            sensor.send();
+            if (hub.up) {
+                hub.receive(sensor);
+                hub.send();
+                sensor.receive(hub);
+            }
+        }
+        assertEquals(String.join(", ", expected), drain(session));
+    }
+
+    @Test
+    void aFullQueueHoldsUpOnlyTheTopicThatFillsIt() throws InterruptedException {
+        Feed feed = hub.subscribe("light", "snapshot");
+        hub.state.queue.audiences.follow(new Profiles(
+                List.of(MemberProfile.UNKNOWN, MemberProfile.of(0, true, Interest.of(List.of("video", "light"))))));
+        String large = " ".repeat(300_000);
+        hub.publish(draft("video", large));
+        hub.state.queue.stalled();
+        assertNull(hub.state.publishing.publish(draft("video", large), 0));
+        hub.publish(draft("light", "on"));
+        hub.publish(draft("snapshot", large));
+        assertEquals("light=on, snapshot=", read(feed));
     }
 
     /** {@code -Degoist.golden=write} writes the sample of a new format. That of a released one never changes. */

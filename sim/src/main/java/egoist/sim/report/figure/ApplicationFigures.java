@@ -21,11 +21,13 @@ record ApplicationFigures(
     static List<ApplicationFigures> of(ResultFolder folder) {
         boolean weighted = folder.manifest().path("weighted_peers").asBoolean(false);
         ObservationTable seeds = ObservationTable.of(folder, false);
-List<ApplicationFigures> all = new ArrayList<>();
+        List<ApplicationFigures> all = new ArrayList<>();
         Figures.groups(folder.measureMeans(), mean -> MeasureLabels.label(mean.measure()))
                 .forEach((label, own) -> {
                     List<MeasureMean> means = own.stream()
-.filter(mean -> !mean.measure().endsWith("-ms") || mean.value().count() >= seeds.planned(mean.treatment()).size())
+                            .filter(mean -> !mean.measure().endsWith("-ms")
+                                    || mean.value().count()
+                                            >= seeds.planned(mean.treatment()).size())
                             .map(mean -> new MeasureMean(
                                     mean.treatment(), MeasureLabels.plain(mean.measure()), mean.at(), mean.value()))
                             .toList();

@@ -97,7 +97,11 @@ final class AnswerData {
         row.put("cells", table.table(List.of(), List.of()).cells(entry));
         row.put("style", entry.verdict() == Verdict.BEST ? "best" : entry.competes() ? "" : "unranked");
         row.put("bar", ReportData.number(100 * entry.mean().mean() / axisEnd));
-        row.put("half", entry.candidate().cutOff() ? null : ReportData.number(100 * entry.mean().halfWidth() / axisEnd));
+        row.put(
+                "half",
+                entry.candidate().cutOff()
+                        ? null
+                        : ReportData.number(100 * entry.mean().halfWidth() / axisEnd));
         return row;
     }
 }

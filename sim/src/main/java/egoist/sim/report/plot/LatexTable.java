@@ -98,7 +98,8 @@ public final class LatexTable {
                         .flatMap(List::stream)
                         .map(line -> "% " + line.replaceAll("\\s+", " ").replaceFirst("^\\* ", "bold, ") + "\n")
                         .collect(Collectors.joining())
-                + "{\\footnotesize\\setlength{\\tabcolsep}{3pt}%\n" + tabular(table.headings().stream().map(LatexText::of).toList(), name + 1, lines, text.notes()) + "}\n";
+                + "{\\footnotesize\\setlength{\\tabcolsep}{3pt}%\n"
+                + tabular(table.headings().stream().map(LatexText::of).toList(), name + 1, lines, text.notes()) + "}\n";
     }
 
     /** @param names the number of columns that are aligned to the left */
@@ -108,8 +109,8 @@ public final class LatexTable {
                 + row.apply(head) + "\\hline\n"
                 + rows.stream().map(row).collect(Collectors.joining()) + "\\hline\n"
                 + notes.stream()
-                        .map(note -> row.apply(List.of("\\multicolumn{" + head.size()
-                                + "}{p{0.9\\linewidth}}{Note:  " + LatexText.of(note) + "}")))
+                        .map(note -> row.apply(List.of("\\multicolumn{" + head.size() + "}{p{0.9\\linewidth}}{Note:  "
+                                + LatexText.of(note) + "}")))
                         .collect(Collectors.joining())
                 + "\\end{tabular}\n";
     }

@@ -32,15 +32,22 @@ record TradeOffDrawing(TradeOff tradeOff, Map<String, String> at, Map<String, Po
     @Override
     public List<Legend.Entry> legend() {
         return tradeOff.points().stream()
-                .map(point -> new Legend.Entry(point.name() + (point.competes() ? "" : " (not ranked)"), color(point), new BasicStroke(1.5f), Legend.style(styles, point.name()).marker()))
+                .map(point -> new Legend.Entry(
+                        point.name() + (point.competes() ? "" : " (not ranked)"),
+                        color(point),
+                        new BasicStroke(1.5f),
+                        Legend.style(styles, point.name()).marker()))
                 .toList();
     }
 
     private Color color(TradeOff.Point point) {
-return point.competes() ? Color.decode(Legend.style(styles, point.name()).color()) : Color.LIGHT_GRAY;
-}
+        return point.competes()
+                ? Color.decode(Legend.style(styles, point.name()).color())
+                : Color.LIGHT_GRAY;
+    }
 
-@Override public void paintPanel(Graphics2D graphics, int width, int height, Scale shared) {
+    @Override
+    public void paintPanel(Graphics2D graphics, int width, int height, Scale shared) {
         Axes axes = new Axes(
                 XAxis.powers(shared.xMin(), shared.xMax()),
                 Ruler.between(shared.yMin(), shared.yMax()),

@@ -165,12 +165,13 @@ public record Question(String by, String among, String against, String group, St
     }
 
     /** Returns whether a run has messages but no application propagation. The times in {@code groups.csv} are then not theirs. */
-public static boolean hasOnlyMessages(Collection<String> measures) {
-    return measures.stream().anyMatch(name -> name.endsWith("messages-copies")) && measures.stream().noneMatch(name -> name.endsWith("propagation-reached"));
-}
+    public static boolean hasOnlyMessages(Collection<String> measures) {
+        return measures.stream().anyMatch(name -> name.endsWith("messages-copies"))
+                && measures.stream().noneMatch(name -> name.endsWith("propagation-reached"));
+    }
 
-/**
- * Checks {@code among}, {@code where} and {@code against}.
+    /**
+     * Checks {@code among}, {@code where} and {@code against}.
      *
      * @param axes the values of each axis
      * @throws InvalidException if a key names something that does not exist

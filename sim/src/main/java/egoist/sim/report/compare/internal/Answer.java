@@ -42,7 +42,9 @@ public record Answer(
         List<Setting> settings,
         Map<String, String> common,
         Comparison changes,
-        double level, double tolerance, List<String> limits) {
+        double level,
+        double tolerance,
+        List<String> limits) {
     /**
      * The treatments that differ only along the compared axis.
      *
@@ -173,10 +175,13 @@ public record Answer(
     }
 
     private static List<String> limits(ObservationTable observations, String among) {
-Set<String> points = observations.treatments().stream().map(each -> each.point().toString()).collect(Collectors.toSet());
-return observations.limits().stream()
+        Set<String> points = observations.treatments().stream()
+                .map(each -> each.point().toString())
+                .collect(Collectors.toSet());
+        return observations.limits().stream()
                 .filter(limit -> limit.axis().isEmpty() || limit.axis().equals(among))
-.filter(limit -> limit.points().isEmpty() || limit.points().stream().anyMatch(points::contains))
+                .filter(limit ->
+                        limit.points().isEmpty() || limit.points().stream().anyMatch(points::contains))
                 .map(Limit::note)
                 .toList();
     }
@@ -207,17 +212,29 @@ return observations.limits().stream()
         Map<Treatment, Candidate> all = treatments(candidates);
         Map<Map<String, String>, List<Candidate>> bySetting = new LinkedHashMap<>();
         Set<String> limits = new LinkedHashSet<>();
-axis.settings(all.keySet()).forEach((at, treatments) -> bySetting.put(at, aligned(treatments.stream().map(all::get).toList(), judge, limits)));
+        axis.settings(all.keySet())
+                .forEach((at, treatments) -> bySetting.put(
+                        at, aligned(treatments.stream().map(all::get).toList(), judge, limits)));
         Ranking ranking = Ranking.of(bySetting.values(), axis, judge);
         Comparison changes = Changes.of(all.keySet(), bySetting.values(), question, judge, ranking, sameSeed);
         Map<Treatment, Comparison.Row> rows = new HashMap<>();
         changes.rows().forEach(row -> rows.put(row.treatment(), row));
-        rows.values().removeIf(row -> Set.of(Comparison.Verdict.INCOMPLETE, Comparison.Verdict.REFERENCE_INCOMPLETE, Comparison.Verdict.CUT_OFF).contains(row.verdict()));
-// Against a lower bound, only a lead says anything.
-bySetting.values().stream()
-    .filter(setting -> setting.stream().anyMatch(each -> each.cutOff() && (question.against().isEmpty() ? ranking.leaders().contains(each.treatment()) : axis.value(each.treatment()).equals(question.against()))))
-    .flatMap(List::stream)
-    .forEach(each -> rows.computeIfPresent(each.treatment(), (key, row) -> row.verdict() == Comparison.Verdict.BETTER ? row : null));
+        rows.values()
+                .removeIf(row -> Set.of(
+                                Comparison.Verdict.INCOMPLETE,
+                                Comparison.Verdict.REFERENCE_INCOMPLETE,
+                                Comparison.Verdict.CUT_OFF)
+                        .contains(row.verdict()));
+        // Against a lower bound, only a lead says anything.
+        bySetting.values().stream()
+                .filter(setting -> setting.stream()
+                        .anyMatch(each -> each.cutOff()
+                                && (question.against().isEmpty()
+                                        ? ranking.leaders().contains(each.treatment())
+                                        : axis.value(each.treatment()).equals(question.against()))))
+                .flatMap(List::stream)
+                .forEach(each -> rows.computeIfPresent(
+                        each.treatment(), (key, row) -> row.verdict() == Comparison.Verdict.BETTER ? row : null));
 
         List<Setting> settings = new ArrayList<>();
         bySetting.forEach((at, setting) -> settings.add(new Setting(
@@ -238,35 +255,45 @@ bySetting.values().stream()
     }
 
     /**
- * Gives the candidates of a setting the same seeds, so that their means and their paired tests agree. A seed that a run should
- * have had counts as missing. One that only the longer of two runs was meant to have is left out, with a note.
- */
-private static List<Candidate> aligned(List<Candidate> setting, Judge judge, Set<String> notes) {
-    Set<Integer> seeds = new TreeSet<>();
-    setting.forEach(each -> seeds.addAll(each.values().bySeed().keySet()));
-    List<Candidate> required = setting.stream().map(each -> each.among(seeds)).toList();
-    List<Integer> shared = seeds.stream().filter(seed -> required.stream().allMatch(each -> each.values().bySeed().containsKey(seed))).toList();
-    if (shared.isEmpty() || shared.size() == seeds.size() || !judge.pairing().apply(setting.get(0).treatment(), shared).paired()) {
-        return required;
+     * Gives the candidates of a setting the same seeds, so that their means and their paired tests agree. A seed that a run should
+     * have had counts as missing. One that only the longer of two runs was meant to have is left out, with a note.
+     */
+    private static List<Candidate> aligned(List<Candidate> setting, Judge judge, Set<String> notes) {
+        Set<Integer> seeds = new TreeSet<>();
+        setting.forEach(each -> seeds.addAll(each.values().bySeed().keySet()));
+        List<Candidate> required =
+                setting.stream().map(each -> each.among(seeds)).toList();
+        List<Integer> shared = seeds.stream()
+                .filter(seed -> required.stream()
+                        .allMatch(each -> each.values().bySeed().containsKey(seed)))
+                .toList();
+        if (shared.isEmpty()
+                || shared.size() == seeds.size()
+                || !judge.pairing().apply(setting.get(0).treatment(), shared).paired()) {
+            return required;
+        }
+        notes.add("only the seeds that all values have are compared: " + shared.size() + " of " + seeds.size());
+        return required.stream().map(each -> each.only(shared)).toList();
     }
-    notes.add("only the seeds that all values have are compared: " + shared.size() + " of " + seeds.size());
-    return required.stream().map(each -> each.only(shared)).toList();
-}
 
-/** Returns a copy with further limits. */
+    /** Returns a copy with further limits. */
     public Answer noting(List<String> notes) {
         return new Answer(
                 question,
                 settings,
                 common,
-                changes, level, tolerance, Stream.concat(limits.stream(), notes.stream()).distinct().toList());
+                changes,
+                level,
+                tolerance,
+                Stream.concat(limits.stream(), notes.stream()).distinct().toList());
     }
 
     /** Returns whether a value is significantly worse than the reference, or cannot win although the reference can. */
     public boolean hasWorse() {
         return changes.regressed()
                 || rivalsOf(Entry::competes).anyMatch(entry -> !entry.competes() && entry.verdict != Verdict.BOUND)
-|| rivalsOf(reference -> reference.competes() && !reference.candidate.cutOff()).anyMatch(entry -> entry.verdict == Verdict.CUT_OFF);
+                || rivalsOf(reference -> reference.competes() && !reference.candidate.cutOff())
+                        .anyMatch(entry -> entry.verdict == Verdict.CUT_OFF);
     }
 
     /** Returns whether a competitor is significantly better than the reference, or can win although the reference cannot. */

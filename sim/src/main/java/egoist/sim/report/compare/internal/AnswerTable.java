@@ -140,7 +140,12 @@ public final class AnswerTable {
                         text.summary(),
                         "notes",
                         text.notes(),
-                        "level", answer.level(), "tolerance", answer.tolerance(), "values", data().objects())));
+                        "level",
+                        answer.level(),
+                        "tolerance",
+                        answer.tolerance(),
+                        "values",
+                        data().objects())));
     }
 
     /** Explains the verdicts and the columns. */

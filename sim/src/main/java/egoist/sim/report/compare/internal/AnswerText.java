@@ -211,13 +211,13 @@ public record AnswerText(Answer answer) {
         }
         String result = "the " + title(setting.metric()) + " is " + amount(leader);
         if (leader.verdict() == Verdict.CUT_OFF && entries.size() > 1) {
-    return "there is no winner: even with " + name(leader) + ", " + result + "." + caveats(setting);
-}
-if (entries.size() == 1 || !entries.get(1).competes()) {
+            return "there is no winner: even with " + name(leader) + ", " + result + "." + caveats(setting);
+        }
+        if (entries.size() == 1 || !entries.get(1).competes()) {
             return name(leader) + (entries.size() == 1 ? ": " : " is the only one that can be ranked: ") + result + "."
                     + caveats(setting);
         }
-        
+
         if (leader.verdict() == Verdict.CANNOT_DIFFER) {
             return names(entries.stream().filter(entry -> entry.verdict() == Verdict.CANNOT_DIFFER))
                     + " cannot differ: " + result + "." + caveats(setting);
@@ -231,7 +231,10 @@ if (entries.size() == 1 || !entries.get(1).competes()) {
         String standing = switch (leader.verdict()) {
             case BEST -> " is significantly best: ";
             case UNTESTED -> " leads, but one seed allows no test: ";
-            default -> answer.tolerance() > 0 ? " leads, but either not significantly or within the tolerance: " : " leads, but not significantly: ";
+            default ->
+                answer.tolerance() > 0
+                        ? " leads, but either not significantly or within the tolerance: "
+                        : " leads, but not significantly: ";
         };
         String beaten = names(entries.stream().filter(entry -> entry.verdict() == Verdict.WORSE));
         return name(leader) + standing + result + ", " + margin(leader, next) + "." + reference(setting)
@@ -267,7 +270,12 @@ if (entries.size() == 1 || !entries.get(1).competes()) {
                 && setting.entries().stream()
                         .anyMatch(entry -> entry.candidate().mean(Beside.NO_PATH) > 0);
         double delivered = leader.candidate().mean(Beside.DELIVERED);
-return (delivered < 100 - Judge.LARGE_SHORTFALL ? " With " + name(leader) + ", " + Numbers.fixed(delivered, 2) + " % is delivered." : "") + setting.entries().stream() .filter(entry -> entry.verdict() == Verdict.DELIVERS_LESS && sign * entry.mean().mean()
+        return (delivered < 100 - Judge.LARGE_SHORTFALL
+                        ? " With " + name(leader) + ", " + Numbers.fixed(delivered, 2) + " % is delivered."
+                        : "")
+                + setting.entries().stream()
+                        .filter(entry -> entry.verdict() == Verdict.DELIVERS_LESS
+                                && sign * entry.mean().mean()
                                         < sign * leader.mean().mean())
                         .limit(1)
                         .map(entry -> " With " + name(entry) + " it is " + amount(entry) + ", but only "

@@ -32,10 +32,16 @@ public final class AssertionDoubts implements Doubts {
         String subject = term.figure() + " of "
                 + (term.finding().policy() + " " + term.finding().group()).strip() + " ("
                 + term.finding().setting() + ")";
-        if (!term.finding().group().isEmpty() && name(term).endsWith("-ms") && Question.hasOnlyMessages(observations().names())) {
-    return Optional.of(new Doubt(subject + " is the time of a message that nobody published; use a term like measure(messages-reception-p90-ms:group-" + term.finding().group() + ")", Double.NaN));
-}
-if (!own.values().isComplete()) {
+        if (!term.finding().group().isEmpty()
+                && name(term).endsWith("-ms")
+                && Question.hasOnlyMessages(observations().names())) {
+            return Optional.of(new Doubt(
+                    subject
+                            + " is the time of a message that nobody published; use a term like measure(messages-reception-p90-ms:group-"
+                            + term.finding().group() + ")",
+                    Double.NaN));
+        }
+        if (!own.values().isComplete()) {
             return Optional.of(new Doubt(subject + " lacks some seeds", Double.NaN));
         }
         ResultColumn outcome = Outcomes.column(name(term), false);
@@ -64,13 +70,13 @@ if (!own.values().isComplete()) {
     }
 
     /** Most scenarios have no assertions, and need not read the table. */
-private ObservationTable observations() {
-    read = read == null ? ObservationTable.of(folder, true) : read;
-    return read;
-}
+    private ObservationTable observations() {
+        read = read == null ? ObservationTable.of(folder, true) : read;
+        return read;
+    }
 
-private Candidate candidate(Term term) {
-ObservationTable observations = observations();
+    private Candidate candidate(Term term) {
+        ObservationTable observations = observations();
         Assertion.Setting at = term.finding().setting();
         Treatment treatment = new Treatment(term.finding().policy(), at.degree(), at.peers(), at.metric(), at.point());
         String name = name(term);

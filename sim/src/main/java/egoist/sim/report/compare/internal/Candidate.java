@@ -50,13 +50,20 @@ public record Candidate(
     }
 
     /** Returns a copy with only the given seeds. */
-Candidate only(List<Integer> seeds) {
-    Map<Beside, SeedValues> fewer = new HashMap<>(beside);
-    fewer.replaceAll((column, all) -> SeedValues.of(seeds, Integer::intValue, all::at));
-    return new Candidate(treatment, SeedValues.of(seeds, Integer::intValue, values::at), planned, fewer, cutOff, noEffect, curve);
-}
+    Candidate only(List<Integer> seeds) {
+        Map<Beside, SeedValues> fewer = new HashMap<>(beside);
+        fewer.replaceAll((column, all) -> SeedValues.of(seeds, Integer::intValue, all::at));
+        return new Candidate(
+                treatment,
+                SeedValues.of(seeds, Integer::intValue, values::at),
+                planned,
+                fewer,
+                cutOff,
+                noEffect,
+                curve);
+    }
 
-boolean cannotDifferFrom(Candidate other) {
+    boolean cannotDifferFrom(Candidate other) {
         return !noEffect.isEmpty() && noEffect.equals(other.noEffect);
     }
 }

@@ -101,15 +101,18 @@ record Judge(
         return new Comparison.Row(pair.b.treatment(), test.meanA, test.meanB, test.difference, relative, p, verdict);
     }
 
-private Comparison.Verdict verdict(Pair pair, Comparison.Verdict byMeans) {
-    // A lower bound can lose, but it can neither win nor be equal.
-    boolean open = (pair.b.cutOff() && byMeans != Comparison.Verdict.WORSE) || (pair.a.cutOff() && byMeans != Comparison.Verdict.BETTER);
-    Comparison.Verdict verdict = open ? Comparison.Verdict.CUT_OFF : byMeans;
-    if (verdict != Comparison.Verdict.WORSE && deliversLess(pair.b, pair.a)) {
-        return Comparison.Verdict.DELIVERS_LESS;
+    private Comparison.Verdict verdict(Pair pair, Comparison.Verdict byMeans) {
+        // A lower bound can lose, but it can neither win nor be equal.
+        boolean open = (pair.b.cutOff() && byMeans != Comparison.Verdict.WORSE)
+                || (pair.a.cutOff() && byMeans != Comparison.Verdict.BETTER);
+        Comparison.Verdict verdict = open ? Comparison.Verdict.CUT_OFF : byMeans;
+        if (verdict != Comparison.Verdict.WORSE && deliversLess(pair.b, pair.a)) {
+            return Comparison.Verdict.DELIVERS_LESS;
+        }
+        return verdict != Comparison.Verdict.BETTER && deliversLess(pair.a, pair.b)
+                ? Comparison.Verdict.DELIVERS_MORE
+                : verdict;
     }
-    return verdict != Comparison.Verdict.BETTER && deliversLess(pair.a, pair.b) ? Comparison.Verdict.DELIVERS_MORE : verdict;
-}
 
     /**
      * Returns the two-sided p-value of a paired t-test. If all differences are equal, the result is 1 if they are zero

@@ -121,7 +121,8 @@ final class OutcomeValues {
         if (!name.startsWith("messages-")) {
             return false;
         }
-        // Times of deliveries and results of 0.5 lack the mark, but a share that was not delivered was not reached either.
+        // Times of deliveries and results of 0.5 lack the mark, but a share that was not delivered was not reached
+        // either.
         Matcher time = TIME.matcher(name);
         return values(DeliveryLog.CUT_OFF + ":" + name).average() > 0
                 || (time.matches()

@@ -28,16 +28,19 @@ public record Ranking(Set<Treatment> leaders, List<Comparison.Row> tests, Map<Tr
     static Ranking of(Collection<List<Candidate>> settings, ComparedAxis axis, Judge judge) {
         Map<Treatment, Verdict> verdicts = new HashMap<>();
         List<Candidate> leaders = new ArrayList<>();
-List<Judge.Pair> pairs = new ArrayList<>();
+        List<Judge.Pair> pairs = new ArrayList<>();
         for (List<Candidate> setting : settings) {
             bar(setting, axis, judge, verdicts);
             setting.stream()
                     .filter(each -> !verdicts.containsKey(each.treatment()))
                     .min(bestFirst(judge.outcome()))
                     .ifPresent(leader -> {
-    leaders.add(leader);
-    setting.stream().filter(each -> !each.treatment().equals(leader.treatment()) && !axis.isBound(each.treatment())).forEach(rival -> pairs.add(new Judge.Pair(leader, rival)));
-});
+                        leaders.add(leader);
+                        setting.stream()
+                                .filter(each ->
+                                        !each.treatment().equals(leader.treatment()) && !axis.isBound(each.treatment()))
+                                .forEach(rival -> pairs.add(new Judge.Pair(leader, rival)));
+                    });
         }
         List<Comparison.Row> tests = judge.rows(pairs);
         Map<Treatment, Comparison.Verdict> tested =
@@ -54,8 +57,7 @@ List<Judge.Pair> pairs = new ArrayList<>();
                 verdicts.merge(pair.a().treatment(), leader, BinaryOperator.maxBy(Comparator.naturalOrder()));
             }
         }
-        leaders.stream().filter(Candidate::cutOff)
-                .forEach(leader -> verdicts.put(leader.treatment(), Verdict.CUT_OFF));
+        leaders.stream().filter(Candidate::cutOff).forEach(leader -> verdicts.put(leader.treatment(), Verdict.CUT_OFF));
         return new Ranking(leaders.stream().map(Candidate::treatment).collect(Collectors.toSet()), tests, verdicts);
     }
 

@@ -71,8 +71,11 @@ public record GroupSummary(Treatment treatment, String group, int seeds, Map<Res
                         own.stream()
                                 .filter(mean -> mean.measure().equals(MeasureLabels.labelled(label, name))
                                         && mean.at().equals("group-" + row.group))
-                                .filter(mean -> own.stream().noneMatch(other -> other.measure().equals(MeasureLabels.labelled(label, DeliveryLog.CUT_OFF)) && other.at().equals(name + ":" + mean.at())))
-.map(MeasureMean::value)
+                                .filter(mean -> own.stream()
+                                        .noneMatch(other -> other.measure()
+                                                        .equals(MeasureLabels.labelled(label, DeliveryLog.CUT_OFF))
+                                                && other.at().equals(name + ":" + mean.at())))
+                                .map(MeasureMean::value)
                                 .findFirst()
                                 .orElse(Interval.NONE)));
             }
