@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: trees-rivals
 description: >
-  How fast are the rules with pieces on the overlays of the scenario trees? They cannot publish during a run, so each
+  How fast are the rules with pieces on the overlays of the scenario trees? Each
   message travels alone at its end. The commands in findings/trees.md add the faults.
 compare: {by: propagation-p90-ms, among: application, against: gossipsub}
 mode: protocol
