@@ -108,7 +108,8 @@ final class Violations {
         String message = shown + " is not allowed here";
         if (inner instanceof Shape.Selected selected) {
             allowed = selected.registry().names();
-            message = "there is no " + selected.registry().kind() + " " + shown;
+            message = "there is no " + selected.registry().kind() + " " + shown
+                    + (shown.startsWith("'{") ? "; a map needs quotes only in a sweep" : "");
         } else if (inner instanceof Shape.Scalar scalar) {
             allowed = scalar.parameter().allowed();
             message = shown + " is not an allowed value";

@@ -7,9 +7,11 @@ import egoist.sim.messages.internal.DeliveryLog;
 import egoist.sim.report.MeasureSummary;
 import egoist.sim.report.Numbers;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Derives notes for the user from the measures of a finished run. */
 final class MeasureNotes {
@@ -38,6 +40,22 @@ final class MeasureNotes {
                     + " and are left out of the mean; the column 'seeds' of measures-summary.csv counts the others");
         }
         return notes;
+    }
+
+    /** Returns a warning if messages ask more of some uplink than it can send, so that their times are not stable. */
+    static Optional<String> overload(List<MeasureSummary.Row> rows) {
+        List<MeasureSummary.Row> overloaded = rows.stream()
+                .filter(row -> MeasureLabels.plain(row.measure()).equals(DeliveryLog.BUSIEST)
+                        && row.value().mean() > 1)
+                .toList();
+        return overloaded.stream()
+                .max(Comparator.comparingDouble(row -> row.value().mean()))
+                .map(row -> "an uplink cannot keep up in " + overloaded.size()
+                        + (overloaded.size() == 1 ? " case" : " cases")
+                        + ", so times may grow with 'duration': it is asked for "
+                        + Math.round(100 * row.value().mean()) + " % of its rate under " + row.policy()
+                        + (row.point().values().isEmpty() ? "" : ", " + row.point()) + " (" + row.measure()
+                        + " in measures.csv)");
     }
 
     /** Returns a note on the policies under which links stayed unopened because of link limits. */

@@ -320,6 +320,7 @@ public final class RunFolder implements AutoCloseable {
         List<MeasureSummary.Row> measures = measures(reference);
         files.writeMeasures(measures);
         manifest.note(MeasureNotes.of(measures));
+        MeasureNotes.overload(measures).ifPresent(manifest::limit);
         manifest.note(LiveNotes.of(finished));
         manifest.notes().stream().filter(LiveNotes::isWarning).forEach(manifest::limit);
         failures.forEach(failure -> manifest.failed(failure.cell()));

@@ -137,7 +137,8 @@ final class AnswerLimits {
                     : pieces != null && pieces.direct() ? "all members and reaches them without links" : "";
             return knows.isEmpty()
                     ? Stream.empty()
-                    : Stream.of(scenario.setting(sender.prefix + "forwarding.rule") + " knows " + knows
+                    : Stream.of((sender.isApplication ? "" : "without repair, ")
+                            + scenario.setting(sender.prefix + "forwarding.rule") + " knows " + knows
                             + ", at no cost in traffic"
                             + (departures && sender.isApplication
                                     ? "; it also knows at once who has left, whereas other rules still send to those peers"

@@ -303,7 +303,8 @@ final class ModeSupport {
         row(
                         "`messages.forwarding` with [pieces, coding or cancellation](pieces.md), with `repair: true`",
                         uses -> uses.messageRules(rule -> rule.pieces() != null
-                                && uses.scenario().messages().repair()))
+                                        && uses.scenario().messages().repair())
+                                .map(use -> new Use(use.origin(), use.path(), use.subject() + " with 'repair: true'")))
                 .within(messages)
                 .refused(
                         "the code of real nodes, which repairs messages, has no pieces, coding or cancellation",
@@ -311,7 +312,8 @@ final class ModeSupport {
                         PROTOCOL,
                         PARTIAL,
                         LIVE)
-                .advice(MessagesBlock.RUN_ALONE + ", in mode game or protocol")
+                .advice(MessagesBlock.RUN_ALONE
+                        + ", in mode game or protocol; in a sweep, leave out these runs with 'where'")
                 .code(ConfigCodes.NOT_TOGETHER);
         row(
                         "`messages` with downlinks",

@@ -187,7 +187,8 @@ final class ScenarioChecks {
                     ScenarioCodes.NOTHING_MEASURED,
                     key,
                     "a sample every " + Durations.text(top.micros("sample")) + " never happens in the "
-                            + Durations.text(measured) + " after the warm-up"));
+                            + Durations.text(measured) + " after the warm-up",
+                    "set 'sample' to at most " + Durations.text(measured) + ", or lengthen 'duration'"));
         }
     }
 

@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -107,6 +108,31 @@ class DeliveryFilesTest {
                 measures,
                 text(run("whole", "--set", "messages.deliveries=false").resolve("measures.csv")));
         assertFalse(Files.exists(out.resolve("deliveries.csv.gz")));
+    }
+
+    @Test
+    void anOverloadIsNamedBesideTheAnswerAndLostFilesAreReported() throws IOException {
+        String file = Files.writeString(folder.resolve("pair.yaml"), """
+                    peers: 2
+                    k: 1
+                    seeds: 1
+                    policies: [k-random]
+                    duration: 40s
+                    warmup: 0s
+                    messages: {repair: false, rate: 1, spacing: even, sources: 1, kbytes: 1500, uplink-mbps: 8, deliveries: true}
+                    compare: {by: messages-p90-ms}
+                    """).toString();
+        String[] command = {"run", file, "--out", folder.resolve("pair").toString(), "-q"};
+        String said = Run.egoist(command).expect(0).out().replaceAll("\\s+", " ");
+        assertTrue(said.contains("it is asked for 150 % of its rate"), said);
+        try (Stream<Path> files = Files.walk(folder.resolve("pair/cells"))) {
+            Files.writeString(
+                    files.filter(each -> each.endsWith("traffic.csv.gz"))
+                            .findFirst()
+                            .orElseThrow(),
+                    "");
+        }
+        assertTrue(Run.egoist(command).expect(2).err().contains("again with --force"));
     }
 
     private static void assertRecomputed(Path out, String repair, String name) throws IOException {

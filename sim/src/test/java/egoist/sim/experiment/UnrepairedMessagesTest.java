@@ -251,6 +251,9 @@ class UnrepairedMessagesTest {
         messages.repair=true; messages.forwarding=turbine                | set 'messages.repair: false'
         messages.repair=true; messages.forwarding=turbine; mode=protocol | set 'messages.repair: false'
         messages.repair=true; messages.kbytes=4195; mode=protocol        | set 'messages.repair: false'
+        messages.repair=true; messages.forwarding=gossipsub              | with 'repair: true' cannot run in mode game
+        messages.forwarding="{rule: turbine}"                            | quotes only in a sweep
+        mode=protocol; sample=1m                                         | set 'sample' to at most 30s
         mode=live                                                        | real nodes always repair
         mode=live; messages.repair=true; messages.deliveries=true        | nodes do not report the path of a message
         messages.classes.a.repair=true                                   | repair

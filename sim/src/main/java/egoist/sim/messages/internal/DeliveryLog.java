@@ -37,6 +37,9 @@ public final class DeliveryLog {
      */
     public static final String CUT_OFF = "messages-cut-off-share";
 
+    /** The name of the measure that holds the traffic of the busiest uplink, as a share of its rate. */
+    public static final String BUSIEST = "messages-busiest-uplink-share";
+
     /** The hops of a copy that has crossed one link more than its sender's. */
     public static final int NEXT_HOP = -1;
 
@@ -392,7 +395,7 @@ public final class DeliveryLog {
             }
         }
         measures.add(new Measured("messages-complete-share", (double) complete / wanted));
-        measures.add(new Measured("messages-busiest-uplink-share", peerBytes.busiestMicros() / measuredMicros));
+        measures.add(new Measured(BUSIEST, peerBytes.busiestMicros() / measuredMicros));
         for (int peer = 0; rows != null && peer < weights.length; peer++) {
             rows.peer(peer, groups.length == 0 ? "" : groupNames[groupOf[peer]], weights[peer], peerBytes);
         }
