@@ -18,7 +18,9 @@ final class OutcomeValues {
     /** A time until a percentage of all receivers has a message. */
     private static final Pattern TIME = Pattern.compile("messages-(?:p|delivery-p|time-ms:)([0-9.]+)(?:-ms|-ms:all)?");
 
-    private final ObservationTable observations;
+    private static final String SKIPPED = "messages-throttled-share";
+
+private final ObservationTable observations;
     private final Treatment treatment;
     private final String label;
     private final String plain;
@@ -76,21 +78,19 @@ final class OutcomeValues {
             beside.put(Beside.CONTROL, values(ResultColumn.BITS.name()).map(bits -> bits / 1e3));
         }
         beside.values().removeIf(values -> values.seeds().isEmpty());
-        SeedValues values = exists() ? values(plain) : values(plain).map(absent -> Double.NaN);
+        SeedValues measured = plain.matches("messages-(delivered|complete)-share.*") ? ofScheduled(plain) : values(plain);
+SeedValues values = exists() ? measured : measured.map(absent -> Double.NaN);
         return new Candidate(at, values, observations.planned(treatment), beside, isCutOff(plain), noEffect, curve());
     }
 
     private void addMessages() {
         // In messages-p90-ms, the group is that of the sources; in the other measures, that of the receivers.
         String receivers = plain.startsWith("messages-p") ? "" : ofGroup;
-        SeedValues skipped = percent("messages-throttled-share");
-        if (!plain.startsWith(DeliveryLog.DELIVERED)
-                || observations.names().contains(MeasureLabels.labelled(label, "messages-throttled-share"))) {
-            beside.put(
-                    Beside.DELIVERED,
-                    values(DeliveryLog.DELIVERED + receivers).with(skipped, (share, lost) -> share * (100 - lost)));
-        }
-        beside.put(Beside.SKIPPED, skipped);
+        
+        if (!plain.startsWith(DeliveryLog.DELIVERED)) {
+beside.put(Beside.DELIVERED, ofScheduled(DeliveryLog.DELIVERED + receivers).map(share -> 100 * share));
+}
+        beside.put(Beside.SKIPPED, percent(SKIPPED));
         beside.put(Beside.COPIES, values("messages-copies" + receivers));
         beside.put(
                 Beside.KBYTES_PER_SECOND,
@@ -150,7 +150,12 @@ final class OutcomeValues {
         return curve;
     }
 
-    private SeedValues percent(String name) {
+    /** Converts a share of the published messages to one of all that were due. */
+private SeedValues ofScheduled(String share) {
+    return values(share).with(values(SKIPPED), (ofPublished, skipped) -> ofPublished * (1 - skipped));
+}
+
+private SeedValues percent(String name) {
         return values(name).map(share -> 100 * share);
     }
 
