@@ -81,6 +81,9 @@ class MixedVersionTopicsTest {
                 late.follow(TopicRules.parse("+/# from all"));
                 Await.until(
                         "the retained messages", () -> late.topics().traffic().retainedMessages() == 2, old::tail);
+                // On a busy machine, the late node may also get some messages from just before its start.
+                Inbox earlier = new Inbox(late, late.subscribe("news"));
+                while (earlier.message().number() < 201) {}
                 Inbox inbox = new Inbox(late, late.topics().subscribe(List.of("+"), CatchUp.NONE));
                 topics.publish("news", TEXT);
                 expect(events, 202);

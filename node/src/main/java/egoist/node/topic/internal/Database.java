@@ -1,5 +1,6 @@
 package egoist.node.topic.internal;
 
+import org.sqlite.SQLiteConnection;
 import egoist.node.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,7 +75,10 @@ final class Database implements AutoCloseable {
         }
         SQLiteConfig config = new SQLiteConfig();
         config.setGetGeneratedKeys(false);
-        Database database = new Database(config.createConnection("jdbc:sqlite:" + file.toUri()));
+        SQLiteConnection connection = (SQLiteConnection) config.createConnection("jdbc:sqlite:" + file.toUri());
+        // Transactions are explicit. The driver would otherwise try to begin one after each statement.
+        connection.getConnectionConfig().setAutoCommit(false);
+        Database database = new Database(connection);
         try {
             database.prepare(syncs);
             return database;

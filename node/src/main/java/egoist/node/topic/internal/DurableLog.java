@@ -70,7 +70,7 @@ final class DurableLog {
         Body.Entry logged = entry.with(
                 entry.mark().toBuilder().setSequence(sequence).setPrevious(tail).build());
         byte[] item = Items.of(logged).setIncarnation(incarnation).build().toByteArray();
-        long size = ROW_BYTES + item.length + entry.topic().length();
+        long size = (long) ROW_BYTES + item.length + entry.topic().length();
         long millis = entry.mark().getMillis();
         String insert = "INSERT OR IGNORE INTO log VALUES (?, ?, ?, ?, ?, ?, ?)";
         if (database.update(insert, sequence, entry.topic(), millis, clock.steadyMillis(), bytes, size, attempt) == 0) {

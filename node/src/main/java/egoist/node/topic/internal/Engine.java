@@ -167,8 +167,11 @@ final class Engine implements Lanes.Owner {
         return confirmation;
     }
 
-    /** Like {@link #confirmation}, but the messages that no member wants stay on this node and need none. */
-    CompletableFuture<Boolean> lastConfirmation(long since, long count) {
+    /** Like {@link #confirmation}, but the messages before {@code foreignSince} need none if no member wants them. */
+    CompletableFuture<Boolean> lastConfirmation(long since, long foreignSince, long count) {
+        if (foreignSince < count) {
+            requireCustody(foreignSince, count);
+        }
         CompletableFuture<Boolean> confirmation = receipts().confirmation(since, count);
         call(Core::waiveCustody);
         return confirmation;

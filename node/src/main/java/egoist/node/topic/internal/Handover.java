@@ -20,6 +20,12 @@ final class Handover {
     /** Whether all messages were confirmed at the end, or were for no other member. */
     private volatile boolean finished;
 
+    /**
+     * The position since which no message was for this node itself. Those are meant for members that may not be known yet,
+     * so a partner gets them at the end.
+     */
+    private volatile long foreignSince = Long.MAX_VALUE;
+
     Handover(NodeSettings settings, MessageLinks links, Engine engine, Publishing publishing) {
         this.publishing = publishing;
         this.engine = engine;
@@ -39,9 +45,20 @@ final class Handover {
         }
     }
 
-    /** Must be called after a plain message was queued, and before its publisher learns of that. */
-    void accepted() {
-        file.mark();
+    /**
+     * Must be called after a message was queued, and before its publisher learns of that.
+     *
+     * @param local whether a rule of this node covers its topic
+     */
+    void accepted(boolean plain, boolean local) {
+        if (local) {
+            foreignSince = Long.MAX_VALUE;
+        } else if (foreignSince == Long.MAX_VALUE) {
+            foreignSince = Math.max(0, engine.queue().added() - 1);
+        }
+        if (plain) {
+            file.mark();
+        }
     }
 
     void poll() {
@@ -77,7 +94,7 @@ final class Handover {
         Receipts receipts = engine.receipts();
         long since = receipts.settled();
         return receipts.flush(
-                unwanted ? engine.confirmation(since, count) : engine.lastConfirmation(since, count),
+                unwanted ? engine.confirmation(since, count) : engine.lastConfirmation(since, foreignSince, count),
                 count,
                 timeoutNanos - (links.clock().nanos() - began));
     }

@@ -167,9 +167,7 @@ public final class NodeTopics implements Topics, AutoCloseable {
             if (draft.retained || draft.durable) {
                 startPolling();
             }
-            if (!draft.durable) {
-                handover.accepted();
-            }
+            handover.accepted(!draft.durable, !matching.isEmpty());
         }
         engine.start(); // in case no thread could be created for an earlier message
         return accepted;

@@ -1,5 +1,6 @@
 package egoist.node.topic.internal;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
 import egoist.node.topic.MessageSettings;
@@ -79,7 +80,8 @@ final class Fleet implements AutoCloseable {
             start();
         }
 
-        CompletableFuture<Void> publish(Draft draft) {
+        @CanIgnoreReturnValue
+ CompletableFuture<Void> publish(Draft draft) {
             try {
                 return state.publishing.publish(draft, 0).stored();
             } catch (InterruptedException e) {
@@ -201,7 +203,8 @@ final class Fleet implements AutoCloseable {
         for (boolean busy = true; busy; ) {
             busy = false;
             for (Member node : running()) {
-                busy |= node.state.store.runPending() | node.send();
+                busy |= node.state.store.runPending();
+ busy |= node.send();
                 for (Member source : nodes) {
                     while (node.receive(source)) {
                         busy = true;
