@@ -1,5 +1,6 @@
 package egoist.node.daemon.internal;
 
+import egoist.node.Endpoint;
 import egoist.node.FileTrouble;
 import egoist.node.Node;
 import egoist.node.NodeSettings;
@@ -9,6 +10,7 @@ import egoist.node.mqtt.internal.MqttServer;
 import egoist.node.mqtt.internal.MqttSettings;
 import egoist.node.topic.internal.NodeTopics;
 import java.io.IOException;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -28,19 +30,33 @@ final class MqttPort {
 
     /** Applies the settings, which are null for no listener, and reads the token again. Returns what has failed. */
     List<String> follow(@Nullable MqttSettings settings) {
-        MqttServer open = server;
-        if (open != null
-                && (settings == null
-                        || !settings.listen().equals(open.settings().listen()))) {
+        if (settings == null) {
             close();
+            return List.of();
         }
         try {
-            if (settings != null) {
-                apply(settings, readToken(settings.tokenFile()));
+            Token next = readToken(settings.tokenFile());
+            MqttServer open = server;
+            if (open != null && !settings.listen().equals(open.settings().listen())) {
+                apply(settings.at(open.settings().listen()), next);
+                requireFree(settings.listen(), open.settings().listen());
+                close();
             }
+            apply(settings, next);
             return List.of();
         } catch (IOException e) {
             return List.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Keeps the clients connected while the new port is taken. The old listener itself may hold the same port. */
+    private static void requireFree(Endpoint next, Endpoint old) throws IOException {
+        try (ServerSocket probe = new ServerSocket()) {
+            if (next.port() != old.port()) {
+                probe.bind(next.resolve());
+            }
+        } catch (IOException e) {
+            throw new IOException("mqtt.listen " + next + ": " + e.getMessage() + "; " + old + " stays open", e);
         }
     }
 

@@ -12,4 +12,9 @@ import java.time.Duration;
  * @param sessionExpiry the longest time for which a session waits for its client
  * @param confirm whether a message is acknowledged only when a partner has it
  */
-public record MqttSettings(Endpoint listen, Path tokenFile, int clients, Duration sessionExpiry, boolean confirm) {}
+public record MqttSettings(Endpoint listen, Path tokenFile, int clients, Duration sessionExpiry, boolean confirm) {
+    /** Returns these settings with another address. */
+    public MqttSettings at(Endpoint address) {
+        return new MqttSettings(address, tokenFile, clients, sessionExpiry, confirm);
+    }
+}

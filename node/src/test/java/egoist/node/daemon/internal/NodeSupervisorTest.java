@@ -152,6 +152,12 @@ class NodeSupervisorTest {
             client.expectClosed();
         }
         try (RawClient client = mqtt(address, "another").expect("20 00 00")) {
+            try (ServerSocket broker = occupy(Loopback.freeEndpoint())) {
+                Files.writeString(directory.resolve("n1.yaml"), withoutMqtt);
+                reloadWith(supervisor, "mqtt.listen: " + broker.getLocalPort());
+                assertTrue(status().path("problems").toString().contains(address + " stays open"));
+                client.ping();
+            }
             Files.writeString(directory.resolve("n1.yaml"), withoutMqtt);
             supervisor.reload();
             client.expectClosed();

@@ -2,7 +2,6 @@ package egoist.node.mqtt.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import egoist.node.Node;
 import egoist.node.NodeSettings;
 import egoist.node.http.Token;
 import egoist.node.topic.MessageSettings;
@@ -34,9 +33,11 @@ class MqttRestartTest {
 
     @AfterEach
     void stop() throws IOException {
-        try (Node node = rig.node) {
+        try {
             rig.server.close();
             rig.close();
+        } finally {
+            rig.node.close();
         }
     }
 
