@@ -38,6 +38,8 @@ class SettingPropertiesTest {
             "4",
             "uplink-mbps",
             "50",
+            "announced-uplink-mbps",
+            "50",
             "downlink-mbps",
             "1000000",
             "access",
@@ -245,6 +247,8 @@ class SettingPropertiesTest {
             if (!run.refused()
                     && !noted
                     && concerns(key, prefix)
+                    // A direct rule uses no links.
+                    && !(change.workload.name.endsWith("raptorcast") && key.matches("groups.g.(policy|k)"))
                     && change.workload.baseline().changedIn(run, prefix).isEmpty()) {
                 silent.add(prefix);
             }
