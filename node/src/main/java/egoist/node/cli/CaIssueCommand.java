@@ -45,9 +45,9 @@ public final class CaIssueCommand implements Callable<Integer> {
 
     @Option(
             names = "--ca",
-            required = true,
+            defaultValue = "ca",
             paramLabel = "DIRECTORY",
-            description = "Directory written by 'ca create'.")
+            description = "Directory written by 'ca create' (default: ${DEFAULT-VALUE}).")
     private Path authorityDirectory;
 
     @Option(names = "--name", required = true, paramLabel = "NAME", description = "Name of the node.")

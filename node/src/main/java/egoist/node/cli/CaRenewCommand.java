@@ -76,7 +76,8 @@ public final class CaRenewCommand implements Callable<Integer> {
     @Option(
             names = "--days",
             paramLabel = "N",
-            description = "A fixed term in days, which is not renewed automatically (default: a year).")
+            description =
+                    "Makes the member a guest for this many days, which is not renewed automatically (default: a year).")
     private @Nullable Integer days;
 
     @Option(
@@ -99,10 +100,17 @@ public final class CaRenewCommand implements Callable<Integer> {
             try (AuthorityFolder folder = LocalAuthority.openBesideNode(
                     authority, authorityDirectory, spec.commandLine().getErr())) {
                 folder.publish();
+                boolean demotes = days != null && !folder.holders(name).isEmpty() && !folder.isGuest(name);
                 if (directory == null) {
                     renewPublicKey(authority, folder);
                 } else {
                     renewKeyStore(authority, folder, directory);
+                }
+                if (demotes) {
+                    spec.commandLine()
+                            .getErr()
+                            .println("note: " + name + " was a permanent member. With --days it is now"
+                                    + " a guest, whose certificate is not renewed automatically");
                 }
             }
             return ExitCodes.OK;

@@ -329,6 +329,9 @@ final class InviteCommand implements Callable<Integer> {
         CaCreateCommand.noteExpiry(local.authority(), member.identity().certificate(), err());
         if (CertificateAuthority.isRenewable(member.identity().certificate())) {
             local.noteNoRenewal(err());
+        } else {
+            err().println(guest + " is a guest until "
+                    + local.authority().expiry(member.identity().certificate()));
         }
         err().println("the token is the identity of " + guest + " ("
                 + member.identity().id() + "), for one machine; 'egoist node remove " + guest + "' revokes it");

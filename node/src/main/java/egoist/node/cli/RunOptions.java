@@ -95,7 +95,8 @@ final class RunOptions {
 
     private static String stopAdvice(ConfigOptions options, NodeConfig config, long pid) {
         // Flags may have moved the token away from where the file, or the defaults, put it.
-        NodeConfig written = options.reader().read(options.source(), List.of()).value();
+        NodeConfig written =
+                options.reader().readWithoutSecrets(options.source(), List.of()).value();
         boolean found = config.api().listen() != null
                 && written != null
                 && written.dataDirectory().equals(config.dataDirectory())

@@ -167,7 +167,7 @@ final class TopicStreams implements AutoCloseable {
             if (lastId != null) {
                 events.id(lastId); // a first event without an id would clear it
             }
-            events.end(reason);
+            events.end(waits ? reason + ": " + view.status().notReady() : reason);
             events.finish();
         }
     }

@@ -193,6 +193,17 @@ class RenewalExchangeTest {
     }
 
     @Test
+    void aMemberThatAsksForItsRenewalGetsTheTermThatTheOperatorHasSetSince() throws Exception {
+        Machine member = new Machine("member", null);
+        member.node.connect(founder.node);
+        try (AuthorityFolder records = records()) {
+            records.renew("member", member.certificate().getPublicKey(), Duration.ofDays(500));
+        }
+        pass(91);
+        assertEquals(409, member.daysLeft());
+    }
+
+    @Test
     void aRenewalThatIsAWeekOverdueIsAProblem() throws Exception {
         Machine member = new Machine("member", null);
         pass(96);

@@ -72,7 +72,10 @@ class AnswerLimitsTest {
                 "skipped %",
                 "not ranked, because another value delivers more: sources = 1",
                 "could not send in time, with sources = 1");
-assertSays(Run.egoist("compare", results(), "--measure=messages-delivered-share").out(), "sources = 6 leads");
+        assertSays(
+                Run.egoist("compare", results(), "--measure=messages-delivered-share")
+                        .out(),
+                "sources = 6 leads");
     }
 
     @Test

@@ -106,7 +106,8 @@ public record LocalNode(
 
     private Endpoint configuredAddress() {
         if (listen == null) {
-            throw new UserError(NodeExitCodes.UNREACHABLE, "this node has no HTTP API, because api.listen is empty");
+            throw new UserError(
+                    NodeExitCodes.UNREACHABLE, "this node has no HTTP API, because api.listen is empty; see its log");
         }
         return listen;
     }

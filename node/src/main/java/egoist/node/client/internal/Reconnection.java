@@ -20,6 +20,11 @@ public final class Reconnection {
         failures = 0;
     }
 
+    /** Notes that the node has asked for another attempt, which is then made even if none has succeeded yet. */
+    void postponed() {
+        reachedOnce = true;
+    }
+
     boolean hasSucceeded() {
         return reachedOnce;
     }

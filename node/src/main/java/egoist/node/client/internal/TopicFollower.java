@@ -142,6 +142,7 @@ public final class TopicFollower {
                 JsonNode data = ApiClient.parse(access.address(), event.data());
                 String type = data.path("type").asString("");
                 if (type.equals("end") && !subscribed) {
+                    reconnection.postponed();
                     throw new UserError(
                             NodeExitCodes.UNREACHABLE, data.path("reason").asString(""));
                 }

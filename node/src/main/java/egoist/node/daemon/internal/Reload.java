@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 
 /**
@@ -159,9 +160,7 @@ public final class Reload implements Orders {
             if (next != null) {
                 return apply(next);
             }
-            // The status needs no token, so it gets no excerpts of the file.
-            Problem first = read.problems().get(0);
-            return postponed((first.path() + " " + first.message()).strip(), text(read));
+            return postponed(text(read.problems().subList(0, 1)), text(read.problems()));
         } catch (RuntimeException e) {
             return postponed(String.valueOf(e.getMessage()), String.valueOf(e.getMessage()));
         }
@@ -197,8 +196,14 @@ public final class Reload implements Orders {
         return new Outcome(true, List.of(line));
     }
 
-    private static String text(Checked<NodeConfig> read) {
-        return InvalidConfigException.text(read.problems()).replaceAll("\\s+", " ");
+    /** Returns errors as one line. It has no excerpts of the file, which the status would show without a token. */
+    private static String text(List<Problem> errors) {
+        return errors.stream()
+                        .flatMap(error -> InvalidConfigException.text(List.of(error))
+                                .lines()
+                                .limit(1))
+                        .collect(Collectors.joining("; "))
+                + "; 'egoist node config check' gives details";
     }
 
     private Outcome apply(NodeConfig next) {

@@ -142,20 +142,20 @@ public final class Renewal {
     }
 
     /**
-     * Returns a valid certificate that the authority on this machine has on record for the key of an expired one. Nothing
+     * Returns a valid certificate that the authority on this machine has on record for the key of an earlier one. Nothing
      * is signed, so this admits nobody whom the authority had not admitted.
      *
-     * @param expired a certificate that {@link #hasOnlyExpired}
+     * @param earlier a certificate that is valid or {@link #hasOnlyExpired}
      * @param seen the certificate in this node's record of that member, which a restored authority may lack
      */
-    public synchronized Optional<X509Certificate> successor(X509Certificate expired, @Nullable X509Certificate seen) {
+    public synchronized Optional<X509Certificate> successor(X509Certificate earlier, @Nullable X509Certificate seen) {
         if (issuer == null || !issuer.isPresent()) {
             return Optional.empty();
         }
         searchFailure = null;
         try {
-            return issuer.current(seen == null ? List.of(expired) : List.of(expired, seen)).stream()
-                    .filter(one -> succeeds(one, expired))
+            return issuer.current(seen == null ? List.of(earlier) : List.of(earlier, seen)).stream()
+                    .filter(one -> succeeds(one, earlier))
                     .max(CertificateAuthority.BY_ISSUE);
         } catch (IOException e) {
             searchFailure = e;

@@ -5,16 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.cli.UserError;
 import egoist.config.GivenSetting;
 import egoist.node.Await;
 import egoist.node.Endpoint;
 import egoist.node.Loopback;
 import egoist.node.NodeSettings;
+import egoist.node.client.internal.ApiAccess;
 import egoist.node.client.internal.NodePresence;
+import egoist.node.client.internal.Reconnection;
+import egoist.node.client.internal.TopicFollower;
 import egoist.node.config.NodeConfigReader;
 import egoist.node.http.Token;
 import egoist.node.mqtt.internal.RawClient;
 import egoist.node.state.internal.StoredTime;
+import egoist.node.topic.CatchUp;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
@@ -276,5 +281,35 @@ class NodeSupervisorTest {
         try (InputStream in = request.getInputStream()) {
             assertTrue(new String(in.readAllBytes(), StandardCharsets.UTF_8).contains("id: earlier"));
         }
+    }
+
+    @Test
+    void aFollowerWaitsForANodeThatHasNeverAnswered() throws Exception {
+        start("n1", "topics=news from all");
+        ApiAccess access = new ApiAccess(
+                api(), Token.read(directory.resolve("n1/api.token")).header(), Await.DEADLINE);
+        List<String> notes = new ArrayList<>();
+        TopicFollower follower = new TopicFollower(
+                () -> access, List.of("news"), CatchUp.RETAINED, null, new Reconnection(() -> {}, notes::add));
+        UserError last = assertThrows(
+                UserError.class,
+                () -> follower.follow(new TopicFollower.Reader() {
+                    @Override
+                    public boolean event(JsonNode data, String id) {
+                        return true;
+                    }
+
+                    @Override
+                    public String doneId() {
+                        return "";
+                    }
+
+                    @Override
+                    public boolean idle() {
+                        return true;
+                    }
+                }));
+        assertEquals(1, notes.size(), "it has tried again");
+        assertTrue(last.getMessage().contains("'key': no such file"), last::toString);
     }
 }

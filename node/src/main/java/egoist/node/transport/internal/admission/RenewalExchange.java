@@ -168,7 +168,10 @@ public final class RenewalExchange {
         } else if (!message.getExpired().isEmpty()) {
             receivedInquiry(link, from, message);
         } else if (!message.getCertificate().isEmpty()) {
-            renewal.accept(NodeRecords.certificate(message.getCertificate()));
+            X509Certificate answer = NodeRecords.certificate(message.getCertificate());
+            if (!renewal.accept(answer)) {
+                renewal.acceptSuccessor(answer);
+            }
         } else if (answers.tryTake(1)) {
             answer(link, from);
         }
@@ -192,7 +195,8 @@ public final class RenewalExchange {
     private void answer(FrameLink link, GlobalId member) {
         Optional.ofNullable(directory.record(member))
                 .flatMap(KnownNode::certificate)
-                .map(renewal::issue)
+                // The operator may have given the member a fixed term since.
+                .flatMap(held -> Optional.ofNullable(renewal.issue(held)).or(() -> renewal.successor(held, null)))
                 .ifPresentOrElse(
                         renewed -> link.send(frame(message(member)
                                 .setCertificate(NodeRecords.encoded(renewed))

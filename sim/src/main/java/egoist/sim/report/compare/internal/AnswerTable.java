@@ -67,7 +67,12 @@ public final class AnswerTable {
     }
 
     private void addTest(String heading, Function<Comparison.Row, String> cell) {
-        add(heading, entry -> Optional.ofNullable(entry.change()).map(cell).map(value -> (entry.candidate().cutOff() && value.startsWith("+") ? "over " : "") + value).orElse(""));
+        add(
+                heading,
+                entry -> Optional.ofNullable(entry.change())
+                        .map(cell)
+                        .map(value -> (entry.candidate().cutOff() && value.startsWith("+") ? "over " : "") + value)
+                        .orElse(""));
     }
 
     private void add(String heading, Function<Answer.Entry, String> cell) {

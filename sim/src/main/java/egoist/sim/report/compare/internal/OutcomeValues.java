@@ -20,7 +20,7 @@ final class OutcomeValues {
 
     private static final String SKIPPED = "messages-throttled-share";
 
-private final ObservationTable observations;
+    private final ObservationTable observations;
     private final Treatment treatment;
     private final String label;
     private final String plain;
@@ -78,18 +78,21 @@ private final ObservationTable observations;
             beside.put(Beside.CONTROL, values(ResultColumn.BITS.name()).map(bits -> bits / 1e3));
         }
         beside.values().removeIf(values -> values.seeds().isEmpty());
-        SeedValues measured = plain.matches("messages-(delivered|complete)-share.*") ? ofScheduled(plain) : values(plain);
-SeedValues values = exists() ? measured : measured.map(absent -> Double.NaN);
+        SeedValues measured =
+                plain.matches("messages-(delivered|complete)-share.*") ? ofScheduled(plain) : values(plain);
+        SeedValues values = exists() ? measured : measured.map(absent -> Double.NaN);
         return new Candidate(at, values, observations.planned(treatment), beside, isCutOff(plain), noEffect, curve());
     }
 
     private void addMessages() {
         // In messages-p90-ms, the group is that of the sources; in the other measures, that of the receivers.
         String receivers = plain.startsWith("messages-p") ? "" : ofGroup;
-        
+
         if (!plain.startsWith(DeliveryLog.DELIVERED)) {
-beside.put(Beside.DELIVERED, ofScheduled(DeliveryLog.DELIVERED + receivers).map(share -> 100 * share));
-}
+            beside.put(
+                    Beside.DELIVERED,
+                    ofScheduled(DeliveryLog.DELIVERED + receivers).map(share -> 100 * share));
+        }
         beside.put(Beside.SKIPPED, percent(SKIPPED));
         beside.put(Beside.COPIES, values("messages-copies" + receivers));
         beside.put(
@@ -151,11 +154,11 @@ beside.put(Beside.DELIVERED, ofScheduled(DeliveryLog.DELIVERED + receivers).map(
     }
 
     /** Converts a share of the published messages to one of all that were due. */
-private SeedValues ofScheduled(String share) {
-    return values(share).with(values(SKIPPED), (ofPublished, skipped) -> ofPublished * (1 - skipped));
-}
+    private SeedValues ofScheduled(String share) {
+        return values(share).with(values(SKIPPED), (ofPublished, skipped) -> ofPublished * (1 - skipped));
+    }
 
-private SeedValues percent(String name) {
+    private SeedValues percent(String name) {
         return values(name).map(share -> 100 * share);
     }
 
