@@ -130,12 +130,12 @@ final class PublishQueue {
      */
     synchronized Admission admit(Draft draft, RuleIndex rules, long timeoutNanos) throws InterruptedException {
         Admission admission = Admission.STREAM;
-        boolean full = isFull() || !waiting.isEmpty();
+        boolean full = isFull() || !(waiting.isEmpty() || mayOvertake(draft));
         boolean local = full && rules.overlaps(draft.topic);
         if (local && canSkipStream(draft)) {
             admission = Admission.LOCAL;
         } else if (!(local && takeExtra(draft))) {
-            if (full && !awaitRoom(timeoutNanos, () -> local && canSkipStream(draft))) {
+            if (full && !awaitRoom(timeoutNanos, () -> mayOvertake(draft) || (local && canSkipStream(draft)))) {
                 return Admission.TIMEOUT;
             }
             admission = local && canSkipStream(draft) ? Admission.LOCAL : admission;
@@ -150,7 +150,18 @@ final class PublishQueue {
 
     @GuardedBy("this")
     private boolean isFull() {
-        return bytes - restatedBytes + heldBytes >= MAX_BYTES; // pages must not keep the publishers out
+        return level() >= MAX_BYTES;
+    }
+
+    /** Returns the size of the applications' messages. Pages do not count, or they could keep the publishers out. */
+    @GuardedBy("this")
+    private int level() {
+        return bytes - restatedBytes + heldBytes;
+    }
+
+    /** Strict turns would cost a switch of threads for each message. Half of the queue is left for the first in line. */
+    private synchronized boolean mayOvertake(Draft draft) {
+        return level() < MAX_BYTES / 2 && draft.payload.size() <= CHUNK_BYTES;
     }
 
     private synchronized boolean canSkipStream(Draft draft) {
@@ -290,8 +301,11 @@ final class PublishQueue {
             }
             return true;
         } finally {
+            boolean first = self.equals(waiting.peek());
             waiting.remove(self);
-            notifyAll();
+            if (first && !isFull()) {
+                notifyAll();
+            }
             counters.publishWaitNanos.add(clock.steadyNanos() - began);
         }
     }
