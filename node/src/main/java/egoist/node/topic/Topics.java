@@ -67,7 +67,8 @@ public interface Topics {
      * MessageSettings#storeAge} and {@link MessageSettings#storeBytes}. Blocks like {@link #publish(String, byte[])}, but
      * not for the disk: messages that are under way together share one sync.
      *
-     * @param key identifies the message among those of its topic, so that a repeated attempt publishes nothing; or null
+     * @param key identifies the message among those of its topic, so that a repeated attempt publishes nothing. One with another
+     *     payload fails. Null for none.
      * @return completes when the message is on this node's disk. If it fails with an {@link java.io.IOException}, nobody
      *     gets the message. Dependent actions run on the node's threads and must not block.
      * @throws IllegalArgumentException also if the store is off

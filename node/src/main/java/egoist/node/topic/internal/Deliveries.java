@@ -164,7 +164,9 @@ final class Deliveries {
             if (rules().all().isEmpty()) {
                 recovery.beginWanting();
             }
+            RuleIndex before = rules();
             intake.follow(next);
+            warnOfUncovered(before);
             if (rules().all().isEmpty()) { // nothing will keep the positions up to date
                 sources.clear();
                 positions.clear(surroundings.self());
@@ -172,6 +174,17 @@ final class Deliveries {
             positions.want(Interest.of(next.sources().keySet()));
             recovery.recoverOwn();
         });
+    }
+
+    /** A session outlasts its rule, and would otherwise lose messages unnoticed. The first rules may follow a restart. */
+    private void warnOfUncovered(RuleIndex before) {
+        List<String> names = subscriptions.get(() -> sessions.reportUncovered(
+                filter -> (before.equals(RuleIndex.NONE) || before.overlaps(filter)) && !rules().overlaps(filter)));
+        if (!names.isEmpty()) {
+            String text = "'topics' no longer covers a filter of " + names.size() + " stored sessions, such as "
+                    + names.get(0) + "; they get a gap in place of those messages";
+            calls.add(unused -> surroundings.warn("session", text));
+        }
     }
 
     /**

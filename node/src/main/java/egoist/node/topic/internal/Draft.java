@@ -1,5 +1,6 @@
 package egoist.node.topic.internal;
 
+import java.io.IOException;
 import com.google.protobuf.ByteString;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.Topics;
@@ -28,6 +29,13 @@ public final class Draft {
 
     private ByteString attributes = ByteString.EMPTY;
     private Mark mark = Body.NO_MARK;
+
+    /** The failure of a message whose key an earlier message with another payload has. */
+    public static final class KeyInUse extends IOException {
+        KeyInUse() {
+            super("an earlier message on this topic had the same key, but another payload; use a new key for each input");
+        }
+    }
 
     public Draft(String topic, ByteString payload) {
         this.topic = topic;

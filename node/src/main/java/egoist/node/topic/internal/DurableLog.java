@@ -35,6 +35,7 @@ final class DurableLog {
     private long firstOfRun;
     private long tail;
     private long bytes;
+ private boolean filled;
 
     /** The messages to discard before the rows of old ones are counted again. */
     private long untilForgetting;
@@ -82,14 +83,28 @@ final class DurableLog {
         return logged;
     }
 
+    /** Returns whether the log has another payload for an attempt. It cannot tell once it has discarded that. */
+    boolean contradicts(Database database, Body.Entry entry, String attempt) throws SQLException, IOException {
+        return database.list(
+                        "SELECT item FROM log JOIN content USING (sequence) WHERE attempt = ? AND topic = ?",
+                        row -> Item.parseFrom(row.getBytes(1)).getPayload().equals(entry.payload()),
+                        attempt,
+                        entry.topic())
+                .contains(false);
+    }
+
     /** Returns the last sequence at the latest use, or 0. */
     long tail() {
         return tail;
     }
 
-    /** Discards the messages beyond the bounds. */
-    void trim(Database database) throws SQLException {
+    /** Discards the messages beyond the bounds. Returns true the first time that it is the size which ends one. */
+    boolean trim(Database database) throws SQLException {
         long kept = firstKept(database);
+        boolean fills = !filled && bytes > bounds.storeBytes() && database.number(
+                "SELECT " + TIME + " FROM log WHERE sequence < ?2 ORDER BY sequence DESC LIMIT 1", Long.MIN_VALUE, firstOfRun, kept)
+                >= clock.steadyMillis() - bounds.storeAge().toMillis();
+        filled |= fills;
         untilForgetting -= database.update("DELETE FROM content WHERE sequence < ?", kept);
         if (untilForgetting < 0) {
             long remembered = Math.max(1, bounds.storeBytes() / BYTES_PER_DISCARDED);
@@ -98,6 +113,7 @@ final class DurableLog {
                     DELETE FROM log WHERE sequence <
                       (SELECT sequence FROM log WHERE sequence < ? ORDER BY sequence DESC LIMIT 1 OFFSET ?)""", kept, remembered);
         }
+        return fills;
     }
 
     /** Returns the sequence from which messages are within the bounds. An idle node does not delete the others. */

@@ -180,10 +180,16 @@ final class Publishing {
             if (logged != null && logged.isRetained()) {
                 writeRetained(database, new OwnTopics.Change(logged, false));
             }
+            if (logged == null && one.draft.attempt != null && log.contradicts(database, one.entry, one.draft.attempt)) {
+                one.failure = new Draft.KeyInUse();
+            }
             one.draft.alongside.run(database);
             one.ready = logged;
         }
-        log.trim(database);
+        if (log.trim(database)) {
+            surroundings.warn("store-size", "durable messages fill messages.store-size, so the oldest are discarded early;"
+                    + " a member that has missed them gets a gap");
+        }
     }
 
     private void written(List<Held> group, @Nullable IOException failure) {
@@ -192,7 +198,7 @@ final class Publishing {
         synchronized (queue) {
             for (Held one : group) {
                 one.waits = false;
-                one.failure = failure;
+                one.failure = failure != null ? failure : one.failure;
             }
             while (!held.isEmpty() && !held.element().waits) {
                 Held one = held.remove();

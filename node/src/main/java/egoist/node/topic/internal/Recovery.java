@@ -156,8 +156,14 @@ final class Recovery {
         List<Delivery> earlier = new ArrayList<>();
         List<Delivery> current = new ArrayList<>();
         boolean followed = positions.hasFollowed(source.origin.member());
+        // What precedes a will that subscribers already have would make a dead client look alive, and repeat the will.
+        Map<String, Long> outdated = new HashMap<>();
+        page.getItemsList().stream()
+                .filter(item -> item.getMark().getWill() != 0 && intake.store.anticipates(item.getTopic(), item.getMark()))
+                .forEach(will -> outdated.put(will.getTopic(), will.getMark().getSequence()));
         for (Item item : page.getItemsList()) {
-            if (item.getMark().getSequence() > position && isValid(item)) {
+            long sequence = item.getMark().getSequence();
+            if (sequence > position && isValid(item)) {
                 Body.Entry entry =
                         Items.entry(item).with(Items.checked(item.getMark())).shifted(sentMillis - page.getNowMillis());
                 Origin origin = new Origin(
@@ -165,7 +171,12 @@ final class Recovery {
                 boolean early = !followed && current.isEmpty() && sentMillis - item.getAgeMillis() < wantedMillis;
                 Delivery message = Delivery.ofMessage(
                         origin, entry, sessions.clock.toNanos(entry.mark().getMillis()));
-                intake.published(source, message, true, early ? earlier : current);
+                List<Delivery> items = early ? earlier : current;
+                if (entry.isRetained() && sequence < outdated.getOrDefault(item.getTopic(), 0L)) {
+                    items.add(Delivery.ofGap(origin, item.getTopic(), 1, TopicGap.Reason.LOST));
+                } else {
+                    intake.published(source, message, true, items);
+                }
             }
         }
         Map<String, Delivery> values = new LinkedHashMap<>();

@@ -1,5 +1,6 @@
 package egoist.node.topic.internal;
 
+import egoist.node.topic.internal.DurableWire.Mark;
 import egoist.node.identity.GlobalId;
 import egoist.node.internal.Filters;
 import egoist.node.topic.TopicGap;
@@ -126,9 +127,7 @@ final class RetainedStore {
         Body.Entry known = old.message.entry;
         boolean sameSource = old.message.source().equals(message.source());
         if (sameSource && known.mark().getPresumed()) {
-            boolean sameWill = known.mark().getWill() == entry.mark().getWill()
-                    && known.mark().getWillSince() == entry.mark().getWillSince();
-            return sameWill && old.withdrawn < 0 ? ANTICIPATED : CORRECTION;
+            return anticipates(known.mark(), entry.mark()) && old.withdrawn < 0 ? ANTICIPATED : CORRECTION;
         } else if (!sameSource) {
             return old.withdrawn >= 0 || replaces(message, known.stamp(), old.message.source()) ? CORRECTION : OUTDATED;
         } else if (isSame(old, entry)) {
@@ -150,6 +149,16 @@ final class RetainedStore {
                 && (old.isTombstone()
                         || known.mark().hasLifetimeMillis()
                         || known.payload().equals(entry.payload()));
+    }
+
+    /** Returns whether a topic's value is a will that this node has delivered for its source. */
+    boolean anticipates(String topic, Mark will) {
+        Value value = values.get(topic);
+        return value != null && value.withdrawn < 0 && anticipates(value.message.entry.mark(), will);
+    }
+
+    private static boolean anticipates(Mark known, Mark will) {
+        return known.getPresumed() && known.getWill() == will.getWill() && known.getWillSince() == will.getWillSince();
     }
 
     /** Returns whether a message is the current one of its topic. */

@@ -21,6 +21,8 @@ final class Store {
     /** Bounds the memory while the disk fails. */
     private static final int MAX_REPEATED = 100_000;
 
+    private static final String DAMAGED = "the file is damaged; stop the node and move " + Database.NAME + "* away";
+
     private final Path directory;
     private final boolean enabled;
     private final Host host;
@@ -100,7 +102,8 @@ final class Store {
             }
             IOException failure = attempt(reading);
             if (failure != null && size() > 0) {
-                unreadable = new IOException(failure.getMessage() + "; restart the node when that is repaired");
+                String text = String.valueOf(failure.getMessage());
+                unreadable = new IOException(text.endsWith(DAMAGED) ? text : text + "; restart the node when that is repaired");
                 host.problem(String.valueOf(unreadable.getMessage()));
             }
             return failure == null;
@@ -199,6 +202,9 @@ final class Store {
             for (Write write : group) {
                 write.work.run(open);
             }
+            if (!Files.exists(directory.resolve(Database.NAME)) || !Files.exists(directory.resolve(Database.NAME + "-wal"))) {
+                throw new IOException("its files were deleted while the node was running; restart the node");
+            }
             host.beforeCommit();
             open.update("COMMIT");
         });
@@ -246,7 +252,7 @@ final class Store {
                 case SQLITE_BUSY -> "another program has locked it";
                 case SQLITE_IOERR -> "the disk fails, or is full or read-only";
                 case SQLITE_CORRUPT, SQLITE_NOTADB ->
-                    "the file is damaged; stop the node and move " + Database.NAME + "* away";
+                    DAMAGED;
                 default -> String.valueOf(sql.getMessage());
             };
         }

@@ -56,7 +56,11 @@ public final class StoredSession {
         reader.addAll(filters, catchUp);
     }
 
-    SavedSession saved() {
+    void append(Delivery item) {
+ reader.append(item);
+}
+
+ SavedSession saved() {
         return subscriptions.get(() -> saved);
     }
 

@@ -1,5 +1,6 @@
 package egoist.node.topic.internal;
 
+import java.util.function.Predicate;
 import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
 import egoist.node.internal.LaterMessageSettings;
@@ -91,6 +92,19 @@ final class StoredSessions {
                 .toList();
         incomplete.forEach(session -> session.queue.offer(unknownGap()));
         return incomplete;
+    }
+
+    /** Queues a gap for each filter that loses its rule, and returns the names of their sessions. */
+    List<String> reportUncovered(Predicate<String> loses) {
+        List<String> names = new ArrayList<>();
+        sessions.forEach((name, session) -> {
+            List<String> filters = session.feed().filters().stream().filter(loses).toList();
+            filters.forEach(filter -> session.append(Delivery.ofGap(self, filter, TopicGap.UNKNOWN, TopicGap.Reason.LOST)));
+            if (!filters.isEmpty()) {
+                names.add(name);
+            }
+        });
+        return names;
     }
 
     Delivery unknownGap() {

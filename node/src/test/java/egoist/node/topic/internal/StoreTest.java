@@ -1,5 +1,6 @@
 package egoist.node.topic.internal;
 
+import egoist.node.stream.rule.TopicRules;
 import static egoist.node.topic.internal.Fleet.draft;
 import static egoist.node.topic.internal.Machine.read;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -209,6 +210,16 @@ class StoreTest {
     }
 
     @Test
+    void aDeletedFileAcknowledgesNothing() throws IOException {
+        sensor.publish(durable("a", "1"));
+        fleet.run(1);
+        Files.delete(file(sensor));
+        CompletableFuture<Void> refused = sensor.publish(durable("a", "2"));
+        fleet.run(1);
+        assertTrue(refused.isCompletedExceptionally() && sensor.problem.contains("deleted"), sensor.problem);
+    }
+
+    @Test
     void aDamagedFileIsLeftAloneAndMembersKeepItsRetainedMessages() throws IOException {
         sensor.publish(durable("a", "1").retained(true));
         fleet.run(2);
@@ -296,6 +307,41 @@ class StoreTest {
     }
 
     @Test
+    void aMessageFromBeforeTheCrashDoesNotRepeatTheWill() {
+        Feed feed = hub.subscribe("#");
+        sensor.state.wills.register("plug", durable("plug", "offline").retained(true), Duration.ZERO);
+        fleet.run(3);
+        sensor.publish(durable("plug", "online").retained(true));
+        sensor.runStore();
+        sensor.crash();
+        fleet.run(10);
+        sensor.start();
+        fleet.run(20);
+        assertEquals("plug=offline, plug LOST 1", read(feed));
+    }
+
+    @Test
+    void aSessionWhoseRuleIsWithdrawnGetsAGap() {
+        StoredSession session = hub.state.deliveries.session("s");
+        session.feed().add("plant/#", CatchUp.NONE);
+        hub.state.deliveries.follow(TopicRules.parse("plnat/# from all"));
+        sensor.publish(durable("plant/a", "1"));
+        fleet.run(2);
+        assertEquals("plant/# LOST -1", drain(session));
+    }
+
+    @Test
+    void aKeyIsRefusedForAnotherPayload() {
+        Feed feed = hub.subscribe("#");
+        sensor.publish(durable("a", "1").attempt("key"));
+        CompletableFuture<Void> other = sensor.publish(durable("a", "2").attempt("key"));
+        CompletableFuture<Void> same = sensor.publish(durable("a", "1").attempt("key"));
+        fleet.run(2);
+        assertTrue(other.isCompletedExceptionally() && !same.isCompletedExceptionally());
+        assertEquals("a=1", read(feed));
+    }
+
+    @Test
     void aWillOutlastsAPowerCutOfAllMachines() {
         connect(sensor);
         fleet.run(3);
@@ -373,7 +419,7 @@ class StoreTest {
         assertEquals(Map.of("note", ByteString.copyFromUtf8("kept")), session.notes());
         assertEquals("own=1, plug=online, own-will=gone", drain(session));
         assertEquals("own=1*, plug=online*", read(hub.subscribe("#")));
-        assertFalse(hub.publish(durable("own", "again").attempt("key")).isCompletedExceptionally());
+        hub.publish(durable("own", "1").attempt("key"));
         sensor.crash();
         fleet.run(40);
         assertEquals("plug=offline", drain(session));
