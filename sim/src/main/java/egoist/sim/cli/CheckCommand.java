@@ -57,6 +57,9 @@ final class CheckCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         PrintWriter out = spec.commandLine().getOut();
+        if (file.toString().matches("(?i).*\\.ya?ml")) {
+            throw new UserError("'check' tests a policy or a rule; to test a scenario, use 'egoist sim validate'");
+        }
         try {
             Program program = OwnPrograms.all().open(file, rule ? ForwardingRule.class : WiringPolicy.class);
             out.println(file.getFileName() + ": " + program.entry().description());

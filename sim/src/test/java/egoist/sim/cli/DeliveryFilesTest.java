@@ -122,6 +122,7 @@ class DeliveryFilesTest {
                     messages: {repair: false, rate: 1, spacing: even, sources: 1, kbytes: 1500, uplink-mbps: 8, deliveries: true}
                     compare: {by: messages-p90-ms}
                     """).toString();
+        assertTrue(Run.egoist("check", file).expect(2).err().contains("egoist sim validate"));
         String[] command = {"run", file, "--out", folder.resolve("pair").toString(), "-q"};
         String said = Run.egoist(command).expect(0).out().replaceAll("\\s+", " ");
         assertTrue(said.contains("it is asked for 150 % of its rate"), said);

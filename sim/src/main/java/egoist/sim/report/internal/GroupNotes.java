@@ -31,7 +31,7 @@ public final class GroupNotes {
                 .flatMap(scenario -> scenario.messages().published().keySet().stream())
                 .limit(1)
                 .filter(name -> !name.isEmpty())
-                .map(name -> "the table of groups has the times of the class " + name
+                .map(name -> "the table of groups (--details) has the times of the class " + name
                         + "; measures.csv has those of every class, at group-NAME");
     }
 
