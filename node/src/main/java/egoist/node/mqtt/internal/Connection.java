@@ -41,7 +41,7 @@ final class Connection implements Sessions.Owner {
     private volatile long fatalSilenceNanos;
     private boolean explains = true;
 
-    /** When the connection began to end, and why, unless the client ended it. */
+    /** When the connection began to end, and why, unless the client ended it or the cause is logged already. */
     private record Ending(long nanos, @Nullable Rejection cause) {}
 
     Connection(Socket accepted, ServerContext context, Sessions sessions) throws IOException {
@@ -175,10 +175,10 @@ final class Connection implements Sessions.Owner {
         } else if (silent > maxSilenceNanos || (socket.isInsidePacket() && silent > PACKET_SILENCE_NANOS)) {
             fatalSilenceNanos = silent;
             end(new Rejection(Reason.SILENT, "sent nothing for " + TimeUnit.NANOSECONDS.toSeconds(silent) + " s"));
+        } else if (sender.hasFailedAnswer() && context.topics.stores()) {
+            end(null); // the store's failure has been logged
         } else if (sender.hasFailedAnswer()) {
-            end(new Rejection(
-                    Reason.UNCONFIRMED,
-                    "a message was not stored, or no partner has confirmed it; reconnect and send it again"));
+            end(new Rejection(Reason.UNCONFIRMED, "no partner has confirmed a message; reconnect and send it again"));
         } else if (socket.input.blocksOthers() || socket.output.blocksOthers()) {
             end(new Rejection(Reason.SILENT, "stalled in a large packet while other clients needed its memory"));
             socket.close();
