@@ -1,33 +1,34 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: budget
 description: >
-  How much control traffic do short paths cost among 2,000 peers that join and leave, if each peer knows only 30 others? Bounded
+  How much control traffic do short paths cost among 1,000 peers that join and leave, if each peer knows only 30 others? Bounded
   best response runs with several budgets, and each rival with and without its limit of 14 links.
-compare: {by: path-cost, against: scramble limited}
+compare: {by: path-cost, against: scramble-limited}
 mode: protocol
 protocol: {view: partial}
-peers: 2000
+peers: 1000
 k: 8
 metric: delay
+# A number in a label is the budget.
 policies:
-  - {policy: bounded-best-response, budget-kbps: 1, as: bounded with budget 1}
-  - {policy: bounded-best-response, budget-kbps: 1.2, as: bounded with budget 1.2}
-  - {policy: bounded-best-response, budget-kbps: 2, as: bounded with budget 2}
-  - {policy: bounded-best-response, budget-kbps: 3.5, as: bounded with budget 3.5}
-  - {policy: bounded-best-response, as: bounded without budget}
+  - {policy: bounded-best-response, budget-kbps: 1, as: bounded-1}
+  - {policy: bounded-best-response, budget-kbps: 1.2, as: bounded-1.2}
+  - {policy: bounded-best-response, budget-kbps: 2, as: bounded-2}
+  - {policy: bounded-best-response, budget-kbps: 3.5, as: bounded-3.5}
+  - bounded-best-response
   - scramble
-  - {policy: scramble, in-links: 2.5, as: scramble limited}
-  - {policy: scramble, in-links: 2.5, budget-kbps: 1, as: scramble limited with budget 1}
+  - {policy: scramble, in-links: 2.5, as: scramble-limited}
+  - {policy: scramble, in-links: 2.5, budget-kbps: 1, as: scramble-limited-1}
   - close-random
-  - {policy: close-random, in-links: 2.5, as: close-random limited}
+  - {policy: close-random, in-links: 2.5, as: close-random-limited}
   - x-bot
-  - {policy: x-bot, in-links: 2.5, as: x-bot limited}
+  - {policy: x-bot, in-links: 2.5, as: x-bot-limited}
   - cardano
-  - {policy: cardano, in-links: 2.5, as: cardano limited}
+  - {policy: cardano, in-links: 2.5, as: cardano-limited}
   - gossipsub
-  - {policy: gossipsub, in-links: 2.5, as: gossipsub limited}
+  - {policy: gossipsub, in-links: 2.5, as: gossipsub-limited}
   - perigee-subset
-  - {policy: perigee-subset, in-links: 2.5, as: perigee-subset limited}
+  - {policy: perigee-subset, in-links: 2.5, as: perigee-subset-limited}
 penalty: 1000
 seeds: 1
 seed: 1
