@@ -212,9 +212,12 @@ public final class Experiment implements CellRun {
         return grid.scenario(cell).groups().isEmpty() ? Membership.NONE : worlds.of(cell).groups;
     }
 
-    /** Returns notes on the final links of a cell that is running. */
+    /** Returns notes on the final links and the traffic of a cell that is running. */
     public List<String> notes(Replication run) {
-        return ExceededLimits.notes(grid.scenario(run.cell()), groups(run.cell()), run);
+        Scenario scenario = grid.scenario(run.cell());
+        List<String> notes = new ArrayList<>(ExceededLimits.notes(scenario, groups(run.cell()), run));
+        ExceededBudget.note(scenario, run).ifPresent(notes::add);
+        return notes;
     }
 
     private @Nullable Replication play(Scenario scenario, Cell cell, CellPublishing messages, BooleanSupplier stopped) {

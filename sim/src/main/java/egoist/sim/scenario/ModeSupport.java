@@ -227,7 +227,7 @@ final class ModeSupport {
                 .within(budget)
                 .refused("its shuffles and keep-alives alone would exceed 'budget-kbps'", PARTIAL)
                 .advice("raise 'budget-kbps', or lengthen 'protocol.shuffle' or 'protocol.keep-alive'; by default, they"
-                        + " take 0.46 kbit/s plus 0.026 for each of the k links, and 'speed-up' multiplies that")
+                        + " take 0.46 kbit/s plus 0.027 for each of the k links, and 'speed-up' multiplies that")
                 .code(ConfigCodes.NOT_TOGETHER);
     }
 

@@ -93,6 +93,16 @@ class PartialViewsRunTest {
     }
 
     @Test
+    void aNoteNamesOnlyTheBudgetThatChurnExceeds() throws IOException {
+        String tight = "{policy: bounded-best-response, budget-kbps: 0.6, as: tight}";
+        String ample = "{policy: bounded-best-response, budget-kbps: 20, as: ample}";
+        Run run = command("run", "policies=[" + tight + ", " + ample + "]", "churn={model: exponential, session: 3m}")
+                .expect(ExitCodes.OK);
+        String said = run.out() + run.err();
+        assertTrue(said.contains("tight sent over") && !said.contains("ample sent over"), said);
+    }
+
+    @Test
     void aMillionPeersHaveAnEstimateThatIsNearlyLinear() throws IOException {
         String estimate = command("run --dry-run", "peers=1000000").out();
         long mebibytes = Long.parseLong(estimate.replaceFirst("(?s).*memory +about (\\d+) MiB.*", "$1"));

@@ -24,7 +24,7 @@ class HealingTest {
             "x-bot",
             "k-closest",
             PartialWorld.LOWEST_BUDGET,
-            "close-random 0.56");
+            "close-random 0.57");
 
     static IntStream seeds() {
         return IntStream.range(0, Integer.getInteger("egoist.healing.seeds", Effort.cases(10, 500)));

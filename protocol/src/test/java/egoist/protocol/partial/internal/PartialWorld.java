@@ -38,7 +38,7 @@ import org.jgrapht.graph.SimpleDirectedWeightedGraph;
 final class PartialWorld {
     static final long SECOND = 1_000_000;
     /** Bounded best response with the lowest budget that a scenario may set at k = 4, which leaves nothing for searches. */
-    static final String LOWEST_BUDGET = "bounded-best-response 0.56";
+    static final String LOWEST_BUDGET = "bounded-best-response 0.57";
 
     private record Event(long micros, long order, Runnable action) implements Comparable<Event> {
         @Override

@@ -1,0 +1,29 @@
+package egoist.sim.experiment;
+
+import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.Budgeted;
+import egoist.sim.result.ResultColumn;
+import egoist.sim.scenario.Scenario;
+import java.util.Optional;
+
+/** Tells the user when peers have sent more control traffic than their budget. */
+final class ExceededBudget {
+    /** Peers may spend in the measured time what they saved before it, so a small excess means nothing. */
+    private static final double TOLERANCE = 1.05;
+
+    private ExceededBudget() {}
+
+    /** Returns the note for a run. Traffic is not counted by group, so a run with several policies has none. */
+    static Optional<String> note(Scenario scenario, Replication run) {
+        Scenario.Chosen<WiringPolicy> policy =
+                scenario.policies().get(run.cell().policy());
+        double budget = Budgeted.kbpsOf(policy.made());
+        boolean shared = scenario.groups().all().stream().allMatch(group -> group.policy() == null);
+        if (budget == 0 || !shared || run.figures().getOrDefault(ResultColumn.BITS, 0.0) <= TOLERANCE * 1e3 * budget) {
+            return Optional.empty();
+        }
+        return Optional.of(policy.label() + " sent over 5 % more than 'budget-kbps: " + budget
+                + "', because newcomers and peers that lose a link do not wait for credit; "
+                + "control_bits_per_s in runs.csv has the traffic");
+    }
+}
