@@ -80,6 +80,16 @@ def eclipse(graph: Any, attackers: set[int], opened: Any) -> Rows:
     yield "cut-off-without-group", "", 1 - fmean(len(nx.descendants(rest, peer)) for peer in honest) / (len(honest) - 1)
 
 
+def missed(graph: Any, attackers: set[int]) -> Rows:
+    peers = set(graph)
+    lost = {peer: peers - nx.descendants(graph, peer) - {peer} for peer in peers}
+    for name, group in (("group-attackers", peers & attackers), ("group-others", peers - attackers)):
+        into = sum(len(lost[peer] & group) for peer in peers)
+        yield "propagation-missed-share", name, fmean(len(lost[peer]) for peer in group) / len(peers)
+        yield "reception-missed-share", name, into / len(group) / len(peers)
+        yield "unreachable-to-share", name, into / len(group) / (len(peers) - 1)
+
+
 def main() -> None:
     for line in Path(sys.argv[1]).read_text(encoding="utf-8").splitlines():
         file, present, group, factor, chosen, *orders = line.split("\t")
@@ -95,7 +105,7 @@ def main() -> None:
         ends = numbers(chosen)
         opened = nx.create_empty_copy(graph)
         opened.add_edges_from(link for link in zip(ends[::2], ends[1::2], strict=True) if graph.has_edge(*link))
-        for rows in (structure(graph, peers, [numbers(order) for order in orders]), eclipse(graph, attackers, opened)):
+        for rows in (structure(graph, peers, [numbers(order) for order in orders]), eclipse(graph, attackers, opened), missed(graph, attackers)):
             for name, at, value in rows:
                 print(file, name, at, float(value), sep="\t")
 

@@ -127,7 +127,7 @@ class NetworkXTest {
                 assertEquals(expected, value, sampled ? 0.002 : 1e-6, key);
             }
         });
-        assertEquals(21, measures.size(), measures.toString());
+        assertEquals(24, measures.size(), measures.toString());
         assertTrue(ours.entrySet().stream()
                 .anyMatch(each -> each.getKey().endsWith("\teclipsed\t") && each.getValue() > 0));
     }
