@@ -158,7 +158,10 @@ public final class LocalAuthority {
         if (trusted.stream().noneMatch(one -> isSignedBy(own, one))) {
             // The operator may prepare the certificates of a successor before any node trusts it.
             boolean successor = !directory.endsWith("ca")
-                    && trusted.stream().noneMatch(one -> one.getNotBefore().after(own.getNotBefore()));
+                    && trusted.stream()
+                            .noneMatch(one -> one.getNotBefore()
+                                    .toInstant()
+                                    .isAfter(own.getNotBefore().toInstant()));
             if (!successor) {
                 throw untrusted(directory, trustStore);
             }
