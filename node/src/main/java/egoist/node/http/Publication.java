@@ -57,7 +57,9 @@ final class Publication {
             }
         } catch (ExecutionException e) {
             String later = storing.isEmpty() ? "" : "; some of the later lines may have been published";
-            fail(e.getCause() instanceof Draft.KeyInUse ? 409 : 507, String.valueOf(e.getCause() == null ? e : e.getCause().getMessage()) + later);
+            fail(
+                    e.getCause() instanceof Draft.KeyInUse ? 409 : 507,
+                    String.valueOf(e.getCause() == null ? e : e.getCause().getMessage()) + later);
             storing.clear();
         }
     }

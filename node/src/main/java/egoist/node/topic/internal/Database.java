@@ -1,6 +1,5 @@
 package egoist.node.topic.internal;
 
-import org.sqlite.SQLiteConnection;
 import egoist.node.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteConnection;
 
 /**
  * The SQLite file {@code messages.db}, with its schema. The blobs are messages of {@code durable.proto}. Not thread-safe.

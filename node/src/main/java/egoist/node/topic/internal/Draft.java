@@ -1,10 +1,10 @@
 package egoist.node.topic.internal;
 
-import java.io.IOException;
 import com.google.protobuf.ByteString;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.Topics;
 import egoist.node.topic.internal.DurableWire.Mark;
+import java.io.IOException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +33,8 @@ public final class Draft {
     /** The failure of a message whose key an earlier message with another payload has. */
     public static final class KeyInUse extends IOException {
         KeyInUse() {
-            super("an earlier message on this topic had the same key, but another payload; use a new key for each input");
+            super(
+                    "an earlier message on this topic had the same key, but another payload; use a new key for each input");
         }
     }
 

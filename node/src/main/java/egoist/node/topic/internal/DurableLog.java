@@ -35,7 +35,7 @@ final class DurableLog {
     private long firstOfRun;
     private long tail;
     private long bytes;
- private boolean filled;
+    private boolean filled;
 
     /** The messages to discard before the rows of old ones are counted again. */
     private long untilForgetting;
@@ -101,9 +101,14 @@ final class DurableLog {
     /** Discards the messages beyond the bounds. Returns true the first time that it is the size which ends one. */
     boolean trim(Database database) throws SQLException {
         long kept = firstKept(database);
-        boolean fills = !filled && bytes > bounds.storeBytes() && database.number(
-                "SELECT " + TIME + " FROM log WHERE sequence < ?2 ORDER BY sequence DESC LIMIT 1", Long.MIN_VALUE, firstOfRun, kept)
-                >= clock.steadyMillis() - bounds.storeAge().toMillis();
+        boolean fills = !filled
+                && bytes > bounds.storeBytes()
+                && database.number(
+                                "SELECT " + TIME + " FROM log WHERE sequence < ?2 ORDER BY sequence DESC LIMIT 1",
+                                Long.MIN_VALUE,
+                                firstOfRun,
+                                kept)
+                        >= clock.steadyMillis() - bounds.storeAge().toMillis();
         filled |= fills;
         untilForgetting -= database.update("DELETE FROM content WHERE sequence < ?", kept);
         if (untilForgetting < 0) {

@@ -180,15 +180,19 @@ final class Publishing {
             if (logged != null && logged.isRetained()) {
                 writeRetained(database, new OwnTopics.Change(logged, false));
             }
-            if (logged == null && one.draft.attempt != null && log.contradicts(database, one.entry, one.draft.attempt)) {
+            if (logged == null
+                    && one.draft.attempt != null
+                    && log.contradicts(database, one.entry, one.draft.attempt)) {
                 one.failure = new Draft.KeyInUse();
             }
             one.draft.alongside.run(database);
             one.ready = logged;
         }
         if (log.trim(database)) {
-            surroundings.warn("store-size", "durable messages fill messages.store-size, so the oldest are discarded early;"
-                    + " a member that has missed them gets a gap");
+            surroundings.warn(
+                    "store-size",
+                    "durable messages fill messages.store-size, so the oldest are discarded early;"
+                            + " a member that has missed them gets a gap");
         }
     }
 

@@ -159,7 +159,8 @@ final class Recovery {
         // What precedes a will that subscribers already have would make a dead client look alive, and repeat the will.
         Map<String, Long> outdated = new HashMap<>();
         page.getItemsList().stream()
-                .filter(item -> item.getMark().getWill() != 0 && intake.store.anticipates(item.getTopic(), item.getMark()))
+                .filter(item ->
+                        item.getMark().getWill() != 0 && intake.store.anticipates(item.getTopic(), item.getMark()))
                 .forEach(will -> outdated.put(will.getTopic(), will.getMark().getSequence()));
         for (Item item : page.getItemsList()) {
             long sequence = item.getMark().getSequence();

@@ -1,9 +1,9 @@
 package egoist.node.topic.internal;
 
-import egoist.node.topic.internal.DurableWire.Mark;
 import egoist.node.identity.GlobalId;
 import egoist.node.internal.Filters;
 import egoist.node.topic.TopicGap;
+import egoist.node.topic.internal.DurableWire.Mark;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -103,7 +103,8 @@ final class Store {
             IOException failure = attempt(reading);
             if (failure != null && size() > 0) {
                 String text = String.valueOf(failure.getMessage());
-                unreadable = new IOException(text.endsWith(DAMAGED) ? text : text + "; restart the node when that is repaired");
+                unreadable = new IOException(
+                        text.endsWith(DAMAGED) ? text : text + "; restart the node when that is repaired");
                 host.problem(String.valueOf(unreadable.getMessage()));
             }
             return failure == null;
@@ -202,7 +203,8 @@ final class Store {
             for (Write write : group) {
                 write.work.run(open);
             }
-            if (!Files.exists(directory.resolve(Database.NAME)) || !Files.exists(directory.resolve(Database.NAME + "-wal"))) {
+            if (!Files.exists(directory.resolve(Database.NAME))
+                    || !Files.exists(directory.resolve(Database.NAME + "-wal"))) {
                 throw new IOException("its files were deleted while the node was running; restart the node");
             }
             host.beforeCommit();
@@ -251,8 +253,7 @@ final class Store {
                 case SQLITE_READONLY, SQLITE_CANTOPEN, SQLITE_PERM -> "it cannot be opened for writing";
                 case SQLITE_BUSY -> "another program has locked it";
                 case SQLITE_IOERR -> "the disk fails, or is full or read-only";
-                case SQLITE_CORRUPT, SQLITE_NOTADB ->
-                    DAMAGED;
+                case SQLITE_CORRUPT, SQLITE_NOTADB -> DAMAGED;
                 default -> String.valueOf(sql.getMessage());
             };
         }

@@ -57,10 +57,10 @@ public final class StoredSession {
     }
 
     void append(Delivery item) {
- reader.append(item);
-}
+        reader.append(item);
+    }
 
- SavedSession saved() {
+    SavedSession saved() {
         return subscriptions.get(() -> saved);
     }
 

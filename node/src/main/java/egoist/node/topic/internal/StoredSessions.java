@@ -1,6 +1,5 @@
 package egoist.node.topic.internal;
 
-import java.util.function.Predicate;
 import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
 import egoist.node.internal.LaterMessageSettings;
@@ -15,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The persistent sessions of a node, and the bounds on their queues. Guarded by the lock of {@link Subscriptions}. */
@@ -98,8 +98,10 @@ final class StoredSessions {
     List<String> reportUncovered(Predicate<String> loses) {
         List<String> names = new ArrayList<>();
         sessions.forEach((name, session) -> {
-            List<String> filters = session.feed().filters().stream().filter(loses).toList();
-            filters.forEach(filter -> session.append(Delivery.ofGap(self, filter, TopicGap.UNKNOWN, TopicGap.Reason.LOST)));
+            List<String> filters =
+                    session.feed().filters().stream().filter(loses).toList();
+            filters.forEach(
+                    filter -> session.append(Delivery.ofGap(self, filter, TopicGap.UNKNOWN, TopicGap.Reason.LOST)));
             if (!filters.isEmpty()) {
                 names.add(name);
             }

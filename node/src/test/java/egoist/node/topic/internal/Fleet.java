@@ -81,7 +81,7 @@ final class Fleet implements AutoCloseable {
         }
 
         @CanIgnoreReturnValue
- CompletableFuture<Void> publish(Draft draft) {
+        CompletableFuture<Void> publish(Draft draft) {
             try {
                 return state.publishing.publish(draft, 0).stored();
             } catch (InterruptedException e) {
@@ -204,7 +204,7 @@ final class Fleet implements AutoCloseable {
             busy = false;
             for (Member node : running()) {
                 busy |= node.state.store.runPending();
- busy |= node.send();
+                busy |= node.send();
                 for (Member source : nodes) {
                     while (node.receive(source)) {
                         busy = true;

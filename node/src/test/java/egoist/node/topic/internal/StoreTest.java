@@ -1,6 +1,5 @@
 package egoist.node.topic.internal;
 
-import egoist.node.stream.rule.TopicRules;
 import static egoist.node.topic.internal.Fleet.draft;
 import static egoist.node.topic.internal.Machine.read;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -10,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.CatchUp;
 import egoist.node.topic.MessageSettings;
 import egoist.node.topic.Topics;
