@@ -15,6 +15,7 @@ import io.netty.handler.codec.mqtt.MqttProperties.IntegerProperty;
 import io.netty.handler.codec.mqtt.MqttSubscriptionOption.RetainedHandlingPolicy;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -110,7 +111,7 @@ final class Session {
         } catch (IllegalStateException e) {
             throw new Rejection(Reason.LIMIT, e.getMessage());
         }
-        if (!options.equals(filters.put(filter, options))) {
+        if (!Objects.equals(options, filters.put(filter, options))) {
             store.putFilter(filter, options);
         }
         if (catchUp && Filters.matches(filter, SystemTopics.CONNECTIVITY)) {

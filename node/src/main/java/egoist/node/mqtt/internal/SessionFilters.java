@@ -60,7 +60,8 @@ final class SessionFilters {
             FilterNote one = byFilter.get(filter);
             if (one == null || (own && one.getNoLocal())) {
                 continue;
-            } else if (one.getSubscriptionId() != 0) {
+            }
+            if (one.getSubscriptionId() != 0) {
                 copies.add(one);
             } else {
                 shared = shared == null ? one : merge(shared, one);
