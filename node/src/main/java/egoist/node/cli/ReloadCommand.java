@@ -1,6 +1,7 @@
 package egoist.node.cli;
 
 import egoist.cli.ExitCodes;
+import egoist.cli.UserError;
 import egoist.node.client.internal.ApiClient;
 import egoist.protocol.annotation.Internal;
 import java.io.IOException;
@@ -48,10 +49,17 @@ public final class ReloadCommand implements Callable<Integer> {
     private String logLevel;
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    public Integer call() {
         Optional<Long> process = logLevel.isEmpty() ? order.node().processWithoutApi() : Optional.empty();
         if (process.isPresent()) {
-            return signal(process.get());
+            try {
+                return signal(process.get());
+            } catch (IOException e) {
+                throw new UserError("cannot signal the node: " + e.getMessage(), e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return ExitCodes.INTERRUPTED;
+            }
         }
         String page = logLevel.isEmpty() ? "/v1/reload" : "/v1/loglevel?level=" + ApiClient.encoded(logLevel);
         JsonNode outcome = order.post(page);
