@@ -171,6 +171,11 @@ public final class MessageLinks {
         return node == null ? "" : node.name();
     }
 
+    /** States in this node's record that its current run retains messages. */
+    public void announceRetained() {
+        announceRetained(clock.startMicros());
+    }
+
     /** States in this node's record that its current run retains messages, or has a log or wills. */
     public void announceRetained(long run) {
         context.verifier().retainingRun(run);
