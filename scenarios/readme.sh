@@ -17,10 +17,10 @@ figure() {
   cp "$scratch/figures/$2.png" "scenarios/figures/$3.png"
 }
 
-[ $# -gt 0 ] || set -- README.md sim/docs/trace.md scenarios/docs/*.md
+[ $# -gt 0 ] || set -- README.md sim/docs/results.md scenarios/docs/*.md
 for page in "$@"; do
   case $page in
-    scenarios/docs/writing-scenarios.md) folder=. ;;
+    sim/docs/write-a-scenario.md) folder=. ;;
     scenarios/docs/*) folder=$(mktemp -d "$scratch/guide.XXXXXX") ;;
     *) folder=. ;;
   esac

@@ -14,7 +14,7 @@
  *
  * <p>Only the thread of {@link egoist.node.driver.PeerDriver} calls the peer; all other threads read immutable
  * snapshots. The peer identifies nodes by <em>local ids</em>, small integers with 0 for this node, while the wire
- * format and the API use <em>global ids</em> derived from public keys. {@code node/LIVE.md} has measurements of live
+ * format and the API use <em>global ids</em> derived from public keys. {@code benchmarks/docs/node-speed.md} has measurements of live
  * overlays.
  */
 @NullMarked

@@ -1,6 +1,6 @@
 /**
  * Carries the TCP connections of applications between members: from a port of this machine (the <em>entry</em>) to a service of
- * another member (the <em>exit</em>), directly or over one relay. {@code node/docs/streams-design.md} explains the design.
+ * another member (the <em>exit</em>), directly or over one relay. {@code node/docs/design/streams.md} explains the design.
  *
  * <p>The protocol is in {@link egoist.node.stream.internal} and does no I/O. This package connects it to sockets and threads:
  *

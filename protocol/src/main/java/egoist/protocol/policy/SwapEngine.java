@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The fast implementation of best response by single-swap local search. It returns the same wiring as
  * {@link PlainSwapSearch}, hundreds of times faster, without a matrix of path lengths.
- * {@code protocol/docs/swap-search.md} explains the algorithm and its bounds.
+ * {@code protocol/docs/design/swap-search.md} explains the algorithm and its bounds.
  *
  * <p>A decision has these steps:
  *

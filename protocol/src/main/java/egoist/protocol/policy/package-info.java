@@ -18,7 +18,7 @@
  *   <li>Restrictions and wrappers: {@code CandidateFilter}, {@code CountedHops}, {@code LimitedLinks},
  *       {@code LinkRules}, {@code TwoWayLinks}.
  *   <li>Target weights: {@code Preference}, {@code Preferences}, {@code ZipfPreference}, {@code TablePreference}.
- *   <li>The swap search, explained in {@code protocol/docs/swap-search.md}. {@code SwapSearch} is its interface, with
+ *   <li>The swap search, explained in {@code protocol/docs/design/swap-search.md}. {@code SwapSearch} is its interface, with
  *       {@code SearchRule} and {@code SwapOrder} as settings. {@code PlainSwapSearch} (with {@code LinkChoice}) is the
  *       reference, and {@code SwapEngine} the fast implementation. Its state is in {@code ResidualGraph},
  *       {@code LinkSlots}, {@code LinkLabels}, {@code TargetLengths} and {@code BestSwap}. It evaluates candidates

@@ -11,7 +11,7 @@ import egoist.protocol.overlay.Wiring;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
-/** Checks the numbers of the five-peer example in {@code protocol/docs/swap-search.md}. */
+/** Checks the numbers of the five-peer example in {@code protocol/docs/design/swap-search.md}. */
 class SwapSearchExampleTest {
     private final ResidualGraph graph = new ResidualGraph();
     private final LinkSlots links = new LinkSlots();

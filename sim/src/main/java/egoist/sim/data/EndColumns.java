@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The columns that name the sender and the receiver in a list of pairs. Settings take precedence, then headings, then the contents of the
- * columns. sim/docs/data-rules.md documents the rules.
+ * columns. sim/docs/reference/data-files.md documents the rules.
  *
  * @param from the columns that together name the sender, such as cloud and region
  * @param to the columns that together name the receiver

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the column or edge attribute that holds the measurement. Every format with named values uses these rules, which
- * sim/docs/data-rules.md documents:
+ * sim/docs/reference/data-files.md documents:
  *
  * <ol>
  *   <li>Counts, deviations, timestamps and the like are never chosen.

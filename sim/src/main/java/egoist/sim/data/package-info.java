@@ -1,5 +1,5 @@
 /**
- * Reads measured networks and other tables from the files that researchers have. sim/docs/data-formats.md documents
+ * Reads measured networks and other tables from the files that researchers have. sim/docs/measured-data.md documents
  * the formats and rules for users. Start at {@link egoist.sim.data.Forms#read}, which takes a
  * {@link egoist.sim.data.DataFile} and the settings ({@link egoist.sim.data.Wanted}) and returns
  * {@link egoist.sim.data.Measurements} with a summary ({@link egoist.sim.data.Understood}). In public names, "form"

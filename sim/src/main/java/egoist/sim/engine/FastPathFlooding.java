@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>A peer that might react to the announcement is <em>alerted</em> and receives it normally. See
- * {@code sim/docs/fast-path.md}.
+ * {@code sim/docs/design/fast-path.md}.
  */
 final class FastPathFlooding {
     private final boolean forwardsImmediately;

@@ -14,7 +14,7 @@
  *       {@code Flood} store them. Among peers with partial views, {@code DirectDelivery} replaces all but {@code Network}.
  *       {@code Delivery} is their common interface, and {@code IdWidth} sets the size of ids in events.
  *       {@code Prefetcher} speeds up large overlays with partial views.
- *   <li>Fast path ({@code engine: quick}, explained in {@code sim/docs/fast-path.md}): {@code FastPathFlooding},
+ *   <li>Fast path ({@code engine: quick}, explained in {@code sim/docs/design/fast-path.md}): {@code FastPathFlooding},
  *       {@code FloodBatch}, {@code Fanouts}, {@code LinkStateTable} and {@code DeferredAnnouncements} for announcements;
  *       {@code FastPathPings} and {@code RegularPairs} for pings; {@code ChurnSchedule} and {@code SkippedMessages} for both. The
  *       <em>plain engine</em> is the same simulator without these classes.

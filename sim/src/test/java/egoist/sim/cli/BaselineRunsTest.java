@@ -130,7 +130,7 @@ class BaselineRunsTest {
         assertEquals(gains[0], gains[1], 0.05);
     }
 
-    /** The CPU times are those in {@code benchmarks/docs/large-games.md}. */
+    /** The CPU times are those in {@code benchmarks/README.md}. */
     @ParameterizedTest
     @CsvSource({"kademlia-pns, 14", "mercury, 17"})
     void theEstimateOfALargeGameIsWithinAFactorOfTwo(String policy, double measuredSeconds) throws IOException {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks that the manual shows the commands' current output; {@code scenarios/readme.sh} regenerates it. */
 class ReadmeTest {
     private static final List<String> OVERVIEWS =
-            List.of("README.md", "scenarios/docs/writing-scenarios.md", "sim/docs/trace.md");
+            List.of("README.md", "sim/docs/write-a-scenario.md", "sim/docs/results.md");
     private static final Pattern FIGURE = Pattern.compile("!\\[[^]]+]\\(([^)]+)\\)");
 
     @TempDir
@@ -63,7 +63,7 @@ class ReadmeTest {
     @Test
     void figuresAreThereAndSmall() throws IOException {
         int figures = 0;
-        for (String name : List.of("README.md", "scenarios/docs/first-study.md")) {
+        for (String name : List.of("README.md", "sim/docs/first-study.md")) {
             ManualPage page = ManualPage.read(name);
             Matcher figure = FIGURE.matcher(page.text());
             while (figure.find()) {

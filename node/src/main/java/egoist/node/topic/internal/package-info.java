@@ -1,5 +1,5 @@
 /**
- * Carries published messages on a node. {@code node/docs/messages-design.md} explains the design. Start at
+ * Carries published messages on a node. {@code protocol/docs/design/messages.md} explains the design. Start at
  * {@link egoist.node.topic.internal.NodeTopics}.
  *
  * <ul>

@@ -1,5 +1,5 @@
 /**
- * The peer with a partial view; {@code protocol/docs/partial-views.md} describes its protocol. Nothing that it holds or
+ * The peer with a partial view; {@code protocol/docs/design/partial-views.md} describes its protocol. Nothing that it holds or
  * sends grows with the overlay. Start at {@link egoist.protocol.partial.internal.PartialPeer}.
  *
  * <p>Each class uses only those listed before it:

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Measures the structure of the final overlay. The definitions are those of NetworkX; {@code sim/docs/graph-measures.md}
+ * Measures the structure of the final overlay. The definitions are those of NetworkX; {@code sim/docs/reference/measures.md}
  * lists them.
  *
  * @hidden

@@ -171,7 +171,7 @@ class GraphMeasuresTest {
         assertTrue(String.valueOf(refused.getMessage()).contains(message), refused.getMessage());
     }
 
-    /** Prints the errors of the estimates that {@code sim/docs/graph-measures.md} quotes. */
+    /** Prints the errors of the estimates that {@code sim/docs/reference/measures.md} quotes. */
     @ParameterizedTest
     @CsvSource({"0", "0.2"})
     @Tag("experiment")

@@ -1,5 +1,5 @@
 /**
- * The protocol of UDP forwards, as state machines without sockets, threads or a clock. {@code node/docs/udp-design.md}
+ * The protocol of UDP forwards, as state machines without sockets, threads or a clock. {@code node/docs/design/udp.md}
  * explains the design. The types may change in any release.
  *
  * <ul>
