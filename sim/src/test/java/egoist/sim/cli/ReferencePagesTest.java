@@ -108,7 +108,7 @@ class ReferencePagesTest {
             """);
         Path results = folder.resolve("results");
         Run.egoist("run", scenario.toString(), "--out", results.toString()).expect(0);
-        String page = Files.readString(Path.of("docs/result-files.md"));
+        String page = Files.readString(Path.of("docs/reference/result-files.md"));
         Set<String> missing = new TreeSet<>();
         try (Stream<Path> files = Files.list(results)) {
             for (Path file : files.toList()) {
@@ -123,9 +123,7 @@ class ReferencePagesTest {
                 }
             }
         }
-        missing.addAll(absent(
-                Files.readString(Path.of("docs/measures.md")) + Files.readString(Path.of("docs/graph-measures.md")),
-                measures(results).stream()));
+        missing.addAll(absent(Files.readString(Path.of("docs/reference/measures.md")), measures(results).stream()));
         assertEquals(Set.of(), missing);
     }
 
