@@ -1,8 +1,28 @@
 #!/usr/bin/env python3
 """Measures how much of the best route's throughput a forward gets, on kernel TCP over emulated links.
 
-Needs root, Linux with CUBIC and BBR, iproute2 and a C compiler. Writes grid.csv and grid.svg, and the nodes' logs.
-Cells that grid.csv already holds are skipped. Exits with 1 if a cell misses a target or could not be measured.
+Needs root, Linux with CUBIC and BBR, iproute2, Python 3.10, a C compiler and an idle machine. Takes 15 minutes on two cores. Writes grid.csv
+and grid.svg, and the nodes' logs. Cells that grid.csv already holds are skipped. Exits with 1 if a cell misses a target or could not be measured.
+
+A client, a server and a relay run in network namespaces, and each link queues one round trip. A cell impairs one stretch: the direct path, the
+server's leg or the client's leg. The route with that stretch is the shorter one, so the transfer starts on the wrong route: the relay takes 1.1
+times the direct round trip if the direct path is impaired, and otherwise 0.7 times. The kinds of cells are:
+
+  clean      no impairment
+  down, up   loss of 0.1, 1 or 5 % towards the client, or towards the server
+  narrow     a fifth of the rate, with a queue of 1 s
+  onset      loss of 5 % in both directions, from the 20th second
+
+Each cell starts a new client node, transfers for 60 s, and then for 25 s on a new connection. Two references of 18 s follow, without their first
+3 s: plain TCP, and a forward that is pinned to the relay. The columns of grid.csv include:
+
+  best_mbit                  the higher of plain_mbit and relay_mbit
+  first_share, later_share   each transfer as a share of the best; the targets are 0.7 and 0.85
+  slow_seconds               the seconds of the first transfer below 0.7 of the best; in onset, those after the loss starts, with a target of 15
+  relayed_share              the bytes that reached the relay, with headers, as a share of the data
+  mbit_each_second           the course of both transfers
+
+Where plain TCP is best, the first transfer must also reach 0.85 of it, except in onset.
 """
 
 import argparse
@@ -148,7 +168,7 @@ class Grid:
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__)
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("patterns", nargs="*", default=["*"], metavar="CELL", help="cells to measure, such as 'cubic/direct/*'")
     parser.add_argument("--list", action="store_true", help="print the names of the cells")
     parser.add_argument("--out", type=Path, default=HERE.parents[2] / "target" / "grid", help="the folder for the results")

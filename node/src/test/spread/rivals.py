@@ -2,7 +2,19 @@
 """Spreads messages among real GossipSub nodes, and then among real Egoist nodes, on the same emulated delays and uplinks.
 
 Needs root, Linux with CUBIC, iproute2, Python 3.11, a C compiler, a JDK, and Kubo's program ipfs. Prints the time until 90 % of the nodes have a
-message and the bytes that a node receives, and writes rivals.csv. Exits with 1 if Egoist misses a target.
+message and the bytes that a node receives, and writes rivals.csv. Exits with 1 if, at 62 kB or 1 MB, Egoist needs more than 0.7 of GossipSub's time
+or receives more than 1.2 times the message's bytes. Expect that at 62 kB, where the nodes have only just learnt their uplinks.
+
+  network      The delays are those of the simulator's geographic model, with another seed in each run. An uplink serves its destinations
+               equally. Downlinks have no limit, and nothing is lost.
+  GossipSub    Each node is a process with Kubo's default parameters, but a source sends to all its partners. Each dials four random others.
+  Egoist       All nodes run in one JVM, with the defaults except for k and the policy. They learn their uplinks.
+  warm-up      Each fast node first publishes a small message. Each source of a larger message has sent one of that size before, and idle
+               connections keep their windows.
+  messages     They are random bytes, and travel one at a time. A run's time is the mean over its sources, which are fast nodes.
+  bytes        The emulator counts all IP packets until the network is quiet.
+  CPU          The script prints the cores that were busy while a message spread, and how late the emulator delivered packets. If the machine
+               is nearly full, the result measures the CPU; lower --mbit then. It needs at least two idle cores.
 
 One process runs or controls each system's nodes. It prints a line when they have started, and answers each command with one line:
 
