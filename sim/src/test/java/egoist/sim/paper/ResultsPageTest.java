@@ -1,5 +1,6 @@
 package egoist.sim.paper;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,23 +10,25 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Checks that the numbers in the tables of {@code scenarios/findings} and {@code scenarios/papers} equal the results
- * of the commands on those pages.
- */
+/** Checks that the numbers in the pages and CSV files of {@code scenarios/findings} equal the results of the pages' commands. */
 class ResultsPageTest {
+    private static final Path FINDINGS = Path.of("../scenarios/findings");
+
     @TempDir
     private Path folder;
 
@@ -33,11 +36,14 @@ class ResultsPageTest {
     void everyTableHasItsCommandAndEveryCommandATable() throws IOException {
         Set<String> runs = new TreeSet<>();
         Set<String> used = new TreeSet<>();
-        for (ResultsPage page : pages().values()) {
-            page.filled(run -> {
+        for (ResultsFile file : pagesAndTables().values()) {
+            String unchanged = file.filled(run -> {
                 used.add(run);
                 return null;
             });
+            assertEquals(file.text(), unchanged);
+        }
+        for (ResultsPage page : pages().values()) {
             page.commands().forEach((run, command) -> {
                 assertTrue(runs.add(run), "two commands write results/" + run);
                 Path scenario = Path.of("..", command.arguments().get(1));
@@ -48,16 +54,34 @@ class ResultsPageTest {
         assertEquals(runs, used);
     }
 
+    @Test
+    void aPageLinksToEveryCsvFile() throws IOException {
+        String pages = pages().values().stream().map(ResultsPage::text).collect(Collectors.joining());
+        for (Path table : files(FINDINGS.resolve("tables"), ".csv")) {
+            assertTrue(pages.contains("](tables/" + table.getFileName() + ")"), "no page links to " + table);
+        }
+    }
+
     private static Map<Path, ResultsPage> pages() throws IOException {
         Map<Path, ResultsPage> pages = new TreeMap<>();
-        for (String folder : List.of("../scenarios/findings", "../scenarios/papers")) {
-            try (Stream<Path> files = Files.list(Path.of(folder))) {
-                for (Path file : files.toList()) {
-                    pages.put(file, new ResultsPage(Files.readString(file)));
-                }
-            }
+        for (Path file : files(FINDINGS, ".md")) {
+            pages.put(file, new ResultsPage(Files.readString(file)));
         }
         return pages;
+    }
+
+    private static Map<Path, ResultsFile> pagesAndTables() throws IOException {
+        Map<Path, ResultsFile> all = new TreeMap<>(pages());
+        for (Path file : files(FINDINGS.resolve("tables"), ".csv")) {
+            all.put(file, new ResultsCsv(Files.readString(file)));
+        }
+        return all;
+    }
+
+    private static List<Path> files(Path folder, String suffix) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(file -> file.toString().endsWith(suffix)).toList();
+        }
     }
 
     @Test
@@ -72,17 +96,31 @@ class ResultsPageTest {
         assertEquals(table.formatted("1.3 ± 0.1"), new ResultsPage(table.formatted("5.0 ± 0.5")).filled(run -> folder));
     }
 
+    @Test
+    void aWrongNumberInACsvFileIsReplacedWithItsInterval() throws IOException {
+        Files.writeString(folder.resolve("summary.csv"), "policy,k,cost_mean,cost_ci95\na,2,1.26,0.11\na,3,9,9\n");
+        String table = """
+            policy,published,"cost, ms","cost, ms (ci95)",source
+            a,7,%s,policy=a
+            a with k = 3,7,%s,,policy=a k=3 times=10
+            another run,7,5,1,run=y
+            source,,run=x of=cost_mean k=2,,
+            """;
+        assertEquals(
+                table.formatted("1.3,0.1", "90"),
+                new ResultsCsv(table.formatted("5.0,0.5", "1")).filled(run -> run.equals("x") ? folder : null));
+    }
+
     /**
-     * {@code -Degoist.results=run} runs the commands that take under five minutes. With a folder instead of {@code run}, the page
-     * is compared with the finished runs in it. {@code -Degoist.golden=write} writes the numbers into the page.
+     * {@code -Degoist.results=run} runs the commands that take under five minutes. With a folder instead of {@code run}, the tables
+     * are compared with the finished runs in it. {@code -Degoist.golden=write} writes the numbers into the tables.
      */
     @Test
     @Tag("results")
     @EnabledIfSystemProperty(named = "egoist.results", matches = ".+")
     void theCommandsGiveTheNumbersOnThePage() throws IOException {
-        Map<Path, ResultsPage> pages = pages();
         Map<String, ResultsPage.Command> commands = new TreeMap<>();
-        pages.values().forEach(page -> commands.putAll(page.commands()));
+        pages().values().forEach(page -> commands.putAll(page.commands()));
         String source = System.getProperty("egoist.results");
         Map<String, Path> folders = new HashMap<>();
         commands.forEach((name, command) -> {
@@ -94,17 +132,17 @@ class ResultsPageTest {
         });
         folders.values().removeIf(results -> !Files.exists(results.resolve("measures-summary.csv")));
         assertTrue(!folders.isEmpty(), "no finished run in " + source);
-        for (Map.Entry<Path, ResultsPage> page : pages.entrySet()) {
-            String filled = page.getValue().filled(folders::get);
+        List<Executable> checks = new ArrayList<>();
+        for (Map.Entry<Path, ResultsFile> file : pagesAndTables().entrySet()) {
+            String filled = file.getValue().filled(folders::get);
             if ("write".equals(System.getProperty("egoist.golden"))) {
-                Files.writeString(page.getKey(), filled);
+                Files.writeString(file.getKey(), filled);
             } else {
-                assertEquals(
-                        page.getValue().text(),
-                        filled,
-                        "-Degoist.golden=write updates the tables; then check the text");
+                checks.add(() -> assertEquals(
+                        file.getValue().text(), filled, file.getKey().toString()));
             }
         }
+        assertAll("-Degoist.golden=write updates the tables; then check the text", checks);
     }
 
     private static Path run(ResultsPage.Command command, Path out) {
