@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A numeric result that is declared once, as a result column, appears in every output of a run. */
 class ResultColumnTest {
-    private static final Path MANUAL = Path.of("docs/result-files.md");
+    private static final Path MANUAL = Path.of("docs/reference/result-files.md");
     private static final String HEAD = """
         | figure | `runs.csv` | `summary.csv` | unit | meaning |
         | --- | --- | --- | --- | --- |
