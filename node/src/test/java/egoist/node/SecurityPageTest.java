@@ -20,10 +20,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The security pages name every counter of refused input, and no counter that does not exist. */
+/** The page of limits names every counter of refused input, and no counter that does not exist. */
 class SecurityPageTest {
-    private static final Path REACTIONS = Path.of("docs/bad-input.md");
-    private static final Path LIMITS = Path.of("docs/resource-limits.md");
+    private static final Path LIMITS = Path.of("docs/reference/limits.md");
     private static final Path SOURCES = Path.of("src/main/java");
     private static final Pattern IN_TICKS = Pattern.compile("`([a-z_-]+)`");
 
@@ -61,7 +60,7 @@ class SecurityPageTest {
     }
 
     private static String tables() throws IOException {
-        return Files.readString(REACTIONS) + Files.readString(LIMITS);
+        return Files.readString(LIMITS);
     }
 
     private static List<String[]> rows() throws IOException {
@@ -104,6 +103,6 @@ class SecurityPageTest {
         counted.removeAll(LOCAL_FAILURES);
         String table = tables();
         counted.removeIf(reason -> table.contains('`' + reason + '`'));
-        assertEquals(Set.of(), counted, "counted, but not in " + REACTIONS + " or " + LIMITS);
+        assertEquals(Set.of(), counted, "counted, but not in " + LIMITS);
     }
 }
