@@ -2,8 +2,8 @@
  * The overlay peer: a single-threaded state machine without I/O. Start at {@link egoist.protocol.Peer} (its inputs and
  * event handlers) and {@link egoist.protocol.Environment} (its outputs). A <em>driver</em>, either the simulator or a
  * node, supplies time, randomness and the network. {@code protocol/docs/glossary.md} defines the terms,
- * {@code src/test/resources/conversations} holds example exchanges, and {@code protocol/SEED.md} compares the peer
- * with the original client.
+ * {@code src/test/resources/conversations} holds example exchanges, and
+ * {@code src/test/resources/original-client.tsv} compares the peer with the original client.
  *
  * <h2>What a peer does</h2>
  *

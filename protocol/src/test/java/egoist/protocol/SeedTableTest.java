@@ -14,16 +14,21 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The table that compares Egoist with the original client is complete, and all names in it exist. */
+/**
+ * The table that compares Egoist with the original client is complete, and all names in it exist.
+ *
+ * <p>The EGOIST client of 2009 ({@code egoistClt}, written in Python with Twisted) survives only as its API document. The
+ * table maps every name in that document to its counterparts in Egoist, describes the difference, and names a test of
+ * the current behaviour. A counterpart such as {@code ping: 35s} is a key of the {@code protocol} block with its default.
+ */
 class SeedTableTest {
-    private static final Path TABLE = Path.of("SEED.md");
+    private static final Path TABLE = Path.of("src/test/resources/original-client.tsv");
     private static final List<String> PACKAGES =
             List.of("", ".message", ".metric", ".overlay", ".policy", ".parameter", ".wire");
 
@@ -82,23 +87,17 @@ class SeedTableTest {
 
     static List<Row> rows() throws IOException {
         List<Row> rows = new ArrayList<>();
-        for (String line : Files.readAllLines(TABLE)) {
-            if (line.startsWith("| `")) {
-                String[] cells = line.substring(1).split("\\|");
-                assertEquals(4, cells.length, line);
-                rows.add(new Row(
-                        cells[0].strip(), quoted(cells[0]), quoted(cells[1]), cells[2].strip(), quoted(cells[3])));
-            }
+        List<String> lines = Files.readAllLines(TABLE);
+        for (String line : lines.subList(1, lines.size())) {
+            String[] cells = line.split("\t", -1);
+            assertEquals(4, cells.length, line);
+            rows.add(new Row(cells[0], names(cells[0]), names(cells[1]), cells[2], names(cells[3])));
         }
         return rows;
     }
 
-    private static List<String> quoted(String cell) {
-        return Pattern.compile("`([^`]+)`")
-                .matcher(cell)
-                .results()
-                .map(found -> found.group(1))
-                .toList();
+    private static List<String> names(String cell) {
+        return cell.isEmpty() ? List.of() : List.of(cell.split(", ", -1));
     }
 
     @Test
