@@ -531,7 +531,7 @@
                   <rules>
                     <requireProperty>
                       <property>egoist.public-data</property>
-                      <message>Name the folder of third-party data with -Degoist.public-data=FOLDER; see .github/CONTRIBUTING.md.</message>
+                      <message>Name the folder of third-party data with -Degoist.public-data=FOLDER; see .github/testing.md.</message>
                       <regex>(/|[A-Za-z]:).*</regex>
                       <regexMessage>egoist.public-data must be an absolute path, because each module runs its tests in its own folder.</regexMessage>
                     </requireProperty>
@@ -539,7 +539,7 @@
                       <files>
                         <file>${egoist.public-data}/data</file>
                       </files>
-                      <message>egoist.public-data must name a folder with the layout described in .github/CONTRIBUTING.md.</message>
+                      <message>egoist.public-data must name a folder with the layout described in .github/testing.md.</message>
                     </requireFilesExist>
                   </rules>
                 </configuration>
