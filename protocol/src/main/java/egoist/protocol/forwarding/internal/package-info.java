@@ -8,7 +8,7 @@
  * {@link egoist.protocol.forwarding.internal.Packet}s between peers. The design is described in
  * {@code protocol/docs/design/messages.md}.
  *
- * <p>The rule {@code tree} has two groups of classes; see {@code protocol/docs/design/messages.md}. {@code TreePlanner},
+ * <p>The rule {@code tree} has two groups of classes. {@code TreePlanner},
  * {@code TreeCosts}, {@code TreeBuilder} and {@code RouteWriter} are pure, and turn a {@code TreeDemand} into a
  * {@code Route}. {@code TreeForwarder}, {@code TreeFeedback}, {@code Suspects} and {@code Conditions} keep a peer's state.
  */
