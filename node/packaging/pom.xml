@@ -416,6 +416,20 @@
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
+              <execution><!-- the assembly only adds files, so a deleted page would stay in the archive -->
+                <id>empty-folder</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>rm</executable>
+                  <arguments>
+                    <argument>-rf</argument>
+                    <argument>${folder}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
               <execution>
                 <id>commit</id>
                 <phase>prepare-package</phase>
@@ -442,6 +456,24 @@
                   <arguments>
                     <argument>${folder}</argument>
                   </arguments>
+                </configuration>
+              </execution>
+              <execution><!-- shows the table of contents at the top, with its links relative to that folder -->
+                <id>contents</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>sed</executable>
+                  <arguments>
+                    <argument>-e</argument>
+                    <argument>s|](|](.github/|g</argument>
+                    <argument>-e</argument>
+                    <argument>s|](\.github/\.\./|](|g</argument>
+                    <argument>${root}/.github/SUMMARY.md</argument>
+                  </arguments>
+                  <outputFile>${folder}/MANUAL.md</outputFile>
                 </configuration>
               </execution>
               <execution>

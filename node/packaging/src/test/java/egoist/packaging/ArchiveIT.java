@@ -52,9 +52,10 @@ class ArchiveIT {
                             Long.compare(a.toFile().lastModified(), b.toFile().lastModified()))
                     .orElseThrow();
         }
-        said(parent, "tar", "xzf", archive.toString());
         home = parent.resolve(String.valueOf(archive.getFileName()).replace(".tar.gz", ""))
                 .toAbsolutePath();
+        said(parent, "rm", "-rf", home.toString()); // an earlier build may have had other files
+        said(parent, "tar", "xzf", archive.toString());
     }
 
     private static String said(Path where, String... command) throws IOException, InterruptedException {
@@ -117,6 +118,12 @@ class ArchiveIT {
         Manual manual = new Manual(home);
         assertEquals(List.of(), manual.brokenLinks());
         assertEquals(new Manual(ARCHIVES.getParent()).pages(), manual.pages());
+    }
+
+    @Test
+    void theTableOfContentsIsAtTheTop() throws IOException {
+        Manual manual = new Manual(home);
+        assertEquals(manual.targets(Manual.CONTENTS), manual.targets(Manual.ARCHIVE_CONTENTS));
     }
 
     /**

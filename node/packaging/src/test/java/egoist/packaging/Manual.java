@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -17,10 +18,18 @@ import java.util.stream.Stream;
 record Manual(Path root) {
     static final Path CONTENTS = Path.of(".github/SUMMARY.md");
 
+    /** The copy of the table of contents at the top of the archive. */
+    static final Path ARCHIVE_CONTENTS = Path.of("MANUAL.md");
+
     private static final List<String> FOLDERS =
             List.of(".github", "benchmarks", "node", "protocol", "scenarios", "sim");
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");
     private static final Pattern LINK = Pattern.compile("]\\((?![a-z]+:)([^)]+)\\)");
+    private static final Pattern WORD = Pattern.compile("\\S+");
+
+    /** Matches a page's name or path, without leading dots and slashes, and then an optional anchor. */
+    private static final Pattern MENTION =
+            Pattern.compile("(?<![\\w-])((?:\\.?\\w[\\w-]*/)*\\w[\\w-]*\\.md)\\b(?:#([\\w-]+))?");
 
     /** Returns the sorted paths of all pages, relative to the root. */
     List<Path> pages() throws IOException {
@@ -44,6 +53,39 @@ record Manual(Path root) {
     /** Returns the targets of a page's relative links, as written. */
     List<String> links(Path page) throws IOException {
         return LINK.matcher(prose(page)).results().map(link -> link.group(1)).toList();
+    }
+
+    /** Returns the pages that a page links to, relative to the root and in the order of the links. */
+    List<Path> targets(Path page) throws IOException {
+        return links(page).stream()
+                .map(link -> page.resolveSibling(link).normalize())
+                .toList();
+    }
+
+    /** Returns the number of words in all pages, counted as {@code wc -w} does. */
+    long words() throws IOException {
+        long words = 0;
+        for (Path page : pages()) {
+            words += WORD.matcher(Files.readString(root.resolve(page))).results().count();
+        }
+        return words;
+    }
+
+    /** Returns the pages and headings that a text names but that do not exist. A name may omit leading folders. */
+    List<String> missingPages(String text) throws IOException {
+        List<String> missing = new ArrayList<>();
+        for (MatchResult mention : MENTION.matcher(text).results().toList()) {
+            String anchor = mention.group(2);
+            boolean found = false;
+            for (Path page : pages()) {
+                found |= page.endsWith(mention.group(1))
+                        && (anchor == null || anchors(page).contains(anchor));
+            }
+            if (!found) {
+                missing.add(mention.group());
+            }
+        }
+        return missing;
     }
 
     /** Returns each link that leads to no file or to no heading, with its page. */
