@@ -67,7 +67,7 @@ class StreamSettingsTest {
     @Test
     void theManualsExampleIsValid() throws IOException {
         StringBuilder manual = new StringBuilder();
-        for (String page : List.of("services", "udp")) {
+        for (String page : List.of("services", "routes", "nat", "messages", "mqtt")) {
             manual.append(Files.readString(Path.of("docs", page + ".md")));
         }
         List<StreamRules> examples = new ArrayList<>();
