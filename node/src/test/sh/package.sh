@@ -1,5 +1,5 @@
 #!/bin/sh
-# Tries 'invite' and 'join' with the Debian package under systemd, and the commands of docs/package.md. It also runs 'join' as the container
+# Tries 'invite' and 'join' with the Debian package under systemd, and the commands of docs/run-at-boot.md. It also runs 'join' as the container
 # does: as the first process, with the container's user and folders.
 # Usage, as root: package.sh node/target/egoist-node_VERSION_ARCH.deb. Needs what machines.sh needs. Exit code 2: it could not be tried.
 set -eu
@@ -38,7 +38,7 @@ serves www
 step "a node of a folder becomes the service, although the service's data directory is a link by now"
 as ann "cd founder; egoist node invite --for moved >../token; cd ../moved; egoist node join $(ports 7010) <../token; egoist node leave --restart"
 eventually as ann 'cd moved; ! egoist node status --alive'
-sed -n '/^systemctl stop/,/^```/p' "$here/../../../docs/package.md" | sed '$d' >"$work/box/root/move"
+sed -n '/^systemctl stop/,/^```/p' "$here/../../../docs/run-at-boot.md" | sed '$d' >"$work/box/root/move"
 as root '[ -L /var/lib/egoist ]; cd moved; sh -ex /move'
 serves moved
 
