@@ -145,9 +145,6 @@ final class RivalProfiles {
                                         + "warm or cold peers, no local roots, and no ledger peers drawn by stake."
                                         + " In a small game and in mode protocol, each decision draws its own blocks on the current links. In a"
                                         + " large game, all peers score the same blocks, flooded at the start of the epoch."
-                                        + " The original's modules for scoring and demotion (commit d80f488c) were run on the block arrivals of ten"
-                                        + " networks of 80 peers, with headers and bodies arriving together and hot peers of equal age. They count"
-                                        + " the same first arrivals and demote the same peers as a decision in a small game, up to random ties."
                                         + RING)
                         .style(30)
                         .decision(Decision.SAMPLED),
@@ -205,8 +202,7 @@ final class RivalProfiles {
                                         + "Egoist's version, links are fixed, half of those within the cluster follow each rule, and the nearest are"
                                         + " sought among at most 256 peers. Coordinates are computed once from the true delays, in two dimensions "
                                         + "with heights instead of three, so Mercury's defences against false coordinates are absent. The early "
-                                        + "outburst applies only to messages that spread without repair, not to path costs. With the authors' settings (k = "
-                                        + "8), propagation times on a network of 1,000 peers are within 3 % of those of their simulator. The policy "
+                                        + "outburst applies only to messages that spread without repair, not to path costs. The policy "
                                         + "runs only in the simulator." + RING)
                         .style(36)
                         .structureSeconds(MERCURY_SECONDS));
