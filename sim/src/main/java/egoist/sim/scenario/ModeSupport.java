@@ -301,7 +301,7 @@ final class ModeSupport {
                 .within(messages)
                 .refused("the rule needs the links of all peers, unlike 'forwarding: gossip'", PARTIAL);
         row(
-                        "`messages.forwarding` with [pieces, coding or cancellation](pieces.md), with `repair: true`",
+                        "`messages.forwarding` with [pieces, coding or cancellation](forwarding-rules.md#pieces), with `repair: true`",
                         uses -> uses.messageRules(rule -> rule.pieces() != null
                                         && uses.scenario().messages().repair())
                                 .map(use -> new Use(use.origin(), use.path(), use.subject() + " with 'repair: true'")))

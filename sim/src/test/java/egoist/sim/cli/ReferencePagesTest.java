@@ -3,16 +3,10 @@ package egoist.sim.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import egoist.config.Key;
-import egoist.protocol.parameter.Parameter;
-import egoist.protocol.parameter.Registry;
-import egoist.sim.policy.internal.PolicyProfile;
-import egoist.sim.scenario.ScenarioRegistries;
 import egoist.sim.scenario.ScenarioSchema;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,77 +16,28 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Keeps the reference pages in {@code sim/docs} complete. {@code -Degoist.golden=write} regenerates their generated parts. */
+/** Keeps the reference pages in {@code sim/docs/reference} complete. {@code -Degoist.golden=write} regenerates their generated parts. */
 class ReferencePagesTest {
-    private static final String MARK =
-            "<!-- Generated from the declarations by ReferencePagesTest. Do not edit below this line. -->\n";
+    private static final String MARK = "<!-- ReferencePagesTest generates the rest of this page. -->\n";
     private static final Pattern NAMED_MEASURE = Pattern.compile("new Measured\\(\\s*\"([a-z0-9-]+)\",");
 
     @Test
-    void scenarioKeysAreCurrent() throws IOException {
-        KeyPages pages = KeyPages.of(ScenarioSchema.keys(), MARK);
-        assertGenerated("scenario-keys.md", pages.top());
-        for (Map.Entry<String, String> section : pages.sections().entrySet()) {
-            assertCurrent(Path.of("docs/keys", section.getKey()), SharedParameters.describeOnce(section.getValue()));
+    void scenarioKeysAndPoliciesAreCurrent() throws IOException {
+        for (Map.Entry<String, String> page : new KeyPages(ScenarioSchema.keys()).pages().entrySet()) {
+            assertGenerated(page.getKey(), page.getValue());
         }
-        try (Stream<Path> files = Files.list(Path.of("docs/keys"))) {
-            assertEquals(pages.sections().size(), files.count(), "docs/keys has a page that is not generated");
-        }
-    }
-
-    @Test
-    void policiesAreCurrent() throws IOException {
-        List<String> index = new ArrayList<>(List.of("| policy | rule |", "| --- | --- |"));
-        List<String> sections = new ArrayList<>();
-        for (Registry.Entry<?> policy : ScenarioRegistries.standard().policies().entries()) {
-            PolicyProfile profile = PolicyProfile.of(policy.name()).orElseThrow();
-            index.add(row("[`" + policy.name() + "`](#" + policy.name() + ")", policy.description()));
-            sections.addAll(List.of(
-                    "",
-                    "## " + policy.name(),
-                    "",
-                    "- **Source:** " + profile.source(),
-                    "- **A peer knows:** " + profile.knows(),
-                    "- **Differences from the source:** " + profile.differences()));
-            if (!policy.parameters().isEmpty()) {
-                sections.addAll(List.of("", "| parameter | value | default | meaning |", "| --- | --- | --- | --- |"));
-                policy.parameters().forEach(parameter -> sections.add(row(parameter)));
-            }
-        }
-        assertGenerated(
-                "policies.md",
-                String.join("\n", index) + "\n" + SharedParameters.describeOnce(String.join("\n", sections) + "\n"));
-    }
-
-    private static String row(Parameter parameter) {
-        Object value = parameter.defaultValue();
-        return row(
-                "`" + parameter.name() + "`",
-                Key.of(parameter).shape().expects(),
-                value == null ? "required" : value.equals("") ? "" : "`" + value + "`",
-                parameter.description());
-    }
-
-    private static String row(String... cells) {
-        return "| "
-                + String.join(
-                        " | ",
-                        Stream.of(cells).map(cell -> cell.replace("|", "\\|")).toList()) + " |";
     }
 
     private static void assertGenerated(String name, String generated) throws IOException {
-        Path page = Path.of("docs", name);
+        Path page = Path.of("docs/reference", name);
         String text = Files.readString(page);
         assertTrue(text.contains(MARK), name);
-        assertCurrent(page, text.substring(0, text.indexOf(MARK)) + MARK + "\n" + generated);
-    }
-
-    private static void assertCurrent(Path page, String expected) throws IOException {
+        String expected = text.substring(0, text.indexOf(MARK)) + MARK + "\n" + generated;
         if ("write".equals(System.getProperty("egoist.golden"))) {
             Files.writeString(page, expected);
         }
         assertTrue(
-                Files.exists(page) && expected.equals(Files.readString(page)),
+                expected.equals(Files.readString(page)),
                 page + " is out of date; run ReferencePagesTest with -Degoist.golden=write");
     }
 

@@ -5,50 +5,41 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
-/** Shortens a reference page on which several policies or models have a parameter with the same range, default and meaning. */
+/** Describes a parameter only once if several policies or models have it with the same range, default and meaning. */
 final class SharedParameters {
-    private static final Pattern TABLE = Pattern.compile("(?m)(^\\| parameter \\|.*\n.*\n)((?:\\|.*\n)+)");
+    private final Map<KeyRow, String> firstSections = new HashMap<>();
 
-    private SharedParameters() {}
-
-    /** Replaces each repeated row of the page's parameter tables with a link to the section that has it first. */
-    static String describeOnce(String page) {
-        Map<String, String> firstSections = new HashMap<>();
-        return TABLE.matcher(page).replaceAll(table -> {
-            String section = headingBefore(page, table.start());
-            StringBuilder own = new StringBuilder();
-            Map<String, List<String>> shared = new LinkedHashMap<>();
-            for (String row : table.group(2).lines().toList()) {
-                String first = firstSections.putIfAbsent(row, section);
-                if (first == null) {
-                    own.append(row).append('\n');
-                } else {
-                    shared.computeIfAbsent(first, unused -> new ArrayList<>()).add(row.split(" ")[1]);
-                }
-            }
-            List<String> paragraphs = new ArrayList<>();
-            if (!own.isEmpty()) {
-                paragraphs.add(table.group(1) + own);
-            }
-            if (!shared.isEmpty()) {
-                paragraphs.add((own.isEmpty() ? "Parameters: " : "Further parameters: ") + links(shared) + ".\n");
-            }
-            return Matcher.quoteReplacement(String.join("\n", paragraphs));
-        });
+    /** Records that a section lists these keys, so that later sections can refer to it. */
+    void listedIn(String link, List<KeyRow> keys) {
+        keys.forEach(key -> firstSections.putIfAbsent(key.withName(key.lastName()), link));
     }
 
-    private static String headingBefore(String page, int index) {
-        int from = page.lastIndexOf("\n## ", index) + "\n## ".length();
-        return page.substring(from, page.indexOf('\n', from)).replace("`", "");
-    }
-
-    private static String links(Map<String, List<String>> namesBySection) {
-        List<String> links = new ArrayList<>();
-        namesBySection.forEach((section, names) ->
-                links.add(String.join(", ", names) + " as for [`" + section + "`](#" + section + ")"));
-        return String.join("; ", links);
+    /**
+     * Returns the paragraphs about a section's parameters: a table of the new ones, and links for the others.
+     *
+     * @param link a Markdown link to this section
+     */
+    List<String> describe(String link, List<KeyRow> parameters) {
+        List<KeyRow> own = new ArrayList<>();
+        Map<String, List<String>> shared = new LinkedHashMap<>();
+        for (KeyRow parameter : parameters) {
+            String first = firstSections.putIfAbsent(parameter, link);
+            if (first == null) {
+                own.add(parameter);
+            } else {
+                shared.computeIfAbsent(first, unused -> new ArrayList<>()).add("`" + parameter.name() + "`");
+            }
+        }
+        List<String> paragraphs = new ArrayList<>();
+        if (!own.isEmpty()) {
+            paragraphs.add(KeyRow.table("parameter", own));
+        }
+        if (!shared.isEmpty()) {
+            List<String> links = new ArrayList<>();
+            shared.forEach((section, names) -> links.add(String.join(", ", names) + " as for " + section));
+            paragraphs.add((own.isEmpty() ? "Parameters: " : "Further parameters: ") + String.join("; ", links) + ".\n");
+        }
+        return paragraphs;
     }
 }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -21,22 +22,25 @@ class ModeSupportTest {
 
     @Test
     void theManualHasTheTable() throws IOException {
-        Path page = Path.of("docs/mode-support.md");
+        Path page = Path.of("docs/reference/mode-support.md");
         String text = Files.readString(page);
         StringBuilder expected = new StringBuilder(text.substring(0, text.indexOf("-->")))
-                .append(
-                        "-->\n\n| setting | `game` | `protocol` | partial views | `live` | flood | why it is refused |\n")
-                .append("| --- ".repeat(7))
-                .append("|\n");
+                .append("-->\n\n| setting | refused in | ignored in | why it is refused |\n|---|---|---|---|\n");
         for (ModeSupport.Row row : ModeSupport.rows()) {
-            String cells = Stream.of(RunKind.values()).map(row::support).collect(Collectors.joining(" | "));
             String reasons = row.refusals.values().stream().distinct().collect(Collectors.joining("; "));
-            expected.append("| " + row.title + " | " + cells + " | " + reasons + " |\n");
+            expected.append("| " + String.join(" | ", row.title, kinds(row, "refused"), kinds(row, "ignored"), reasons) + " |\n");
         }
         if ("write".equals(System.getProperty("egoist.golden"))) {
             Files.writeString(page, expected);
         }
         assertEquals(expected.toString(), Files.readString(page), "run this test with -Degoist.golden=write");
+    }
+
+    private static String kinds(ModeSupport.Row row, String support) {
+        return Stream.of(RunKind.values())
+                .filter(kind -> row.support(kind).equals(support))
+                .map(kind -> kind.name().toLowerCase(Locale.ROOT))
+                .collect(Collectors.joining(", "));
     }
 
     @ParameterizedTest
