@@ -59,10 +59,11 @@ class ReferencePagesTest {
                 .filter(setting -> !isProtocol(setting))
                 .map(setting -> new Entry(
                         setting.path(),
-                        row(shorten(setting.expects()),
-                        setting.defaultValue().isEmpty() ? "" : "`" + setting.defaultValue() + "`",
-                        NodeFormat.isReloaded(setting.path()) ? "yes" : "",
-                        setting.description())))
+                        row(
+                                shorten(setting.expects()),
+                                setting.defaultValue().isEmpty() ? "" : "`" + setting.defaultValue() + "`",
+                                NodeFormat.isReloaded(setting.path()) ? "yes" : "",
+                                setting.description())))
                 .toList();
         assertGenerated(
                 "settings.md",
@@ -75,8 +76,9 @@ class ReferencePagesTest {
 
     /** Returns the section on {@code protocol}, after checking that only the defaults differ from a scenario's keys. */
     private static String protocol() {
-        List<NodeFormat.Setting> settings =
-                NodeFormat.settings().stream().filter(ReferencePagesTest::isProtocol).toList();
+        List<NodeFormat.Setting> settings = NodeFormat.settings().stream()
+                .filter(ReferencePagesTest::isProtocol)
+                .toList();
         List<Parameter> shared = PeerConfig.parameters();
         assertEquals(shared.size(), settings.size());
         StringBuilder text = new StringBuilder("""
@@ -92,9 +94,16 @@ class ReferencePagesTest {
             Key key = Key.of(shared.get(i));
             assertEquals(
                     List.of("protocol." + key.name(), key.shape().expects(), key.description(), false),
-                    List.of(setting.path(), setting.expects(), setting.description(), NodeFormat.isReloaded(setting.path())));
+                    List.of(
+                            setting.path(),
+                            setting.expects(),
+                            setting.description(),
+                            NodeFormat.isReloaded(setting.path())));
             if (!setting.defaultValue().equals(String.valueOf(key.defaultValue()))) {
-                text.append(row("`" + setting.path() + "`", "`" + setting.defaultValue() + "`", "`" + key.defaultValue() + "`"));
+                text.append(row(
+                        "`" + setting.path() + "`",
+                        "`" + setting.defaultValue() + "`",
+                        "`" + key.defaultValue() + "`"));
             }
         }
         return text.toString();
@@ -126,12 +135,15 @@ class ReferencePagesTest {
         StringBuilder page = new StringBuilder();
         for (int i = sections.size() - 1; i >= 0; i--) {
             Section section = sections.get(i);
-            List<Entry> own =
-                    left.stream().filter(entry -> entry.name.matches(section.names)).toList();
+            List<Entry> own = left.stream()
+                    .filter(entry -> entry.name.matches(section.names))
+                    .toList();
             left.removeAll(own);
-            page.insert(0, own.stream()
-                    .map(entry -> "| `" + entry.name + "` " + entry.cells)
-                    .collect(Collectors.joining("", "\n## " + section.heading + "\n\n" + header, "")));
+            page.insert(
+                    0,
+                    own.stream()
+                            .map(entry -> "| `" + entry.name + "` " + entry.cells)
+                            .collect(Collectors.joining("", "\n## " + section.heading + "\n\n" + header, "")));
         }
         return page.toString();
     }

@@ -22,12 +22,15 @@ final class KeyPages {
     private static final List<Page> PAGES = List.of(
             new Page("scenario-keys.md", List.of(TOP, "compare", "game", "groups", "metric", "preference model")),
             new Page("protocol-keys.md", List.of("protocol")),
-            new Page("network-keys.md", List.of("network", "latency model", "jitter model", "load model", "bandwidth model")),
+            new Page(
+                    "network-keys.md",
+                    List.of("network", "latency model", "jitter model", "load model", "bandwidth model")),
             new Page("churn-keys.md", List.of("churn model", "fault", "misbehaviour")),
             new Page("message-keys.md", List.of("messages", "forwarding rule", "application")));
 
     /** The values that select the peers of a fault, which the descriptions of all such parameters repeat. */
-    private static final String PEERS = "all, a share like 10%, or groups, nodes, regions and ranges like Paris,asia,20-29";
+    private static final String PEERS =
+            "all, a share like 10%, or groups, nodes, regions and ranges like Paris,asia,20-29";
 
     /** The blocks whose keys repeat those of another block, which they replace for one group or class. */
     private static final Map<String, String> COPIES =
@@ -78,12 +81,12 @@ final class KeyPages {
         List<KeyRow> keys = new ArrayList<>(blocks.get(block));
         List<String> notes = new ArrayList<>();
         COPIES.forEach((copy, original) -> {
-            List<KeyRow> copies = keys.stream()
-                    .filter(key -> isCopy(key, copy, original))
-                    .toList();
+            List<KeyRow> copies =
+                    keys.stream().filter(key -> isCopy(key, copy, original)).toList();
             if (!copies.isEmpty()) {
                 keys.removeAll(copies);
-                notes.add("These keys of " + link("`" + original + "`", original) + " can also be set in `" + copy + "`: "
+                notes.add("These keys of " + link("`" + original + "`", original) + " can also be set in `" + copy
+                        + "`: "
                         + copies.stream().map(key -> "`" + key.lastName() + "`").collect(Collectors.joining(", "))
                         + ".\n");
             }
@@ -114,9 +117,11 @@ final class KeyPages {
                 String heading = capitalised(kind) + " " + name;
                 name = "[" + name + "](" + page.file + "#" + anchor(heading) + ")";
                 sections.add("### " + heading + "\n");
-                sections.addAll(shared.describe(name, own.stream()
-                        .map(row -> row.withMeaning(row.meaning().replace(": " + PEERS, "")))
-                        .toList()));
+                sections.addAll(shared.describe(
+                        name,
+                        own.stream()
+                                .map(row -> row.withMeaning(row.meaning().replace(": " + PEERS, "")))
+                                .toList()));
             }
             index.append(KeyRow.line(name, model.get(1)));
         }

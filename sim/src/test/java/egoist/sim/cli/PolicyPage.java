@@ -66,7 +66,8 @@ final class PolicyPage {
         paragraphs.add("## What a peer knows\n");
         StringBuilder table = new StringBuilder(KeyRow.header("a peer knows", "policies"));
         for (Knowledge knowledge : Knowledge.values()) {
-            table.append(KeyRow.line(knowledge.toString(), names(policy -> profile(policy).knows() == knowledge)));
+            table.append(KeyRow.line(
+                    knowledge.toString(), names(policy -> profile(policy).knows() == knowledge)));
         }
         paragraphs.add(table.toString());
     }

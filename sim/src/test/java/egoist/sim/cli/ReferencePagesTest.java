@@ -23,7 +23,8 @@ class ReferencePagesTest {
 
     @Test
     void scenarioKeysAndPoliciesAreCurrent() throws IOException {
-        for (Map.Entry<String, String> page : new KeyPages(ScenarioSchema.keys()).pages().entrySet()) {
+        for (Map.Entry<String, String> page :
+                new KeyPages(ScenarioSchema.keys()).pages().entrySet()) {
             assertGenerated(page.getKey(), page.getValue());
         }
     }

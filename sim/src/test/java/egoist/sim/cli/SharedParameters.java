@@ -38,7 +38,8 @@ final class SharedParameters {
         if (!shared.isEmpty()) {
             List<String> links = new ArrayList<>();
             shared.forEach((section, names) -> links.add(String.join(", ", names) + " as for " + section));
-            paragraphs.add((own.isEmpty() ? "Parameters: " : "Further parameters: ") + String.join("; ", links) + ".\n");
+            paragraphs.add(
+                    (own.isEmpty() ? "Parameters: " : "Further parameters: ") + String.join("; ", links) + ".\n");
         }
         return paragraphs;
     }

@@ -28,7 +28,8 @@ class ModeSupportTest {
                 .append("-->\n\n| setting | refused in | ignored in | why it is refused |\n|---|---|---|---|\n");
         for (ModeSupport.Row row : ModeSupport.rows()) {
             String reasons = row.refusals.values().stream().distinct().collect(Collectors.joining("; "));
-            expected.append("| " + String.join(" | ", row.title, kinds(row, "refused"), kinds(row, "ignored"), reasons) + " |\n");
+            expected.append("| " + String.join(" | ", row.title, kinds(row, "refused"), kinds(row, "ignored"), reasons)
+                    + " |\n");
         }
         if ("write".equals(System.getProperty("egoist.golden"))) {
             Files.writeString(page, expected);

@@ -30,26 +30,26 @@ class ReferencePagesTest {
 
     /** Each line has a guide and the commands that link to it. */
     private static final String SIM_GUIDES = """
-        first-study.md run report
+        first-study.md run
         write-a-scenario.md validate init list schema config explain
         measured-data.md data
-        results.md plot compare trace verify
+        results.md report plot compare trace verify
         to-real-machines.md record
-        modes.md replay
+        ../../node/docs/reference/settings.md replay
         large-studies.md merge
         write-a-policy.md check allow
         """;
 
     private static final String NODE_GUIDES = """
-        first-overlay.md dev start
+        first-overlay.md dev
         machines.md invite join remove bootstrap
         keys.md ca identity
-        run-at-boot.md service leave
+        run-at-boot.md start service leave
         reference/settings.md reload config
         services.md connect streams
-        routes.md test rtt path routes why
+        routes.md test routes
         messages.md publish subscribe
-        troubleshooting.md status members neighbors graph events doctor lsdb decode explain
+        troubleshooting.md status members neighbors rtt path graph events doctor why lsdb decode explain
         ../../sim/docs/to-real-machines.md measurements
         """;
 
@@ -107,8 +107,13 @@ class ReferencePagesTest {
     /** Returns the exit codes of a program, and those that only some of its commands have. */
     private static String exitCodes(String title, CommandLine program) {
         Map<Integer, String> codes = new TreeMap<>();
-        program.getSubcommands().forEach((name, command) -> usage(command).exitCodeList().forEach((code, meaning) ->
-                codes.merge(Integer.valueOf(code), "`" + name + "`: " + meaning, (first, next) -> first + "; " + next)));
+        program.getSubcommands()
+                .forEach((name, command) -> usage(command)
+                        .exitCodeList()
+                        .forEach((code, meaning) -> codes.merge(
+                                Integer.valueOf(code),
+                                "`" + name + "`: " + meaning,
+                                (first, next) -> first + "; " + next)));
         usage(program).exitCodeList().forEach((code, meaning) -> codes.put(Integer.valueOf(code), meaning));
         StringBuilder text = new StringBuilder("\n### Exit codes of " + title + "\n\n| code | meaning |\n|---|---|\n");
         codes.forEach((code, meaning) -> text.append("| " + code + " | " + meaning + " |\n"));
@@ -121,7 +126,8 @@ class ReferencePagesTest {
         Map<String, String> guides = new HashMap<>();
         for (String line : lines.lines().toList()) {
             List<String> words = List.of(line.split(" ", -1));
-            Path guide = folder.relativize(Path.of(program, "docs", words.get(0)).normalize());
+            Path guide =
+                    folder.relativize(Path.of(program, "docs", words.get(0)).normalize());
             words.stream().skip(1).forEach(command -> guides.put(command, guide.toString()));
         }
         return guides;
