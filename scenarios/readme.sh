@@ -1,7 +1,7 @@
 #!/bin/sh
 # Runs the commands that the manual shows and puts what they print, and the figures they draw, back into it:  scenarios/readme.sh [PAGE...]
 # A block begins with a line <!-- $ COMMAND --> and ends with <!-- end of output -->.
-# A guide in scenarios/docs runs in an empty folder, where a line <!-- file: NAME --> saves the code block that follows it.
+# A guide in sim/docs runs in an empty folder, where a line <!-- file: NAME --> saves the code block that follows it.
 set -eu
 cd "$(dirname "$0")/.."
 ./egoist sim --version >/dev/null # builds first, so that no block shows it
@@ -17,11 +17,10 @@ figure() {
   cp "$scratch/figures/$2.png" "scenarios/figures/$3.png"
 }
 
-[ $# -gt 0 ] || set -- README.md sim/docs/results.md scenarios/docs/*.md
+[ $# -gt 0 ] || set -- README.md sim/docs/*.md
 for page in "$@"; do
   case $page in
-    sim/docs/write-a-scenario.md) folder=. ;;
-    scenarios/docs/*) folder=$(mktemp -d "$scratch/guide.XXXXXX") ;;
+    sim/docs/*) folder=$(mktemp -d "$scratch/guide.XXXXXX") ;;
     *) folder=. ;;
   esac
   # shellcheck disable=SC2094 # the loop only reads the page
@@ -48,6 +47,6 @@ for page in "$@"; do
   cp "$new" "$page"
   case $page in
     */first-study.md) figure "$folder/results/study" cost-k.delay.n30 first-study-cost-k ;;
-    */adoption.md) figure "$folder/results/adopt" group-path-cost-groups.adopters.share.delay.n32.k4 adoption-path-cost ;;
+    */churn.md) figure "$folder/results/split" cost-time.delay.n30.k4 churn-cost-time ;;
   esac
 done

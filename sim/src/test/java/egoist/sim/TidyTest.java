@@ -151,12 +151,12 @@ class TidyTest {
     }
 
     @Test
-    void everyScenarioStandsInTheTable() throws IOException {
-        String table = Files.readString(ROOT.resolve("scenarios/README.md"));
+    void everyScenarioIsListed() throws IOException {
+        String page = Files.readString(ROOT.resolve("scenarios/README.md"));
         try (Stream<Path> files = Files.list(ROOT.resolve("scenarios"))) {
             List<String> missing = files.map(file -> file.getFileName().toString())
                     .filter(name -> name.endsWith(".yaml"))
-                    .filter(name -> !table.contains("`" + name + "`"))
+                    .filter(name -> !page.contains("`" + name.replace(".yaml", "") + "` ("))
                     .sorted()
                     .toList();
             assertEquals(List.of(), missing);
