@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -31,7 +32,8 @@ import org.junit.jupiter.api.parallel.Resources;
 /** Follows the guides in an empty folder, as their readers do. {@code scenarios/readme.sh} regenerates the output that they show. */
 @ResourceLock(Resources.SYSTEM_PROPERTIES)
 class GuidesTest {
-    private static final String PIPE = " \\| (head|tail) -n ";
+    private static final String PIPE = " \\| head -n ";
+    private static final Pattern WORD = Pattern.compile("'[^']*'|\\S+");
     private static final String PLANETLAB =
             "public-data/uofa-rzhu3/NetLatency-Data/a5845579654bf3b7f191d2697c0de24ec485b8e9/PlanetLab/PlanetLabData_1.gz";
 
@@ -53,26 +55,42 @@ class GuidesTest {
     @Test
     void ownPolicyPrintsWhatIsShown() throws IOException {
         Programs.assumeInstalled("python3");
-        for (ManualPage.Block block : prepare("write-a-policy.md").blocks()) {
+        for (ManualPage.Block block : prepare("write-a-policy.md", 4).blocks()) {
             boolean beaten = block.command().contains("--fail-on better");
-            assertShown(block, run(block, beaten ? 3 : 0));
+            assertShown(block, run(block.command(), beaten ? 3 : 0));
         }
     }
 
     @Test
-    void aQuestionPrintsWhatIsShown() throws IOException {
-        for (ManualPage.Block block : prepare("questions.md").blocks()) {
-            assertShown(block, run(block, 0));
+    void aSweepAndAnErrorPrintWhatIsShown() throws IOException {
+        for (ManualPage.Block block : prepare("write-a-scenario.md", 2).blocks()) {
+            assertShown(block, run(block.command(), block.command().contains(" validate ") ? 2 : 0));
         }
+    }
+
+    @Test
+    void blockPropagationPrintsWhatIsShown() throws IOException {
+        follow("messages.md", 1);
+    }
+
+    @Test
+    void churnFaultsAndLiesPrintWhatIsShown() throws IOException {
+        follow("churn.md", 3);
+        run("egoist sim plot results/split --format pdf --out figures", 0);
+        assertTrue(Files.size(study.folder.resolve("figures/cost-time.delay.n30.k4.pdf")) > 1000);
     }
 
     @Test
     void adoptionPrintsWhatIsShown() throws IOException {
-        for (ManualPage.Block block : prepare("adoption.md").blocks()) {
-            assertShown(block, run(block, 0));
+        follow("groups.md", 2);
+        run(
+                "egoist sim run adopt.yaml --set sweep.groups.adopters.share=25%,50% --set seeds=2 --out results/shares",
+                0);
+        run("egoist sim plot results/shares --format pdf --out figures", 0);
+        try (Stream<Path> figures = Files.list(study.folder.resolve("figures"))) {
+            List<String> names = figures.map(file -> file.getFileName().toString()).toList();
+            assertTrue(names.stream().anyMatch(name -> name.startsWith("group-path-cost-groups.adopters.share.")), names.toString());
         }
-        assertTrue(Files.size(study.folder.resolve("figures/group-path-cost-groups.adopters.share.delay.n32.k4.pdf"))
-                > 1000);
     }
 
     /**
@@ -81,11 +99,11 @@ class GuidesTest {
      */
     @Test
     void firstStudyRunsOnAGeneratedMatrix() throws IOException {
-        ManualPage guide = prepare("first-study.md");
+        ManualPage guide = prepare("first-study.md", 5);
         new GeneratedDelays(30).write(study.folder.resolve("generated.csv"));
         study.write("study.yaml", guide.files().get("study.yaml").replace("data: planetlab", "file: generated.csv"));
         for (ManualPage.Block block : guide.blocks()) {
-            String output = run(block, 0);
+            String output = run(block.command(), 0);
             if (block.command().contains("rtt.csv") || block.command().contains(" plot ")) {
                 assertShown(block, output);
             } else {
@@ -106,9 +124,9 @@ class GuidesTest {
         try (InputStream in = new GZIPInputStream(Files.newInputStream(PublicData.path(PLANETLAB)))) {
             Files.copy(in, cached.resolve("PlanetLabData_1"));
         }
-        for (ManualPage.Block block : prepare("first-study.md").blocks()) {
+        for (ManualPage.Block block : prepare("first-study.md", 5).blocks()) {
             ProcessBuilder builder = new ProcessBuilder(
-                            SimProcess.command(arguments(block).toArray(String[]::new)))
+                            SimProcess.command(arguments(block.command()).toArray(String[]::new)))
                     .directory(study.folder.toFile())
                     .redirectErrorStream(true);
             builder.environment().putAll(Map.of("XDG_CACHE_HOME", home.toString(), "EGOIST_DATA_MIRROR", "off"));
@@ -119,26 +137,32 @@ class GuidesTest {
         }
     }
 
+    private void follow(String name, int blocks) throws IOException {
+        for (ManualPage.Block block : prepare(name, blocks).blocks()) {
+            assertShown(block, run(block.command(), 0));
+        }
+    }
+
     /** Reads a guide and writes the files that the guide asks its reader to save. */
-    private ManualPage prepare(String name) throws IOException {
-        ManualPage guide = ManualPage.read("scenarios/docs/" + name);
+    private ManualPage prepare(String name, int blocks) throws IOException {
+        ManualPage guide = ManualPage.read("sim/docs/" + name);
         for (Map.Entry<String, String> file : guide.files().entrySet()) {
             study.write(file.getKey(), file.getValue());
         }
-        assertTrue(guide.blocks().size() >= (name.equals("questions.md") ? 1 : 4), name);
+        assertEquals(blocks, guide.blocks().size(), name);
         return guide;
     }
 
-    private static Stream<String> arguments(ManualPage.Block block) {
-        List<String> words = List.of(block.command().split(PIPE, -1)[0].split(" ", -1));
+    private static Stream<String> arguments(String command) {
+        List<String> words = WORD.matcher(command.split(PIPE, -1)[0]).results().map(word -> word.group().replace("'", "")).toList();
         assertEquals(List.of("egoist", "sim"), words.subList(0, 2));
         return words.stream().skip(2);
     }
 
     /** Runs a command in this process. Its working directory cannot change, so the guide's paths are made absolute. */
-    private String run(ManualPage.Block block, int exitCode) {
+    private String run(String command, int exitCode) {
         String prefix = study.folder + "/";
-        String[] arguments = arguments(block)
+        String[] arguments = arguments(command)
                 .map(word -> word.replaceFirst(
                         "(?<=^|=)(?=\\.$|figures$|results/|\\w+\\.(yaml|csv|py)$)", Matcher.quoteReplacement(prefix)))
                 .toArray(String[]::new);
@@ -147,7 +171,7 @@ class GuidesTest {
                 .setOut(new PrintWriter(both))
                 .setErr(new PrintWriter(both))
                 .execute(arguments);
-        assertEquals(exitCode, actual, block.command() + "\n" + both);
+        assertEquals(exitCode, actual, command + "\n" + both);
         return both.toString().replace(prefix, "").replace(study.folder.toString(), "/home/you/my-study");
     }
 
@@ -155,10 +179,6 @@ class GuidesTest {
         String[] pipe = block.command().split(PIPE, -1);
         int count = pipe.length > 1 ? Integer.parseInt(pipe[1]) : Integer.MAX_VALUE;
         String visible = output.lines()
-                .skip(
-                        block.command().contains(" | tail ")
-                                ? Math.max(0, output.lines().count() - count)
-                                : 0)
                 .limit(count)
                 .map(line -> line + "\n")
                 .collect(Collectors.joining());

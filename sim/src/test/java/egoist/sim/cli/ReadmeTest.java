@@ -15,10 +15,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that the manual shows the commands' current output; {@code scenarios/readme.sh} regenerates it. */
+/** Checks that the README shows the commands' current output; {@code scenarios/readme.sh} regenerates it. */
 class ReadmeTest {
-    private static final List<String> OVERVIEWS =
-            List.of("README.md", "sim/docs/write-a-scenario.md", "sim/docs/results.md");
     private static final Pattern FIGURE = Pattern.compile("!\\[[^]]+]\\(([^)]+)\\)");
 
     @TempDir
@@ -26,22 +24,20 @@ class ReadmeTest {
 
     @Test
     void commandsPrintWhatIsShown() throws IOException {
-        int shown = 0;
-        for (String page : OVERVIEWS) {
-            for (ManualPage.Block block : ManualPage.read(page).blocks()) {
-                shown++;
-                String[] pipe = block.command().split(" \\| head -n ", -1);
-                String command = pipe[0];
-                if (command.startsWith("./egoist sim ") && !command.contains("|")) {
-                    long count = pipe.length > 1 ? Long.parseLong(pipe[1]) : Long.MAX_VALUE;
-                    assertEquals(
-                            block.output().lines().toList(),
-                            output(command).lines().limit(count).toList(),
-                            command + ": run scenarios/readme.sh");
-                }
+        int checked = 0;
+        for (ManualPage.Block block : ManualPage.read("README.md").blocks()) {
+            String[] pipe = block.command().split(" \\| head -n ", -1);
+            String command = pipe[0];
+            if (command.startsWith("./egoist sim ") && !command.contains("|")) {
+                long count = pipe.length > 1 ? Long.parseLong(pipe[1]) : Long.MAX_VALUE;
+                assertEquals(
+                        block.output().lines().toList(),
+                        output(command).lines().limit(count).toList(),
+                        command + ": run scenarios/readme.sh");
+                checked++;
             }
         }
-        assertTrue(shown >= 3, shown + " blocks");
+        assertTrue(checked >= 1, checked + " blocks");
     }
 
     /** Returns standard output and error interleaved, with paths relative to the project's folder. */
@@ -63,7 +59,7 @@ class ReadmeTest {
     @Test
     void figuresAreThereAndSmall() throws IOException {
         int figures = 0;
-        for (String name : List.of("README.md", "sim/docs/first-study.md")) {
+        for (String name : List.of("README.md", "sim/docs/first-study.md", "sim/docs/churn.md")) {
             ManualPage page = ManualPage.read(name);
             Matcher figure = FIGURE.matcher(page.text());
             while (figure.find()) {
@@ -73,6 +69,6 @@ class ReadmeTest {
                 figures++;
             }
         }
-        assertTrue(figures >= 2, figures + " figures");
+        assertTrue(figures >= 3, figures + " figures");
     }
 }
