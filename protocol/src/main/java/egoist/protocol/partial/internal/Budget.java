@@ -84,6 +84,10 @@ final class Budget {
         return Math.min((double) SAVED_SEARCHES * searchBytes, credit + (now - creditedMicros) * bytesPerMicro);
     }
 
+    boolean isInDebt(long now) {
+        return credit(now) < 0;
+    }
+
     void nextEpoch() {
         searchesLeft = SEARCHES_PER_EPOCH;
         advances = ++epochs > YOUNG_EPOCHS ? 0 : advances;
@@ -109,7 +113,9 @@ final class Budget {
      * @param changed whether it changed a link
      */
     void searched(boolean full, boolean changed) {
-        searchesLeft = Math.max(0, searchesLeft - 1);
+        // Repeating a search that found nothing seldom pays, and would make a large budget cost more CPU time than
+        // none.
+        searchesLeft = changed ? Math.max(0, searchesLeft - 1) : 0;
         promising = changed;
         if (full) {
             advances = Math.max(0, advances - 1);

@@ -135,7 +135,7 @@ final class Decisions {
     }
 
     private boolean canAfford() {
-        return self.budget == null || self.budget.allowsSearch(self.now());
+        return self.budget == null || (self.budget.allowsSearch(self.now()) && !self.mustSave());
     }
 
     /** Returns the number of links that the policy chooses. */
@@ -146,7 +146,7 @@ final class Decisions {
     private void begin(boolean lacks) {
         boolean hurried = ++attempts == 1 && table.carrying().length == 0;
         epochDue &= lacks;
-        full = lacks || canAfford();
+        full = !self.mustSave() && (lacks || canAfford());
         int[] sample = view.drawPeers(needs.measures() ? sampled(lacks, hurried) : view.size(), self.random);
         Inquiry started = new Inquiry(self, sample, hurried);
         inquiry = started;
@@ -179,7 +179,7 @@ final class Decisions {
 
     /** Brief surveys are cheap, so a search with a budget may have half as many probes again. */
     private int probes(Budget budget) {
-        return Math.min(3 * self.rule().probes() / 2, Math.max(2 * degree(), budget.probes()));
+        return Math.min(3 * self.rule().probes() / 2, Math.max(2 * degree(), self.mustSave() ? 0 : budget.probes()));
     }
 
     private long roundMicros() {

@@ -297,4 +297,9 @@ final class DistanceVector {
     long prefetch(int depth, boolean builds) {
         return depth == 0 ? landmarks + nextMicros : depth > 1 ? 0 : builds ? Prefetch.of(building) : frozen.length;
     }
+
+    /** Does the same for the answer to a brief survey. */
+    long prefetchPacked(int depth) {
+        return depth == 0 || packed == null ? nextMicros : depth == 1 ? packed.digest() : packed.steps().length;
+    }
 }

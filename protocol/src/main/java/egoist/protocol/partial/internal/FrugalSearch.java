@@ -90,7 +90,8 @@ final class FrugalSearch implements VectorSearch {
         LinkPlan current = updatedPlan();
         current.improve(degree);
         // After a great failure every round runs into its timeout, and the peer may be cut off in the meantime.
-        boolean goesOn = mayAsk && !(urgent && planned.cardinality() + partners.length < ANSWERING * inquiry.size());
+        boolean timesOut = urgent && planned.cardinality() + partners.length < ANSWERING * inquiry.size();
+        boolean goesOn = mayAsk && !timesOut && !self.mustSave();
         for (int i = 0; goesOn && i < leads && i * NAMED_BY_LEAD < probesLeft; i++) {
             current.nextLead().ifPresent(lead -> askForNames(lead, false, NAMED_BY_LEAD));
         }

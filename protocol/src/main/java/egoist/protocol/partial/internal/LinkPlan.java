@@ -6,7 +6,6 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.internal.LandmarkRule;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -225,11 +224,17 @@ final class LinkPlan {
 
     /** Returns the most promising candidate that has not been returned before, even if it has no room. */
     Optional<Integer> nextLead() {
-        Optional<Link> lead = links.stream()
-                .filter(link -> !link.followed && !link.open && !link.stays)
-                .min(Comparator.comparingLong(link -> link.promise));
-        lead.ifPresent(link -> link.followed = true);
-        return lead.map(link -> link.peer);
+        Link lead = null;
+        for (Link link : links) {
+            if (!link.followed && !link.open && !link.stays && (lead == null || link.promise < lead.promise)) {
+                lead = link;
+            }
+        }
+        if (lead == null) {
+            return Optional.empty();
+        }
+        lead.followed = true;
+        return Optional.of(lead.peer);
     }
 
     Wiring wiring() {

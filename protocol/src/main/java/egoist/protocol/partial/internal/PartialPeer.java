@@ -319,8 +319,10 @@ public final class PartialPeer implements OverlayPeer {
         long read = depth == 0 ? self.id + table.size() : depth == 1 ? table.prefetch() : 0;
         if (message instanceof SurveyReply reply) {
             return read + decisions.prefetch(depth) + (depth == 1 ? Prefetch.ends(reply.vector()) : 0);
-        } else if (message instanceof BriefReply) {
-            return read + decisions.prefetch(depth);
+        } else if (message instanceof BriefReply reply) {
+            return read + decisions.prefetch(depth) + (depth == 2 ? reply.wireBytes() : 0);
+        } else if (message instanceof BriefSurvey && vector != null) {
+            return read + vector.prefetchPacked(depth) + (depth == 0 ? linker.prefetch() : 0);
         } else if (message instanceof Shuffle shuffle) {
             return read + shuffler.prefetch(depth) + (depth == 1 ? Prefetch.of(shuffle.entries()) : 0);
         } else if (message instanceof KeepAlive) {
@@ -331,10 +333,7 @@ public final class PartialPeer implements OverlayPeer {
             read += linker.prefetch()
                     + (message == null ? roots.prefetch() + shuffler.prefetch(0) + decisions.prefetch(0) : 0);
         }
-        return read
-                + (vector == null
-                        ? 0
-                        : vector.prefetch(depth, !(message instanceof Survey || message instanceof BriefSurvey)));
+        return read + (vector == null ? 0 : vector.prefetch(depth, !(message instanceof Survey)));
     }
 
     public int id() {

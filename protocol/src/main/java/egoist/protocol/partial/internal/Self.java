@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class Self {
     static final int[] NO_PEERS = {};
     static final long[] NO_ENTRIES = {};
+    /** Sessions of a few minutes leave more than this share of the surveys unanswered. */
+    private static final double HEAVY_CHURN = 0.04;
 
     final int id;
     final PeerConfig config;
@@ -53,6 +55,11 @@ final class Self {
             budget.charge(to, message, true, now());
         }
         environment.send(to, message);
+    }
+
+    /** Returns whether this peer is in debt, and sees others leave so soon that it cannot expect to repay more. */
+    boolean mustSave() {
+        return budget != null && surveysLost > HEAVY_CHURN * surveysSent && budget.isInDebt(now());
     }
 
     /** Returns this peer's own policy. That of the configuration may be a mixture, which needs global ids. */

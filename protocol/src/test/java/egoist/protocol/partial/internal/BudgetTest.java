@@ -39,6 +39,21 @@ class BudgetTest {
     }
 
     @Test
+    void peersThatSeeOthersLeaveSoonBorrowLittle() {
+        PartialWorld world = PartialWorld.of("bounded-best-response 2", 100, 7);
+        // One of 100 peers crashes in every two seconds and returns after 40, so a session lasts under three minutes.
+        for (int second = 100; second < 700; second += 2) {
+            world.after(second * PartialWorld.SECOND, () -> {
+                int id = world.present()[world.random.nextInt(80)];
+                world.crash(id);
+                world.after(39 * PartialWorld.SECOND, () -> world.join(id));
+            });
+        }
+        double spent = kbps(world.run(300), 400);
+        assertTrue(spent < 2.2, spent + " kbit/s");
+    }
+
+    @Test
     void theUpkeepIsWhatPeersSendThatNeverSearch() {
         double upkeep = PartialViews.upkeepKbps(4, 10 * PartialWorld.SECOND, 5 * PartialWorld.SECOND);
         assertEquals(upkeep, kbps(PartialWorld.of("bitcoin", 40, 1).run(60), 200), 0.02);

@@ -81,6 +81,14 @@ class PartialPoliciesTest {
     }
 
     @Test
+    void realNodesKeepNoBudget() {
+        PeerRecipe recipe = new PeerRecipe(4, "bounded-best-response", Map.of("budget-kbps", "2"), "delay", Map.of());
+        String message = String.valueOf(
+                assertThrows(IllegalArgumentException.class, recipe::config).getMessage());
+        assertTrue(message.contains("'budget-kbps' must be 0"), message);
+    }
+
+    @Test
     void closeAndRandomFindsTheNearestPeerAndKeepsARandomLink() {
         PartialWorld world = PartialWorld.of("close-random", 200, 4).run(300);
         int found = 0;
