@@ -32,12 +32,22 @@ record TradeOffDrawing(TradeOff tradeOff, Map<String, String> at, Map<String, Po
     @Override
     public List<Legend.Entry> legend() {
         return tradeOff.points().stream()
+                .filter(point -> !isLabelled())
                 .map(point -> new Legend.Entry(
-                        point.name() + (point.competes() ? "" : " (not ranked)"),
+                        name(point),
                         color(point),
                         new BasicStroke(1.5f),
                         Legend.style(styles, point.name()).marker()))
                 .toList();
+    }
+
+    /** A chart of paths has too many points for a legend, so their names stand beside them. */
+    private boolean isLabelled() {
+        return id().equals(TradeOff.OF_PATHS);
+    }
+
+    private static String name(TradeOff.Point point) {
+        return point.name() + (point.competes() ? "" : " (not ranked)");
     }
 
     private Color color(TradeOff.Point point) {
@@ -49,22 +59,25 @@ record TradeOffDrawing(TradeOff tradeOff, Map<String, String> at, Map<String, Po
     @Override
     public void paintPanel(Graphics2D graphics, int width, int height, Scale shared) {
         Axes axes = new Axes(
-                XAxis.powers(shared.xMin(), shared.xMax()),
+                isLabelled()
+                        ? XAxis.finePowers(shared.xMin(), shared.xMax())
+                        : XAxis.powers(shared.xMin(), shared.xMax()),
                 Ruler.between(shared.yMin(), shared.yMax()),
                 6,
                 width,
                 height);
         axes.paint(graphics, tradeOff.words());
+        PointLabels labels = new PointLabels(axes.area());
         graphics.setColor(Legend.MUTED);
         for (List<TradeOff.Point> line : tradeOff.lines()) {
             for (int i = 1; i < line.size(); i++) {
                 TradeOff.Point from = line.get(i - 1);
                 TradeOff.Point to = line.get(i);
-                graphics.draw(new Line2D.Double(
+                graphics.draw(labels.avoid(new Line2D.Double(
                         axes.x(from.x().mean()),
                         axes.y(from.y().mean()),
                         axes.x(to.x().mean()),
-                        axes.y(to.y().mean())));
+                        axes.y(to.y().mean()))));
             }
         }
         graphics.setStroke(new BasicStroke(1.5f));
@@ -75,12 +88,20 @@ record TradeOffDrawing(TradeOff tradeOff, Map<String, String> at, Map<String, Po
             double across = point.x().count() > 1 ? point.x().halfWidth() : 0;
             double up = point.y().count() > 1 ? point.y().halfWidth() : 0;
             graphics.setColor(color(point));
-            graphics.draw(new Line2D.Double(
+            graphics.draw(labels.avoid(new Line2D.Double(
                     axes.x(Math.max(shared.xMin(), x - across)),
                     axes.y(Math.max(shared.yMin(), y - up)),
                     axes.x(Math.min(shared.xMax(), x + across)),
-                    axes.y(y + up)));
-            graphics.fill(style.marker().at(axes.x(x), axes.y(y), 5.5));
+                    axes.y(y + up))));
+            graphics.fill(labels.avoid(style.marker().at(axes.x(x), axes.y(y), 5.5)));
+        }
+        for (TradeOff.Point point : isLabelled() ? tradeOff.points() : List.<TradeOff.Point>of()) {
+            graphics.setColor(color(point));
+            labels.write(
+                    graphics,
+                    name(point),
+                    axes.x(point.x().mean()),
+                    axes.y(point.y().mean()));
         }
     }
 }

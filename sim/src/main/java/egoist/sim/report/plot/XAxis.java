@@ -25,6 +25,7 @@ record XAxis(double from, double to, boolean logarithmic, Map<Double, String> ti
     private static final int MAX_UNIT_TICKS = 10;
 
     private static final double[] OF_TEN = {1, 2, 5};
+    private static final double[] FINELY_OF_TEN = {1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 7, 8};
 
     /** Returns an axis for the chart's categories or, if x is numeric, for the given range. */
     static XAxis of(Figure figure, double min, double max) {
@@ -70,9 +71,18 @@ record XAxis(double from, double to, boolean logarithmic, Map<Double, String> ti
 
     /** Returns a logarithmic axis. */
     static XAxis powers(double from, double to) {
+        return powers(from, to, OF_TEN);
+    }
+
+    /** Returns a logarithmic axis on which values can be read that differ by a fifth. */
+    static XAxis finePowers(double from, double to) {
+        return powers(from, to, FINELY_OF_TEN);
+    }
+
+    private static XAxis powers(double from, double to, double[] parts) {
         Map<Double, String> ticks = new LinkedHashMap<>();
         for (double power = Math.pow(10, Math.floor(Math.log10(from))); power <= to; power *= 10) {
-            for (double part : OF_TEN) {
+            for (double part : parts) {
                 if (part * power >= from && part * power <= to) {
                     ticks.put(part * power, Numbers.text(part * power));
                 }

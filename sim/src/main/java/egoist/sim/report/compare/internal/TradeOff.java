@@ -67,7 +67,10 @@ public record TradeOff(String id, Figure.Words words, List<TradeOff.Point> point
         String outcome = new AnswerText(answer).title(setting.metric()) + (unit.isEmpty() ? "" : " (" + unit + ")");
         Figure.Words words = ofPaths
                 ? new Figure.Words(
-                        "Paths against control traffic", caption, "control traffic of a peer (kbit/s)", outcome)
+                        "Paths against control traffic",
+                        caption,
+                        "control traffic of a peer (kbit/s, logarithmic)",
+                        outcome)
                 : new Figure.Words(
                         "Time against bytes sent",
                         caption,
