@@ -2,8 +2,11 @@ package egoist.sim.experiment;
 
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.Budgeted;
+import egoist.sim.group.internal.Group;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.scenario.Scenario;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Tells the user when peers have sent more control traffic than their budget. */
@@ -13,13 +16,20 @@ final class ExceededBudget {
 
     private ExceededBudget() {}
 
-    /** Returns the note for a run. Traffic is not counted by group, so a run with several policies has none. */
+    /** Returns the note for a run, if it needs one. */
     static Optional<String> note(Scenario scenario, Replication run) {
         Scenario.Chosen<WiringPolicy> policy =
                 scenario.policies().get(run.cell().policy());
         double budget = Budgeted.kbpsOf(policy.made());
-        boolean shared = scenario.groups().all().stream().allMatch(group -> group.policy() == null);
-        if (budget == 0 || !shared || run.figures().getOrDefault(ResultColumn.BITS, 0.0) <= TOLERANCE * 1e3 * budget) {
+        List<Group.Policy> others = scenario.groups().all().stream()
+                .map(Group::policy)
+                .filter(Objects::nonNull)
+                .toList();
+        if (others.stream().anyMatch(other -> budget > 0 || Budgeted.kbpsOf(other.made()) > 0)) {
+            return Optional.of(
+                    "traffic is not counted by group, so the run cannot tell whether peers kept 'budget-kbps'");
+        }
+        if (budget == 0 || run.figures().getOrDefault(ResultColumn.BITS, 0.0) <= TOLERANCE * 1e3 * budget) {
             return Optional.empty();
         }
         return Optional.of(policy.label() + " sent over 5 % more than 'budget-kbps: " + budget

@@ -67,7 +67,7 @@ final class ModeSupport {
 
         private @Nullable Row general;
         private @Nullable Code code;
-        private @Nullable String advice;
+        private @Nullable Function<SettingUses, String> advice;
 
         private Row(String title, Function<SettingUses, Stream<Use>> uses) {
             this.title = title;
@@ -99,6 +99,10 @@ final class ModeSupport {
 
         /** Replaces the advice to choose another kind of run, for a setting that works in none. */
         private Row advice(String own) {
+            return advice(uses -> own);
+        }
+
+        private Row advice(Function<SettingUses, String> own) {
             advice = own;
             return this;
         }
@@ -144,7 +148,7 @@ final class ModeSupport {
                                 use.origin(),
                                 use.path(),
                                 use.subject() + " cannot run in " + kind.text + ": " + row.refusals.get(kind),
-                                row.advice == null ? help : List.of(row.advice))))
+                                row.advice == null ? help : List.of(row.advice.apply(uses)))))
                 .sorted(Problem.IN_ORDER)
                 .toList();
     }
@@ -211,9 +215,8 @@ final class ModeSupport {
                                                 && uses.scenario().messages().repair())
                                         && scores(policy.made(), cell.degree())))
                 .within(any)
-                .refused(
-                        "it scores the messages of nodes, and none are published; set 'messages: {rate: 1, sources: 10, forwarding: flood, repair: true}'",
-                        PARTIAL);
+                .refused("it scores the messages of nodes, and none are published", PARTIAL)
+                .advice("set 'messages: {rate: 1, sources: 10, forwarding: flood, repair: true}'");
         Row budget = row(
                         "a policy with `budget-kbps`",
                         uses -> uses.policies((policy, cell) -> Budgeted.kbpsOf(policy.made()) > 0))
@@ -226,16 +229,25 @@ final class ModeSupport {
                                 (policy, cell) -> exceedsBudget(uses.scenario(), policy.made(), cell.degree())))
                 .within(budget)
                 .refused("its shuffles and keep-alives alone would exceed 'budget-kbps'", PARTIAL)
-                .advice("raise 'budget-kbps', or lengthen 'protocol.shuffle' or 'protocol.keep-alive'; by default, they"
-                        + " take 0.46 kbit/s plus 0.027 for each of the k links, and 'speed-up' multiplies that")
+                .advice(ModeSupport::leastBudget)
                 .code(ConfigCodes.NOT_TOGETHER);
     }
 
     private static boolean exceedsBudget(Scenario scenario, WiringPolicy policy, int degree) {
         double budget = Budgeted.kbpsOf(policy);
+        return budget > 0 && budget < upkeepKbps(scenario, degree);
+    }
+
+    private static double upkeepKbps(Scenario scenario, int degree) {
         Parameters protocol = scenario.protocol();
-        return budget > 0
-                && budget < PartialViews.upkeepKbps(degree, protocol.micros("shuffle"), protocol.micros("keep-alive"));
+        return PartialViews.upkeepKbps(degree, protocol.micros("shuffle"), protocol.micros("keep-alive"));
+    }
+
+    private static String leastBudget(SettingUses uses) {
+        int degree =
+                uses.cells().stream().mapToInt(SelectedCells.Cell::degree).max().orElse(0);
+        return "raise 'budget-kbps' to at least " + Math.ceil(100 * upkeepKbps(uses.scenario(), degree)) / 100
+                + " for k = " + degree + ", or lengthen 'protocol.shuffle' or 'protocol.keep-alive'";
     }
 
     private void network() {

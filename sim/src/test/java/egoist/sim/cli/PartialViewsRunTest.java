@@ -103,6 +103,22 @@ class PartialViewsRunTest {
     }
 
     @Test
+    void aNoteSaysThatTheBudgetOfAGroupIsNotChecked() throws IOException {
+        Run run = command("run", "groups.thin={count: 5, policy: {policy: bounded-best-response, budget-kbps: 1}}")
+                .expect(ExitCodes.OK);
+        assertTrue((run.out() + run.err()).contains("traffic is not counted by group"), run.err());
+    }
+
+    @Test
+    void aBudgetThatIsTooLowIsRefusedWithTheLeastOne() throws IOException {
+        String said = command("validate", "k=8", "policies={policy: close-random, budget-kbps: 0.66}")
+                .err();
+        assertTrue(said.contains("at least 0.67 for k = 8"), said);
+        command("validate", "k=8", "policies={policy: close-random, budget-kbps: 0.67}")
+                .expect(ExitCodes.OK);
+    }
+
+    @Test
     void aMillionPeersHaveAnEstimateThatIsNearlyLinear() throws IOException {
         String estimate = command("run --dry-run", "peers=1000000").out();
         long mebibytes = Long.parseLong(estimate.replaceFirst("(?s).*memory +about (\\d+) MiB.*", "$1"));
