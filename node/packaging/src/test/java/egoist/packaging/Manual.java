@@ -66,7 +66,8 @@ record Manual(Path root) {
     long words() throws IOException {
         long words = 0;
         for (Path page : pages()) {
-            words += WORD.matcher(Files.readString(root.resolve(page))).results().count();
+            words +=
+                    WORD.matcher(Files.readString(root.resolve(page))).results().count();
         }
         return words;
     }
