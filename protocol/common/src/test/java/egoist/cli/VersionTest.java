@@ -28,8 +28,7 @@ class VersionTest {
     void examplesNameThisVersion() throws IOException {
         List<Path> files =
                 new ArrayList<>(List.of(ROOT.resolve("README.md"), ROOT.resolve("node/packaging/README.md")));
-        for (String folder :
-                List.of("scenarios/examples", "sim/docs", "node/docs", "node/src/test/sh")) {
+        for (String folder : List.of("scenarios/examples", "sim/docs", "node/docs", "node/src/test/sh")) {
             try (Stream<Path> below = Files.walk(ROOT.resolve(folder), 2)) {
                 below.filter(file -> file.toString().matches(".*(\\.md|\\.sh|pom\\.xml)"))
                         .forEach(files::add);

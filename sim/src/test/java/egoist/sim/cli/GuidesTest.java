@@ -88,8 +88,11 @@ class GuidesTest {
                 0);
         run("egoist sim plot results/shares --format pdf --out figures", 0);
         try (Stream<Path> figures = Files.list(study.folder.resolve("figures"))) {
-            List<String> names = figures.map(file -> file.getFileName().toString()).toList();
-            assertTrue(names.stream().anyMatch(name -> name.startsWith("group-path-cost-groups.adopters.share.")), names.toString());
+            List<String> names =
+                    figures.map(file -> file.getFileName().toString()).toList();
+            assertTrue(
+                    names.stream().anyMatch(name -> name.startsWith("group-path-cost-groups.adopters.share.")),
+                    names.toString());
         }
     }
 
@@ -154,7 +157,10 @@ class GuidesTest {
     }
 
     private static Stream<String> arguments(String command) {
-        List<String> words = WORD.matcher(command.split(PIPE, -1)[0]).results().map(word -> word.group().replace("'", "")).toList();
+        List<String> words = WORD.matcher(command.split(PIPE, -1)[0])
+                .results()
+                .map(word -> word.group().replace("'", ""))
+                .toList();
         assertEquals(List.of("egoist", "sim"), words.subList(0, 2));
         return words.stream().skip(2);
     }
@@ -178,10 +184,7 @@ class GuidesTest {
     private static void assertShown(ManualPage.Block block, String output) {
         String[] pipe = block.command().split(PIPE, -1);
         int count = pipe.length > 1 ? Integer.parseInt(pipe[1]) : Integer.MAX_VALUE;
-        String visible = output.lines()
-                .limit(count)
-                .map(line -> line + "\n")
-                .collect(Collectors.joining());
+        String visible = output.lines().limit(count).map(line -> line + "\n").collect(Collectors.joining());
         assertEquals(block.output(), visible, block.command() + ": run scenarios/readme.sh");
     }
 }
