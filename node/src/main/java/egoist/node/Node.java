@@ -1,5 +1,6 @@
 package egoist.node;
 
+import egoist.node.topic.StoreLimits;
 import egoist.node.driver.PeerDriver;
 import egoist.node.driver.internal.Harness;
 import egoist.node.identity.Credentials;
@@ -76,7 +77,7 @@ public final class Node implements NodeView, AutoCloseable {
     private volatile boolean closed;
 
     private Node(
-            NodeSettings settings, NodeListener listener, Harness harness, DataDirectory data, Runnable releaseData)
+            NodeSettings settings, StoreLimits store, NodeListener listener, Harness harness, DataDirectory data, Runnable releaseData)
             throws IOException {
         announcer.add(listener);
         announcer.add(new FlightEvents());
@@ -127,7 +128,7 @@ public final class Node implements NodeView, AutoCloseable {
                             announcer::streamOpened),
                     rules::excludes);
             this.topics = new NodeTopics(
-                    settings,
+                    settings, store,
                     transport.messageLinks(),
                     threads,
                     action -> driver.run(() -> machine.withPeer(action)),
@@ -227,7 +228,12 @@ public final class Node implements NodeView, AutoCloseable {
      * Starts a node like {@link #start(NodeSettings)}, with a listener that receives all events from the beginning.
      */
     public static Node start(NodeSettings settings, NodeListener listener) throws IOException {
-        return start(settings, listener, Harness.NONE, StreamRules.NONE);
+        return start(settings, listener, StoreLimits.DEFAULT);
+    }
+
+    /** Starts a node like {@link #start(NodeSettings, NodeListener)}, with other limits on its store of messages. */
+    public static Node start(NodeSettings settings, NodeListener listener, StoreLimits store) throws IOException {
+        return begin(make(settings, store, listener, Harness.NONE), StreamRules.NONE);
     }
 
     /**
@@ -274,7 +280,17 @@ public final class Node implements NodeView, AutoCloseable {
             StreamRules announced,
             List<RevocationList> known)
             throws IOException {
-        Node node = new Node(settings, listener, Harness.NONE, data, () -> {});
+        return startOn(data, settings, StoreLimits.DEFAULT, listener, announced, known);
+    }
+
+    /**
+     * Does the same with other limits on the store.
+     *
+     * @hidden
+     */
+    @Internal
+    public static Node startOn(DataDirectory data, NodeSettings settings, StoreLimits store, NodeListener listener, StreamRules announced, List<RevocationList> known) throws IOException {
+        Node node = new Node(settings, store, listener, Harness.NONE, data, () -> {});
         node.transport.revocationStore().addAll(known);
         return begin(node, announced);
     }
@@ -291,7 +307,7 @@ public final class Node implements NodeView, AutoCloseable {
 
     private static Node start(NodeSettings settings, NodeListener listener, Harness harness, StreamRules announced)
             throws IOException {
-        return begin(make(settings, listener, harness), announced);
+        return begin(make(settings, StoreLimits.DEFAULT, listener, harness), announced);
     }
 
     private static Node begin(Node node, StreamRules announced) throws IOException {
@@ -316,10 +332,10 @@ public final class Node implements NodeView, AutoCloseable {
         return node;
     }
 
-    private static Node make(NodeSettings settings, NodeListener listener, Harness harness) throws IOException {
+    private static Node make(NodeSettings settings, StoreLimits store, NodeListener listener, Harness harness) throws IOException {
         DataDirectory data = DataDirectory.open(settings.dataDirectory());
         try {
-            return new Node(settings, listener, harness, data, data::close);
+            return new Node(settings, store, listener, harness, data, data::close);
         } catch (IOException | RuntimeException | Error e) {
             data.close();
             throw e;

@@ -1,5 +1,9 @@
 package egoist.node.config;
 
+import egoist.config.Setting;
+import java.util.HashMap;
+import java.util.Map;
+import egoist.node.topic.StoreLimits;
 import egoist.config.ConfigCodes;
 import egoist.config.Key;
 import egoist.config.Problem;
@@ -26,6 +30,10 @@ final class MessageKeys {
     private static final long KILOBIT = 1000;
     private static final int MIN_KBITS = (int) (MessageSettings.MIN_BITS_PER_SECOND / KILOBIT);
     private static final int MAX_KBITS = 100_000_000;
+
+    private static final Parameter STORE = Parameter.flag("store", true, "keep durable and retained messages, sessions and wills in the data directory");
+    private static final Parameter STORE_SIZE = mebibytes("store-size", StoreLimits.DEFAULT.bytes(), "disk space for this node's durable messages, and again for the queues of its sessions");
+    private static final Parameter STORE_AGE = Parameter.duration("store-age", StoreLimits.DEFAULT.age().toHours() + "h", "1s", "8760h", "how long a durable message is kept for members and sessions that have missed it");
 
     private MessageKeys() {}
 
@@ -59,20 +67,7 @@ final class MessageKeys {
                                 "retained-memory",
                                 usual.retainedBytes(),
                                 "memory for the retained messages that this node delivers, and again for its own"),
-                        Key.of(Parameter.flag(
-                                "store",
-                                true,
-                                "keep durable and retained messages, sessions and wills in the data directory")),
-                        memory(
-                                "store-size",
-                                usual.storeBytes(),
-                                "disk space for this node's durable messages, and again for the queues of its sessions"),
-                        Key.of(Parameter.duration(
-                                "store-age",
-                                usual.storeAge().toHours() + "h",
-                                "1s",
-                                "8760h",
-                                "how long a durable message is kept for members and sessions that have missed it")),
+Key.of(STORE), Key.of(STORE_SIZE), Key.of(STORE_AGE),
                         rate(
                                 "source-rate",
                                 usual.sourceBitsPerSecond(),
@@ -91,12 +86,16 @@ final class MessageKeys {
     }
 
     private static Key memory(String name, long bytes, String description) {
-        return Key.of(Parameter.integer(
+        return Key.of(mebibytes(name, bytes, description));
+    }
+
+    private static Parameter mebibytes(String name, long bytes, String description) {
+        return Parameter.integer(
                 name,
                 (int) (bytes / MEBIBYTE),
                 (int) (MessageSettings.MIN_BYTES / MEBIBYTE),
                 65_536,
-                description + ", in MiB"));
+                description + ", in MiB");
     }
 
     private static Key rate(String name, long bitsPerSecond, int min, String description) {
@@ -139,10 +138,22 @@ final class MessageKeys {
                 .withMemory(given.integer("source-memory") * MEBIBYTE, given.integer("memory") * MEBIBYTE)
                 .withSubscriberBytes(given.integer("subscriber-memory") * MEBIBYTE)
                 .withRetainedBytes(given.integer("retained-memory") * MEBIBYTE)
-                .withStore(
-                        given.flag("store") ? given.integer("store-size") * MEBIBYTE : 0,
-                        Duration.of(given.micros("store-age"), ChronoUnit.MICROS))
                 .withRates(given.integer("source-rate") * KILOBIT, given.integer("rate") * KILOBIT)
                 .withUplink(given.integer("uplink") * KILOBIT);
+    }
+
+    /** Reads the limits of the store from a configuration's effective values, because no released record has room for them. */
+    static StoreLimits store(List<Setting> settings) {
+        List<Parameter> keys = List.of(STORE, STORE_SIZE, STORE_AGE);
+        Map<String, String> values = new HashMap<>();
+        for (Parameter key : keys) {
+            settings.stream()
+                    .filter(setting -> setting.path().equals(BLOCK + "." + key.name()))
+                    .forEach(setting -> values.put(key.name(), setting.value()));
+        }
+        Parameters given = new Parameters(keys, values);
+        return new StoreLimits(
+                given.flag(STORE.name()) ? given.integer(STORE_SIZE.name()) * MEBIBYTE : 0,
+                Duration.of(given.micros(STORE_AGE.name()), ChronoUnit.MICROS));
     }
 }

@@ -1,5 +1,6 @@
 package egoist.node.config;
 
+import egoist.node.topic.StoreLimits;
 import egoist.config.Setting;
 import egoist.node.Endpoint;
 import egoist.node.HttpProxy;
@@ -278,6 +279,11 @@ public record NodeConfig(
         return advertise == null
                 ? List.of()
                 : Stream.concat(Stream.of(advertise), further.stream()).toList();
+    }
+
+    /** Returns the limits of the store of messages, which are not part of the {@link #nodeSettings}. */
+    public StoreLimits store() {
+        return MessageKeys.store(settings);
     }
 
     /**

@@ -1,6 +1,5 @@
 package egoist.node.topic;
 
-import egoist.node.internal.LaterMessageSettings;
 import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.forwarding.ForwardingRules;
 import java.time.Duration;
@@ -24,7 +23,6 @@ import org.immutables.value.Value;
  * @param declinesToRelay whether this node forwards the messages of others only when no other member can
  * @param retainedBytes the memory for the {@linkplain Topics#retain retained} messages that this node delivers, and
  *     again for those that it publishes
- * @param later holds the settings since version 0.6, such as {@link #storeBytes}; its type is not part of the API
  */
 @Value.Builder
 public record MessageSettings(
@@ -37,8 +35,7 @@ public record MessageSettings(
         long uplinkBitsPerSecond,
         long subscriberBytes,
         boolean declinesToRelay,
-        long retainedBytes,
-        LaterMessageSettings later) {
+        long retainedBytes) {
     private static final long DEFAULT_RETAINED_BYTES = 32 << 20;
 
     /** The smallest limit on memory, which holds the largest message with its signatures. */
@@ -77,34 +74,6 @@ public record MessageSettings(
         require(
                 uplinkBitsPerSecond == 0 || uplinkBitsPerSecond >= MIN_BITS_PER_SECOND,
                 "the uplink's rate must be at least 100 kbit/s, or 0 if it is unknown");
-        require(later.storeBytes() == 0 || later.storeBytes() >= MIN_BYTES, "the store needs at least 5 MiB");
-        require(later.storeAge().toSeconds() >= 1, "the store must keep messages for at least 1 s");
-    }
-
-    /** Creates settings with the default store. */
-    public MessageSettings(
-            ForwardingRule forwarding,
-            Duration retention,
-            long sourceBytes,
-            long totalBytes,
-            long sourceBitsPerSecond,
-            long totalBitsPerSecond,
-            long uplinkBitsPerSecond,
-            long subscriberBytes,
-            boolean declinesToRelay,
-            long retainedBytes) {
-        this(
-                forwarding,
-                retention,
-                sourceBytes,
-                totalBytes,
-                sourceBitsPerSecond,
-                totalBitsPerSecond,
-                uplinkBitsPerSecond,
-                subscriberBytes,
-                declinesToRelay,
-                retainedBytes,
-                LaterMessageSettings.DEFAULT);
     }
 
     /** Creates the settings of a node that relays, with the default memory for retained messages. */
@@ -180,23 +149,5 @@ public record MessageSettings(
     /** Returns a copy for a node that is willing, or that declines, to forward the messages of others. */
     public MessageSettings withRelaying(boolean relays) {
         return new MessageSettingsBuilder().from(this).declinesToRelay(!relays).build();
-    }
-
-    /** Returns the disk space for this node's durable messages, and again for its sessions; 0 if the store is off. */
-    public long storeBytes() {
-        return later.storeBytes();
-    }
-
-    /** Returns how long the store keeps a durable message. */
-    public Duration storeAge() {
-        return later.storeAge();
-    }
-
-    /** Returns a copy with other bounds on the store. With 0 bytes, the node writes no messages to its disk. */
-    public MessageSettings withStore(long bytes, Duration age) {
-        return new MessageSettingsBuilder()
-                .from(this)
-                .later(new LaterMessageSettings(bytes, age))
-                .build();
     }
 }

@@ -63,8 +63,8 @@ public interface Topics {
     }
 
     /**
-     * Publishes a <em>durable</em> message, which members get after any outage or restart within {@link
-     * MessageSettings#storeAge} and {@link MessageSettings#storeBytes}. Blocks like {@link #publish(String, byte[])}, but
+     * Publishes a <em>durable</em> message, which members get after any outage or restart within the
+     * {@link StoreLimits}. Blocks like {@link #publish(String, byte[])}, but
      * not for the disk: messages that are under way together share one sync.
      *
      * @param key identifies the message among those of its topic, so that a repeated attempt publishes nothing. One with another

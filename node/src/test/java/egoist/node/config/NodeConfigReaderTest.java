@@ -1,5 +1,6 @@
 package egoist.node.config;
 
+import egoist.node.topic.StoreLimits;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -75,6 +76,17 @@ class NodeConfigReaderTest {
                         .keySet()));
         assertEquals(TopicRules.NONE, read("k: 2", Map.of()).orThrow().topics());
         assertTrue(told(read("topics: [news from n1, metrics]", Map.of())).contains("'metrics' is not a topic with"));
+    }
+
+    @Test
+    void theKeysOfTheStoreMakeItsLimits() throws IOException {
+        assertEquals(StoreLimits.DEFAULT, read("k: 2", Map.of()).orThrow().store());
+        assertEquals(StoreLimits.OFF, read("messages.store: false", Map.of()).orThrow().store());
+        assertEquals(StoreLimits.OFF, read("messages: {store: False}", Map.of()).orThrow().store());
+        assertEquals(StoreLimits.OFF, read("k: 2", Map.of("EGOIST_MESSAGES_STORE", "false")).orThrow().store());
+        assertEquals(
+                new StoreLimits(4096L << 20, Duration.ofDays(7)),
+                read("messages: {store-size: 4096, store-age: 7d}", Map.of()).orThrow().store());
     }
 
     @Test

@@ -119,7 +119,7 @@ final class NodeSupervisor implements AutoCloseable {
         NodeConfig config = current.config();
         List<RevocationList> lists = new ArrayList<>(earlierLists);
         lists.addAll(LocalAuthority.restoreList(config));
-        Node node = Node.startOn(data, settings, log, config.streams(), lists);
+        Node node = Node.startOn(data, settings, config.store(), log, config.streams(), lists);
         seconds = 0;
         log.names(node::name);
         node.listen(accessLog);

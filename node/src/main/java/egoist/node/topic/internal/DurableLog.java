@@ -1,6 +1,6 @@
 package egoist.node.topic.internal;
 
-import egoist.node.internal.LaterMessageSettings;
+import egoist.node.topic.StoreLimits;
 import egoist.node.topic.TopicGap;
 import egoist.node.topic.internal.DurableWire.Ask;
 import egoist.node.topic.internal.DurableWire.Item;
@@ -29,7 +29,7 @@ final class DurableLog {
     /** A row's time for the bound on age. Only in this run, whose first sequence is ?1, can sleep be left out. */
     private static final String TIME = "(CASE WHEN sequence >= ?1 THEN steady_millis ELSE millis END)";
 
-    private final LaterMessageSettings bounds;
+    private final StoreLimits bounds;
     private final MessageClock clock;
 
     private long firstOfRun;
@@ -40,7 +40,7 @@ final class DurableLog {
     /** The messages to discard before the rows of old ones are counted again. */
     private long untilForgetting;
 
-    DurableLog(LaterMessageSettings bounds, MessageClock clock) {
+    DurableLog(StoreLimits bounds, MessageClock clock) {
         this.bounds = bounds;
         this.clock = clock;
     }
@@ -102,17 +102,17 @@ final class DurableLog {
     boolean trim(Database database) throws SQLException {
         long kept = firstKept(database);
         boolean fills = !filled
-                && bytes > bounds.storeBytes()
+                && bytes > bounds.bytes()
                 && database.number(
                                 "SELECT " + TIME + " FROM log WHERE sequence < ?2 ORDER BY sequence DESC LIMIT 1",
                                 Long.MIN_VALUE,
                                 firstOfRun,
                                 kept)
-                        >= clock.steadyMillis() - bounds.storeAge().toMillis();
+                        >= clock.steadyMillis() - bounds.age().toMillis();
         filled |= fills;
         untilForgetting -= database.update("DELETE FROM content WHERE sequence < ?", kept);
         if (untilForgetting < 0) {
-            long remembered = Math.max(1, bounds.storeBytes() / BYTES_PER_DISCARDED);
+            long remembered = Math.max(1, bounds.bytes() / BYTES_PER_DISCARDED);
             untilForgetting = remembered / 8;
             database.update("""
                     DELETE FROM log WHERE sequence <
@@ -128,8 +128,8 @@ final class DurableLog {
                         + " >= ?2 AND bytes_before >= ?3 ORDER BY sequence LIMIT 1",
                 tail + 1,
                 firstOfRun,
-                clock.steadyMillis() - bounds.storeAge().toMillis(),
-                bytes - bounds.storeBytes());
+                clock.steadyMillis() - bounds.age().toMillis(),
+                bytes - bounds.bytes());
     }
 
     /**

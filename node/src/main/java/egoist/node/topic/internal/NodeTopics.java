@@ -1,5 +1,6 @@
 package egoist.node.topic.internal;
 
+import egoist.node.topic.StoreLimits;
 import com.google.protobuf.ByteString;
 import egoist.node.NodeSettings;
 import egoist.node.NodeThreads;
@@ -58,6 +59,7 @@ public final class NodeTopics implements Topics, AutoCloseable {
      */
     public NodeTopics(
             NodeSettings settings,
+            StoreLimits store,
             MessageLinks links,
             NodeThreads threads,
             Consumer<Consumer<Peer>> onPeerThread,
@@ -70,9 +72,9 @@ public final class NodeTopics implements Topics, AutoCloseable {
         this.streams = streams;
         this.clock = links.clock();
         NodeSurroundings surroundings = new NodeSurroundings(links, streams, members);
-        this.storeThread = new StoreThread(settings.dataDirectory(), fitted.storeBytes() > 0, links, threads);
+        this.storeThread = new StoreThread(settings.dataDirectory(), store.bytes() > 0, links, threads);
         this.state = new TopicState(
-                new TopicState.Limits(fitted, settings.limits().members()),
+                new TopicState.Limits(fitted, store, settings.limits().members()),
                 surroundings,
                 new MessageClock(clock.micros() / 1000, clock::nanos, this::sleptNanos),
                 storeThread.store,

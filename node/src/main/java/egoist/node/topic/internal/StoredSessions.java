@@ -2,7 +2,7 @@ package egoist.node.topic.internal;
 
 import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
-import egoist.node.internal.LaterMessageSettings;
+import egoist.node.topic.StoreLimits;
 import egoist.node.topic.CatchUp;
 import egoist.node.topic.TopicGap;
 import egoist.node.topic.internal.DurableWire.SavedSession;
@@ -36,7 +36,7 @@ final class StoredSessions {
     final Subscriptions subscriptions;
     final MessageClock clock;
 
-    private final LaterMessageSettings bounds;
+    private final StoreLimits bounds;
     private final Origin self;
     private final Map<String, StoredSession> sessions = new LinkedHashMap<>();
     private final AtomicLong cachedBytes = new AtomicLong();
@@ -51,7 +51,7 @@ final class StoredSessions {
     record Row(StoredSession session, Delivery item, long bytes) {}
 
     StoredSessions(
-            Store store, Subscriptions subscriptions, LaterMessageSettings bounds, MessageClock clock, GlobalId self) {
+            Store store, Subscriptions subscriptions, StoreLimits bounds, MessageClock clock, GlobalId self) {
         this.store = store;
         this.subscriptions = subscriptions;
         this.bounds = bounds;
@@ -241,7 +241,7 @@ final class StoredSessions {
                 untrimmedBytes += item.length;
             }
         }
-        if (untrimmedBytes > bounds.storeBytes() / TRIM_STEPS) {
+        if (untrimmedBytes > bounds.bytes() / TRIM_STEPS) {
             trim(database);
         }
     }
@@ -260,16 +260,16 @@ final class StoredSessions {
         untrimmedBytes = 0;
         Map<Long, StoredSession> byId = new LinkedHashMap<>();
         subscriptions.run(() -> sessions.values().forEach(session -> byId.put(session.id, session)));
-        long oldest = clock.steadyMillis() - bounds.storeAge().toMillis();
+        long oldest = clock.steadyMillis() - bounds.age().toMillis();
         for (StoredSession session : byId.values()) {
             String first = "SELECT millis FROM queue WHERE session = ? AND millis IS NOT NULL ORDER BY id LIMIT 1";
             if (database.number(first, oldest, session.id) < oldest) {
                 session.queue.trim(database, 0, oldest);
             }
         }
-        while (database.number("SELECT sum(bytes) FROM session", 0) > bounds.storeBytes()) {
+        while (database.number("SELECT sum(bytes) FROM session", 0) > bounds.bytes()) {
             StoredSession longest = byId.get(database.number("SELECT id FROM session ORDER BY bytes DESC LIMIT 1", 0));
-            if (longest == null || !longest.queue.trim(database, bounds.storeBytes() / TRIM_STEPS, oldest)) {
+            if (longest == null || !longest.queue.trim(database, bounds.bytes() / TRIM_STEPS, oldest)) {
                 return;
             }
         }

@@ -1,7 +1,7 @@
 package egoist.node.topic.internal;
 
 import egoist.node.identity.GlobalId;
-import egoist.node.internal.LaterMessageSettings;
+import egoist.node.topic.StoreLimits;
 import egoist.node.topic.MessageSettings;
 import egoist.node.topic.internal.DurableWire.Testament;
 import java.io.IOException;
@@ -36,15 +36,15 @@ final class TopicState {
             Duration retention,
             long sourceBytesPerSecond,
             int sources,
-            LaterMessageSettings later) {
-        Limits(MessageSettings settings, int sources) {
+            StoreLimits store) {
+        Limits(MessageSettings settings, StoreLimits store, int sources) {
             this(
                     settings.retainedBytes(),
                     settings.subscriberBytes(),
                     settings.retention(),
                     settings.sourceBitsPerSecond() / Byte.SIZE,
                     sources,
-                    settings.later());
+                    store);
         }
     }
 
@@ -52,11 +52,11 @@ final class TopicState {
         this.surroundings = surroundings;
         this.clock = clock;
         this.store = store;
-        this.log = new DurableLog(settings.later(), clock);
+        this.log = new DurableLog(settings.store(), clock);
         OwnTopics own = new OwnTopics(settings.retainedBytes(), settings.sourceBytesPerSecond(), clock);
         this.queue = new PublishQueue(own, counters, clock);
         this.subscriptions = new Subscriptions(settings.subscriberBytes(), settings.retention(), clock::nanos);
-        this.sessions = new StoredSessions(store, subscriptions, settings.later(), clock, surroundings.self());
+        this.sessions = new StoredSessions(store, subscriptions, settings.store(), clock, surroundings.self());
         RetainedStore retained = new RetainedStore(settings.retainedBytes(), () -> counters.dropped("retained-memory"));
         this.deliveries = new Deliveries(
                 sessions, retained, surroundings, new Exchange(this, surroundings.self()), settings.sources());

@@ -56,20 +56,28 @@ final class MqttRig implements AutoCloseable {
 
     static Node startNode(Path folder, String name, MessageSettings messages, Endpoint... bootstraps)
             throws IOException, GeneralSecurityException {
+        return startNode(nodeSettings(folder, name, messages, bootstraps));
+    }
+
+    static NodeSettings nodeSettings(Path folder, String name, MessageSettings messages, Endpoint... bootstraps)
+            throws IOException, GeneralSecurityException {
         Credentials credentials = Credentials.sharedKey(
                 Identity.selfSigned(name, "mqtt"), OverlayKeys.of("a key for MQTT tests"), DenyList.empty());
-        return startNode(NodeSettings.of(
+        return NodeSettings.of(
                         "mqtt",
                         new Endpoint(Loopback.HOST, 0),
                         folder.resolve(name),
                         credentials,
                         PeerRecipe.bestResponse(2))
                 .withBootstraps(List.of(bootstraps))
-                .withMessages(messages));
+                .withMessages(messages);
     }
 
     static Node startNode(NodeSettings settings) throws IOException {
-        Node node = Node.start(settings);
+        return withTopics(Node.start(settings));
+    }
+
+    static Node withTopics(Node node) {
         node.follow(TopicRules.parse("t from all, home/# from all, sensors/# from all, orders from boss"));
         return node;
     }

@@ -1,5 +1,7 @@
 package egoist.node.mqtt.internal;
 
+import egoist.node.NodeSettings;
+import egoist.node.topic.StoreLimits;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -83,9 +85,8 @@ class MqttSessionTest extends OneServer {
 
     @Test
     void withoutAStoreLetsAClientRepeatAMessageThatNoPartnerHasConfirmed(@TempDir Path folder) throws Exception {
-        MessageSettings inMemory =
-                MessageSettings.DEFAULT.withRetention(Duration.ofSeconds(1)).withStore(0, Duration.ofDays(1));
-        try (Node alone = MqttRig.startNode(folder, "n2", inMemory);
+        NodeSettings settings = MqttRig.nodeSettings(folder, "n2", MessageSettings.DEFAULT.withRetention(Duration.ofSeconds(1)));
+        try (Node alone = MqttRig.withTopics(Node.start(settings, event -> {}, StoreLimits.OFF));
                 MqttRig own = new MqttRig(alone)) {
             own.server.follow(MqttRig.settings(1, true));
             own.resume("writer", false).send("34 't' 0009 <a>").expectClosed();

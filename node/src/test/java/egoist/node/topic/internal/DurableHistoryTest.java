@@ -1,5 +1,6 @@
 package egoist.node.topic.internal;
 
+import egoist.node.topic.StoreLimits;
 import static egoist.node.topic.internal.Fleet.draft;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -42,8 +43,8 @@ class DurableHistoryTest {
         int first = only == null ? 0 : only;
         for (int seed = first; seed < first + (only == null ? Effort.cases(3, 1000) : 1); seed++) {
             Duration age = seed % 3 == 2 ? Duration.ofMinutes(5) : Duration.ofDays(1);
-            MessageSettings settings = MessageSettings.DEFAULT.withStore(8 << 20, age);
-            try (Fleet fleet = new Fleet(directory.resolve("seed" + seed), settings, ALL, ALL, ALL, "")) {
+            StoreLimits limits = new StoreLimits(8 << 20, age);
+            try (Fleet fleet = new Fleet(directory.resolve("seed" + seed), limits, ALL, ALL, ALL, "")) {
                 new History(fleet, seed).check();
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError("seed " + seed + ": " + e, e);

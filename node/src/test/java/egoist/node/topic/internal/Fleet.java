@@ -1,5 +1,6 @@
 package egoist.node.topic.internal;
 
+import egoist.node.topic.StoreLimits;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
@@ -34,7 +35,7 @@ final class Fleet implements AutoCloseable {
     /** A node, and its view of the others. */
     final class Member extends Machine {
         final Path directory;
-        MessageSettings settings;
+        StoreLimits limits;
         String rules;
         boolean up;
         boolean cut;
@@ -45,10 +46,10 @@ final class Fleet implements AutoCloseable {
         private final Map<Member, Long> runs = new HashMap<>();
         private long next;
 
-        private Member(int number, Path directory, MessageSettings settings, String rules) {
+        private Member(int number, Path directory, StoreLimits limits, String rules) {
             super(number);
             this.directory = directory;
-            this.settings = settings;
+            this.limits = limits;
             this.rules = rules;
         }
 
@@ -63,7 +64,7 @@ final class Fleet implements AutoCloseable {
                 received.put(other, other.sent.size());
             }
             up = true;
-            start(directory, settings, 32 << 20, rules);
+            start(directory, limits, 32 << 20, rules);
         }
 
         @Override
@@ -168,9 +169,9 @@ final class Fleet implements AutoCloseable {
     }
 
     /** Starts a node for each set of rules. */
-    Fleet(Path directory, MessageSettings settings, String... rules) throws IOException {
+    Fleet(Path directory, StoreLimits limits, String... rules) throws IOException {
         for (int i = 1; i <= rules.length; i++) {
-            nodes.add(new Member(i, Files.createDirectories(directory.resolve("n" + i)), settings, rules[i - 1]));
+            nodes.add(new Member(i, Files.createDirectories(directory.resolve("n" + i)), limits, rules[i - 1]));
         }
         nodes.forEach(Member::start);
     }

@@ -1,5 +1,6 @@
 package egoist.node.topic.internal;
 
+import egoist.node.topic.StoreLimits;
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.rule.Audience;
 import egoist.node.stream.rule.TopicRules;
@@ -37,7 +38,7 @@ class Machine implements Surroundings, Store.Host {
     }
 
     /** Begins a run. As on a node, its time is later than that of the previous one, whatever the clock says. */
-    void start(Path directory, MessageSettings settings, long memory, String rules) {
+    void start(Path directory, StoreLimits limits, long memory, String rules) {
         long earliest = state == null ? 0 : state.clock.steadyMillis() + 1;
         long startMillis = Math.max(earliest, stampMillis());
         incarnation = startMillis * 1000;
@@ -46,10 +47,10 @@ class Machine implements Surroundings, Store.Host {
         diskFails = false;
         problem = "";
         state = new TopicState(
-                new TopicState.Limits(memory, memory, settings.retention(), 1 << 30, 16, settings.later()),
+                new TopicState.Limits(memory, memory, MessageSettings.DEFAULT.retention(), 1 << 30, 16, limits),
                 this,
                 new MessageClock(startMillis, () -> nanos, () -> sleptNanos),
-                new Store(directory, settings.storeBytes() > 0, this),
+                new Store(directory, limits.bytes() > 0, this),
                 new MessageCounters());
         state.load();
         state.wills.poll();

@@ -1,5 +1,6 @@
 package egoist.node.topic.internal;
 
+import egoist.node.topic.StoreLimits;
 import egoist.node.topic.MessageSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,7 +12,7 @@ final class Receiver extends Machine {
 
     Receiver(String rules, long memory) {
         super(99);
-        start(Path.of("unused"), MessageSettings.DEFAULT.withStore(0, Duration.ofDays(1)), memory, rules);
+        start(Path.of("unused"), StoreLimits.OFF, memory, rules);
         subscriptions = state.subscriptions;
         deliveries = state.deliveries;
     }

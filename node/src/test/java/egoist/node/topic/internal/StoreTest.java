@@ -1,5 +1,6 @@
 package egoist.node.topic.internal;
 
+import egoist.node.topic.StoreLimits;
 import static egoist.node.topic.internal.Fleet.draft;
 import static egoist.node.topic.internal.Machine.read;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -42,7 +43,7 @@ class StoreTest {
 
     @BeforeEach
     void start(@TempDir Path directory) throws IOException {
-        fleet = new Fleet(directory, MessageSettings.DEFAULT.withStore(5 << 20, Duration.ofDays(1)), ALL, "", ALL);
+        fleet = new Fleet(directory, new StoreLimits(5 << 20, Duration.ofDays(1)), ALL, "", ALL);
         hub = fleet.node(1);
         sensor = fleet.node(2);
         other = fleet.node(3);
