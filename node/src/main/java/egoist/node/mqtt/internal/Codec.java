@@ -113,6 +113,13 @@ final class Codec {
         return encoded;
     }
 
+    /** Encodes a PUBACK or PUBREC. A success has the same four bytes in all versions, and needs no encoder. */
+    byte[] encodeAnswer(MqttMessageType type, int packetId, int code) {
+        return code == 0
+                ? new byte[] {(byte) (type.value() << 4), Short.BYTES, (byte) (packetId >> Byte.SIZE), (byte) packetId}
+                : encode(Packets.reply(type, packetId, code));
+    }
+
     /** Encodes a PUBLISH up to its payload, which all subscribers share and the encoder would copy for each. */
     byte[] encodeHead(Outgoing message) {
         byte[] empty = encode(new MqttPublishMessage(

@@ -96,7 +96,7 @@ final class Sender {
         while (!failed && !answers.isEmpty() && answers.element().code.getNow(NO_ANSWER) != NO_ANSWER) {
             Answer answer = answers.remove();
             answer.published.answered(answer.packetId, answer.code.join());
-            reply(Packets.reply(answer.type, answer.packetId, answer.code.join()));
+            replies.writeBytes(codec.encodeAnswer(answer.type, answer.packetId, answer.code.join()));
         }
     }
 
@@ -126,12 +126,14 @@ final class Sender {
 
     /** Returns whether the reason codes of all messages have become known in time. */
     private boolean awaitAnswers(long timeoutMillis) throws InterruptedException {
-        CompletableFuture<?>[] codes;
+        CompletableFuture<?> all;
         synchronized (this) {
-            codes = answers.stream().map(Answer::code).toArray(CompletableFuture<?>[]::new);
+            all = answers.size() == 1
+                    ? answers.element().code
+                    : CompletableFuture.allOf(answers.stream().map(Answer::code).toArray(CompletableFuture<?>[]::new));
         }
         try {
-            CompletableFuture.allOf(codes).get(timeoutMillis, TimeUnit.MILLISECONDS);
+            all.get(timeoutMillis, TimeUnit.MILLISECONDS);
             return true;
         } catch (ExecutionException | TimeoutException e) {
             return false;

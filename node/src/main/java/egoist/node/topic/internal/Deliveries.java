@@ -275,12 +275,16 @@ final class Deliveries {
                 entry.isMarked() ? clock.toNanos(entry.mark().getMillis()) : publishedNanos);
     }
 
-    /** Delivers a message that this node has just published. */
-    void deliverOwn(Body.Entry entry) {
-        if (!rules().all().isEmpty()) {
+    /** Delivers messages that this node has just published. They share a checkpoint. */
+    void deliverOwn(List<Body.Entry> entries) {
+        if (!entries.isEmpty() && !rules().all().isEmpty()) {
             change(() -> {
-                List<Delivery> live = new ArrayList<>(1);
-                published(ownRun(), entry, clock.nanos(), live);
+                SourceRun own = ownRun();
+                long now = clock.nanos();
+                List<Delivery> live = new ArrayList<>(entries.size());
+                for (Body.Entry entry : entries) {
+                    published(own, entry, now, live);
+                }
                 subscriptions.add(live);
             });
         }

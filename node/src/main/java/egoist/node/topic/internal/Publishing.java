@@ -144,7 +144,8 @@ final class Publishing {
         Body.Entry entry = queue.own.number(draft.entry(stamp, clock));
         boolean streamed = admission == PublishQueue.Admission.STREAM;
         if (held.isEmpty() && !draft.durable) {
-            release(entry, streamed);
+            queue.add(entry, streamed);
+            deliveries.deliverOwn(List.of(entry));
             return new Accepted(entry.number(), RELEASED);
         }
         Held one = new Held(draft, entry, streamed);
@@ -199,6 +200,7 @@ final class Publishing {
     private void written(List<Held> group, @Nullable IOException failure) {
         seal(group);
         List<Held> done = new ArrayList<>();
+        List<Body.Entry> released = new ArrayList<>();
         synchronized (queue) {
             for (Held one : group) {
                 one.waits = false;
@@ -209,10 +211,12 @@ final class Publishing {
                 queue.hold(one.entry, one.draft.durable, -1);
                 heldStamps.remove(one.entry.topic(), one.entry.stamp());
                 if (one.ready != null && one.failure == null) {
-                    release(one.ready, one.streamed);
+                    queue.add(one.ready, one.streamed);
+                    released.add(one.ready);
                 }
                 done.add(one);
             }
+            deliveries.deliverOwn(released);
         }
         for (Held one : done) {
             if (one.failure == null) {
@@ -220,11 +224,6 @@ final class Publishing {
             }
             Store.complete(one.stored, one.failure);
         }
-    }
-
-    private void release(Body.Entry entry, boolean streamed) {
-        queue.add(entry, streamed);
-        deliveries.deliverOwn(entry);
     }
 
     /** Returns a future that completes when the messages so far have been released or have failed. */

@@ -1,10 +1,12 @@
 package egoist.node.topic.internal;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.ByteString;
 import egoist.node.topic.CatchUp;
 import egoist.node.topic.internal.DurableWire.SavedSession;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +30,10 @@ public final class StoredSession {
     private final Reader reader;
     private final Map<String, ByteString> notes = new ConcurrentHashMap<>();
     private volatile boolean discarded;
+
+    /** The released items that the store has not taken yet. One statement deletes them all. */
+    @GuardedBy("this")
+    private @Nullable List<Long> releasing;
 
     // Guarded by the lock of the subscriptions.
     private SavedSession saved;
@@ -98,7 +104,8 @@ public final class StoredSession {
                 current.toByteArray()));
     }
 
-    private void change(Store.Work work) {
+    private synchronized void change(Store.Work work) {
+        releasing = null; // a later release must not reach the disk before this change
         store.insist(database -> {
             if (!discarded) {
                 work.run(database);
@@ -132,21 +139,23 @@ public final class StoredSession {
     }
 
     /** Deletes the item with a {@link Delivery#storedId}. */
-    public void release(long storedId) {
-        release(storedId, null, ByteString.EMPTY);
+    public synchronized void release(long storedId) {
+        if (releasing == null) {
+            List<Long> ids = new ArrayList<>();
+            change(database -> {
+                // The sign keeps SQLite from searching by session.
+                String delete = "DELETE FROM queue WHERE id IN (SELECT value FROM json_each(?)) AND +session = ?";
+                database.update(delete, seal(ids), id);
+            });
+            releasing = ids;
+        }
+        releasing.add(storedId);
     }
 
-    /** Deletes an item and sets a note, both or neither. */
-    public void release(long storedId, @Nullable String key, ByteString value) {
-        if (key != null) {
-            noted(key, value);
-        }
-        change(database -> {
-            database.update("DELETE FROM queue WHERE id = ? AND session = ?", storedId, id);
-            if (key != null) {
-                writeNote(database, key, value);
-            }
-        });
+    /** Returns the ids as JSON, and makes later releases begin another list. */
+    private synchronized String seal(List<Long> ids) {
+        releasing = null;
+        return ids.toString();
     }
 
     /** Deletes the items up to a {@link Delivery#storedId}. */
