@@ -1,6 +1,5 @@
 package egoist.node;
 
-import egoist.node.topic.StoreLimits;
 import egoist.node.driver.PeerDriver;
 import egoist.node.driver.internal.Harness;
 import egoist.node.identity.Credentials;
@@ -11,6 +10,7 @@ import egoist.node.stream.StreamGround;
 import egoist.node.stream.Streams;
 import egoist.node.stream.rule.StreamRules;
 import egoist.node.stream.rule.TopicRules;
+import egoist.node.topic.StoreLimits;
 import egoist.node.topic.Subscription;
 import egoist.node.topic.Topics;
 import egoist.node.topic.internal.NodeTopics;
@@ -77,7 +77,12 @@ public final class Node implements NodeView, AutoCloseable {
     private volatile boolean closed;
 
     private Node(
-            NodeSettings settings, StoreLimits store, NodeListener listener, Harness harness, DataDirectory data, Runnable releaseData)
+            NodeSettings settings,
+            StoreLimits store,
+            NodeListener listener,
+            Harness harness,
+            DataDirectory data,
+            Runnable releaseData)
             throws IOException {
         announcer.add(listener);
         announcer.add(new FlightEvents());
@@ -128,7 +133,8 @@ public final class Node implements NodeView, AutoCloseable {
                             announcer::streamOpened),
                     rules::excludes);
             this.topics = new NodeTopics(
-                    settings, store,
+                    settings,
+                    store,
                     transport.messageLinks(),
                     threads,
                     action -> driver.run(() -> machine.withPeer(action)),
@@ -289,7 +295,14 @@ public final class Node implements NodeView, AutoCloseable {
      * @hidden
      */
     @Internal
-    public static Node startOn(DataDirectory data, NodeSettings settings, StoreLimits store, NodeListener listener, StreamRules announced, List<RevocationList> known) throws IOException {
+    public static Node startOn(
+            DataDirectory data,
+            NodeSettings settings,
+            StoreLimits store,
+            NodeListener listener,
+            StreamRules announced,
+            List<RevocationList> known)
+            throws IOException {
         Node node = new Node(settings, store, listener, Harness.NONE, data, () -> {});
         node.transport.revocationStore().addAll(known);
         return begin(node, announced);
@@ -332,7 +345,8 @@ public final class Node implements NodeView, AutoCloseable {
         return node;
     }
 
-    private static Node make(NodeSettings settings, StoreLimits store, NodeListener listener, Harness harness) throws IOException {
+    private static Node make(NodeSettings settings, StoreLimits store, NodeListener listener, Harness harness)
+            throws IOException {
         DataDirectory data = DataDirectory.open(settings.dataDirectory());
         try {
             return new Node(settings, store, listener, harness, data, data::close);

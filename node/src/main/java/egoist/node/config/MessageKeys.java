@@ -1,16 +1,14 @@
 package egoist.node.config;
 
-import egoist.config.Setting;
-import java.util.HashMap;
-import java.util.Map;
-import egoist.node.topic.StoreLimits;
 import egoist.config.ConfigCodes;
 import egoist.config.Key;
 import egoist.config.Problem;
 import egoist.config.Programs;
 import egoist.config.Section;
+import egoist.config.Setting;
 import egoist.config.Shape;
 import egoist.node.topic.MessageSettings;
+import egoist.node.topic.StoreLimits;
 import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.forwarding.ForwardingRules;
 import egoist.protocol.parameter.Parameter;
@@ -19,7 +17,9 @@ import egoist.protocol.parameter.Registry;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The block {@code messages} of a node's configuration: its keys, their checks, and the settings that they make. */
 final class MessageKeys {
@@ -31,9 +31,18 @@ final class MessageKeys {
     private static final int MIN_KBITS = (int) (MessageSettings.MIN_BITS_PER_SECOND / KILOBIT);
     private static final int MAX_KBITS = 100_000_000;
 
-    private static final Parameter STORE = Parameter.flag("store", true, "keep durable and retained messages, sessions and wills in the data directory");
-    private static final Parameter STORE_SIZE = mebibytes("store-size", StoreLimits.DEFAULT.bytes(), "disk space for this node's durable messages, and again for the queues of its sessions");
-    private static final Parameter STORE_AGE = Parameter.duration("store-age", StoreLimits.DEFAULT.age().toHours() + "h", "1s", "8760h", "how long a durable message is kept for members and sessions that have missed it");
+    private static final Parameter STORE = Parameter.flag(
+            "store", true, "keep durable and retained messages, sessions and wills in the data directory");
+    private static final Parameter STORE_SIZE = mebibytes(
+            "store-size",
+            StoreLimits.DEFAULT.bytes(),
+            "disk space for this node's durable messages, and again for the queues of its sessions");
+    private static final Parameter STORE_AGE = Parameter.duration(
+            "store-age",
+            StoreLimits.DEFAULT.age().toHours() + "h",
+            "1s",
+            "8760h",
+            "how long a durable message is kept for members and sessions that have missed it");
 
     private MessageKeys() {}
 
@@ -67,7 +76,9 @@ final class MessageKeys {
                                 "retained-memory",
                                 usual.retainedBytes(),
                                 "memory for the retained messages that this node delivers, and again for its own"),
-Key.of(STORE), Key.of(STORE_SIZE), Key.of(STORE_AGE),
+                        Key.of(STORE),
+                        Key.of(STORE_SIZE),
+                        Key.of(STORE_AGE),
                         rate(
                                 "source-rate",
                                 usual.sourceBitsPerSecond(),
@@ -145,11 +156,11 @@ Key.of(STORE), Key.of(STORE_SIZE), Key.of(STORE_AGE),
     /** Reads the limits of the store from a configuration's effective values, because no released record has room for them. */
     static StoreLimits store(List<Setting> settings) {
         List<Parameter> keys = List.of(STORE, STORE_SIZE, STORE_AGE);
-        Map<String, String> values = new HashMap<>();
+        Map<String, Object> values = new HashMap<>();
         for (Parameter key : keys) {
             settings.stream()
                     .filter(setting -> setting.path().equals(BLOCK + "." + key.name()))
-                    .forEach(setting -> values.put(key.name(), setting.value()));
+                    .forEach(setting -> values.put(key.name(), setting.scalar()));
         }
         Parameters given = new Parameters(keys, values);
         return new StoreLimits(

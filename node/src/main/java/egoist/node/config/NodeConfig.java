@@ -1,6 +1,5 @@
 package egoist.node.config;
 
-import egoist.node.topic.StoreLimits;
 import egoist.config.Setting;
 import egoist.node.Endpoint;
 import egoist.node.HttpProxy;
@@ -11,6 +10,7 @@ import egoist.node.mqtt.internal.MqttSettings;
 import egoist.node.stream.rule.StreamRules;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.MessageSettings;
+import egoist.node.topic.StoreLimits;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.annotation.Internal;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package egoist.node.config;
 
-import egoist.node.topic.StoreLimits;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -13,6 +12,7 @@ import egoist.config.InvalidConfigException;
 import egoist.node.Endpoint;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.MessageSettings;
+import egoist.node.topic.StoreLimits;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.forwarding.ForwardingRules;
@@ -81,12 +81,20 @@ class NodeConfigReaderTest {
     @Test
     void theKeysOfTheStoreMakeItsLimits() throws IOException {
         assertEquals(StoreLimits.DEFAULT, read("k: 2", Map.of()).orThrow().store());
-        assertEquals(StoreLimits.OFF, read("messages.store: false", Map.of()).orThrow().store());
-        assertEquals(StoreLimits.OFF, read("messages: {store: False}", Map.of()).orThrow().store());
-        assertEquals(StoreLimits.OFF, read("k: 2", Map.of("EGOIST_MESSAGES_STORE", "false")).orThrow().store());
+        assertEquals(
+                StoreLimits.OFF,
+                read("messages.store: false", Map.of()).orThrow().store());
+        assertEquals(
+                StoreLimits.OFF,
+                read("messages: {store: False}", Map.of()).orThrow().store());
+        assertEquals(
+                StoreLimits.OFF,
+                read("k: 2", Map.of("EGOIST_MESSAGES_STORE", "false")).orThrow().store());
         assertEquals(
                 new StoreLimits(4096L << 20, Duration.ofDays(7)),
-                read("messages: {store-size: 4096, store-age: 7d}", Map.of()).orThrow().store());
+                read("messages: {store-size: 0x1000, store-age: 7d}", Map.of())
+                        .orThrow()
+                        .store());
     }
 
     @Test

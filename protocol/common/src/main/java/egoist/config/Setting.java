@@ -1,6 +1,7 @@
 package egoist.config;
 
 import egoist.protocol.annotation.Internal;
+import java.util.ArrayList;
 
 /**
  * One effective value of a configuration and its origin.
@@ -10,4 +11,12 @@ import egoist.protocol.annotation.Internal;
  * @hidden
  */
 @Internal
-public record Setting(String path, String value, Origin origin) {}
+public record Setting(String path, String value, Origin origin) {
+    /** Returns the number, flag or text that the value spells, for a key whose value needs no quotes. */
+    public Object scalar() {
+        return YamlReader.read(origin.source(), value, 1, new ArrayList<>()) instanceof YamlValue.YamlScalar read
+                        && read.value() != null
+                ? read.value()
+                : value;
+    }
+}

@@ -1,6 +1,5 @@
 package egoist.node.topic.internal;
 
-import egoist.node.topic.StoreLimits;
 import com.google.protobuf.ByteString;
 import egoist.node.NodeSettings;
 import egoist.node.NodeThreads;
@@ -12,6 +11,7 @@ import egoist.node.topic.Connectivity;
 import egoist.node.topic.MessageEvent;
 import egoist.node.topic.MessageSettings;
 import egoist.node.topic.MessageTraffic;
+import egoist.node.topic.StoreLimits;
 import egoist.node.topic.Subscription;
 import egoist.node.topic.Topics;
 import egoist.node.transport.MessageLinks;

@@ -2,8 +2,8 @@ package egoist.node.topic.internal;
 
 import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
-import egoist.node.topic.StoreLimits;
 import egoist.node.topic.CatchUp;
+import egoist.node.topic.StoreLimits;
 import egoist.node.topic.TopicGap;
 import egoist.node.topic.internal.DurableWire.SavedSession;
 import java.io.IOException;
@@ -50,8 +50,7 @@ final class StoredSessions {
     /** An item that is to be written, with the memory for which it counts until then. */
     record Row(StoredSession session, Delivery item, long bytes) {}
 
-    StoredSessions(
-            Store store, Subscriptions subscriptions, StoreLimits bounds, MessageClock clock, GlobalId self) {
+    StoredSessions(Store store, Subscriptions subscriptions, StoreLimits bounds, MessageClock clock, GlobalId self) {
         this.store = store;
         this.subscriptions = subscriptions;
         this.bounds = bounds;

@@ -1,8 +1,8 @@
 package egoist.node.topic.internal;
 
 import egoist.node.identity.GlobalId;
-import egoist.node.topic.StoreLimits;
 import egoist.node.topic.MessageSettings;
+import egoist.node.topic.StoreLimits;
 import egoist.node.topic.internal.DurableWire.Testament;
 import java.io.IOException;
 import java.sql.SQLException;

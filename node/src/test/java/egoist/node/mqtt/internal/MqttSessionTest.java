@@ -1,16 +1,16 @@
 package egoist.node.mqtt.internal;
 
-import egoist.node.NodeSettings;
-import egoist.node.topic.StoreLimits;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import egoist.node.Await;
 import egoist.node.Node;
+import egoist.node.NodeSettings;
 import egoist.node.mqtt.internal.MqttWire.Attributes;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.MessageSettings;
+import egoist.node.topic.StoreLimits;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -85,7 +85,8 @@ class MqttSessionTest extends OneServer {
 
     @Test
     void withoutAStoreLetsAClientRepeatAMessageThatNoPartnerHasConfirmed(@TempDir Path folder) throws Exception {
-        NodeSettings settings = MqttRig.nodeSettings(folder, "n2", MessageSettings.DEFAULT.withRetention(Duration.ofSeconds(1)));
+        NodeSettings settings =
+                MqttRig.nodeSettings(folder, "n2", MessageSettings.DEFAULT.withRetention(Duration.ofSeconds(1)));
         try (Node alone = MqttRig.withTopics(Node.start(settings, event -> {}, StoreLimits.OFF));
                 MqttRig own = new MqttRig(alone)) {
             own.server.follow(MqttRig.settings(1, true));

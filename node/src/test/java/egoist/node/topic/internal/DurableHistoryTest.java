@@ -1,6 +1,5 @@
 package egoist.node.topic.internal;
 
-import egoist.node.topic.StoreLimits;
 import static egoist.node.topic.internal.Fleet.draft;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -8,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.node.Effort;
 import egoist.node.topic.CatchUp;
-import egoist.node.topic.MessageSettings;
+import egoist.node.topic.StoreLimits;
 import egoist.node.topic.TopicGap;
 import java.nio.file.Path;
 import java.time.Duration;

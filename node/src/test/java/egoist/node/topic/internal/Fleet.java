@@ -1,10 +1,9 @@
 package egoist.node.topic.internal;
 
-import egoist.node.topic.StoreLimits;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
-import egoist.node.topic.MessageSettings;
+import egoist.node.topic.StoreLimits;
 import egoist.protocol.forwarding.internal.Interest;
 import egoist.protocol.forwarding.internal.TopicClasses;
 import java.io.IOException;

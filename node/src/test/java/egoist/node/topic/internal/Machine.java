@@ -1,11 +1,11 @@
 package egoist.node.topic.internal;
 
-import egoist.node.topic.StoreLimits;
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.rule.Audience;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.CatchUp;
 import egoist.node.topic.MessageSettings;
+import egoist.node.topic.StoreLimits;
 import egoist.node.topic.TopicGap;
 import java.io.IOException;
 import java.nio.file.Path;

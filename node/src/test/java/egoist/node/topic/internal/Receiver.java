@@ -1,9 +1,7 @@
 package egoist.node.topic.internal;
 
 import egoist.node.topic.StoreLimits;
-import egoist.node.topic.MessageSettings;
 import java.nio.file.Path;
-import java.time.Duration;
 
 /** A node without a store, to which a {@link Sender} delivers. */
 final class Receiver extends Machine {

@@ -1,6 +1,5 @@
 package egoist.node.topic.internal;
 
-import egoist.node.topic.StoreLimits;
 import static egoist.node.topic.internal.Fleet.draft;
 import static egoist.node.topic.internal.Machine.read;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -12,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.CatchUp;
-import egoist.node.topic.MessageSettings;
+import egoist.node.topic.StoreLimits;
 import egoist.node.topic.Topics;
 import egoist.protocol.forwarding.internal.Interest;
 import egoist.protocol.forwarding.internal.MemberProfile;
