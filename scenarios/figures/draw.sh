@@ -25,5 +25,5 @@ draw budget budget cost-traffic
 draw messages pieces time-bytes --where 'kbytes=1000 and servers=0% and sending=serial and policy=best-response-both-ways'
 draw attacks rivals-lies answer
 draw mixed-networks adoption group-path-cost-groups.adopters.share
-draw validation three-modes answer
+draw validation fragments answer
 draw papers delay ratio-k
