@@ -241,6 +241,27 @@ class SettingsInRunsTest {
     }
 
     @Test
+    void chartsOverTimeCountEpochsOnlyInAGame() throws IOException {
+        Files.writeString(
+                own.folder.resolve("samples.yaml"),
+                "{peers: 8, k: 2, seeds: 1, policies: [best-response], duration: 3m, warmup: 1m, sample: 30s}");
+        run("samples", "mode=protocol");
+        assertEquals(List.of("sample (every 30 s)"), timeAxes());
+        assertContains(figure("rewired-time").words().caption(), "since the previous sample");
+        run("samples", "mode=game,protocol");
+        assertEquals(List.of("epoch (of 60 s)", "sample (every 30 s)"), timeAxes());
+        run("samples", "mode=game");
+        assertEquals(List.of("epoch (of 60 s)"), timeAxes());
+    }
+
+    private List<String> timeAxes() {
+        return Figures.of(results, point -> true).stream()
+                .filter(figure -> figure.id().equals("cost-time"))
+                .map(figure -> figure.words().xLabel())
+                .toList();
+    }
+
+    @Test
     void propagationIsDrawnOverTimeAndAgainstTheSweep() {
         run("propagation-ignores-bandwidth", "peers=12", "k=3,4");
         assertEquals("mean delay to all peers (ms)", figure("cost-k").words().yLabel());

@@ -6,8 +6,10 @@ import egoist.sim.report.Summary;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows;
 import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.FolderModes;
 import egoist.sim.report.results.internal.GroupSummary;
 import egoist.sim.result.ResultColumn;
+import egoist.sim.scenario.Mode;
 import egoist.sim.sweep.Point;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -115,11 +117,13 @@ public final class Figures {
         private final List<ApplicationFigures> applications;
         private final GroupFigures groups;
         private final JsonNode warmups;
+        private final Function<Point, String> mode;
 
         ResultsByPoint(ResultFolder folder) {
             this.applications = ApplicationFigures.of(folder);
             this.groups = new GroupFigures(GroupSummary.shown(folder));
             this.warmups = folder.manifest().path("warmup_seconds");
+            this.mode = FolderModes.byPoint(folder);
             this.summary = groups(folder.summary(), Summary.Row::point);
             this.paths = groups(folder.paths(), row -> row.treatment().point());
             this.samples = groups(folder.samples(), row -> row.treatment().point());
@@ -149,7 +153,8 @@ public final class Figures {
             figures.addAll(PathFigures.of(paths.getOrDefault(point, List.of())));
             figures.addAll(TimeFigures.of(
                     samples.getOrDefault(point, List.of()),
-                    warmups.path(point.toString()).asDouble(Double.NaN)));
+                    warmups.path(point.toString()).asDouble(Double.NaN),
+                    Mode.GAME.toString().equals(mode.apply(point))));
             figures.addAll(OverheadFigures.of(overhead.getOrDefault(point, List.of())));
             return figures;
         }

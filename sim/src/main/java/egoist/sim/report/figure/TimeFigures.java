@@ -10,7 +10,7 @@ import java.util.function.ToDoubleFunction;
 
 /**
  * Builds charts over time of cost, rewirings, efficiency and unreachable pairs. A game that converged early keeps its
- * last values. In runs of more than {@value #MAX_POINTS} epochs, each point averages several epochs.
+ * last values. In runs of more than {@value #MAX_POINTS} samples, each point averages several samples.
  */
 final class TimeFigures {
     static final int MAX_POINTS = 300;
@@ -23,33 +23,36 @@ final class TimeFigures {
      * Returns the charts of each setting.
      *
      * @param warmupSeconds length of the warm-up; NaN if the results do not record it
+     * @param game whether the samples are those of a game, which takes one after each epoch. In the other modes, the
+     *     time between samples is unrelated to the peers' epochs.
      */
-    static List<Figure> of(List<Sample> samples, double warmupSeconds) {
+    static List<Figure> of(List<Sample> samples, double warmupSeconds, boolean game) {
         List<Figure> figures = new ArrayList<>();
         for (Map.Entry<Treatment.Setting, List<Sample>> group :
                 Figures.groups(samples, sample -> sample.treatment().setting()).entrySet()) {
             String metric = group.getKey().metric();
             boolean penalty = !Treatment.widerIsBetter(metric)
                     && group.getValue().stream().anyMatch(sample -> sample.unreachablePairs() > 0);
-            for (Quantity subject : subjects(metric, penalty)) {
-                figures.addAll(figure(subject, group.getKey(), group.getValue(), warmupSeconds));
+            for (Quantity subject : subjects(metric, penalty, game)) {
+                figures.addAll(figure(subject, group.getKey(), group.getValue(), warmupSeconds, game));
             }
         }
         return figures;
     }
 
-    private static List<Quantity> subjects(String metric, boolean penalty) {
+    private static List<Quantity> subjects(String metric, boolean penalty, boolean game) {
+        String when = game ? "at the end of each epoch" : "at each sample";
         return List.of(
                 new Quantity(
                         "cost-time",
                         Figures.quantity(metric) + " over time",
-                        "Mean over peers and seeds of the links in force at the end of each epoch.",
+                        "Mean over peers and seeds of the links in force " + when + ".",
                         Figures.costLabel(metric, penalty),
                         Sample::cost),
                 new Quantity(
                         "path-cost-time",
                         "Cost of existing paths over time",
-                        "Mean over the pairs that have a path at the end of the epoch, without any penalty.",
+                        "Mean over the pairs that have a path " + when + ", without any penalty.",
                         Figures.pathCostLabel(metric),
                         // The chart of the cost without the penalty for pairs that have no path is drawn only if there
                         // is such a penalty. Otherwise it would repeat the cost chart.
@@ -57,7 +60,8 @@ final class TimeFigures {
                 new Quantity(
                         "rewired-time",
                         "Rewirings over time",
-                        "Peers that changed at least one link in the epoch.",
+                        "Peers that changed at least one link "
+                                + (game ? "in the epoch." : "since the previous sample."),
                         "peers that rewired",
                         Sample::rewiredPeers),
                 new Quantity(
@@ -70,13 +74,13 @@ final class TimeFigures {
                 new Quantity(
                         "unreachable-time",
                         "Pairs without a path over time",
-                        "Ordered pairs of present peers that no overlay path connects at the end of the epoch.",
+                        "Ordered pairs of present peers that no overlay path connects " + when + ".",
                         "pairs without a path",
                         Sample::unreachablePairs));
     }
 
     private static List<Figure> figure(
-            Quantity subject, Treatment.Setting setting, List<Sample> samples, double warmupSeconds) {
+            Quantity subject, Treatment.Setting setting, List<Sample> samples, double warmupSeconds, boolean game) {
         List<Figure.Series> series = new ArrayList<>();
         boolean any = false;
         int epochs = samples.stream().mapToInt(Sample::epoch).max().orElse(0);
@@ -95,7 +99,7 @@ final class TimeFigures {
         return List.of(new Figure(
                 subject.id,
                 Figure.Kind.LINES,
-                new Figure.Words(subject.title, subject.caption, xLabel(samples), subject.label),
+                new Figure.Words(subject.title, subject.caption, xLabel(samples, game), subject.label),
                 setting,
                 List.of(),
                 series,
@@ -106,8 +110,11 @@ final class TimeFigures {
         return samples.get(0).timeSeconds() / samples.get(0).epoch();
     }
 
-    private static String xLabel(List<Sample> samples) {
+    private static String xLabel(List<Sample> samples, boolean game) {
         double seconds = epochSeconds(samples);
+        if (!game) {
+            return seconds > 0 ? "sample (every " + Span.text(seconds) + ")" : "sample";
+        }
         return seconds > 0 ? "epoch (of " + Span.text(seconds) + ")" : "epoch";
     }
 

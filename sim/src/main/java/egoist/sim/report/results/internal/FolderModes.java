@@ -8,6 +8,7 @@ import egoist.sim.sweep.Point;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** Finds the modes in which the results of a folder were obtained. */
 public final class FolderModes {
@@ -43,6 +44,15 @@ public final class FolderModes {
         boolean games = new ResultFolder(folder.directory())
                 .runs().stream().anyMatch(run -> !Double.isNaN(run.value(ResultColumn.UNCONVERGED)));
         return (games ? Mode.GAME : Mode.PROTOCOL).toString();
+    }
+
+    /** Returns a function that gives the mode at a point of the folder's sweep, whether or not mode is an axis. */
+    public static Function<Point, String> byPoint(ResultFolder folder) {
+        if (!swept(folder).isEmpty()) {
+            return point -> point.values().getOrDefault(Mode.KEY, "");
+        }
+        String mode = single(folder);
+        return point -> mode;
     }
 
     public static boolean isRecording(ResultFolder folder) {
