@@ -158,6 +158,13 @@ class ScenarioReaderTest {
                 List.of("mode protocol does not use game.epochs (--set)"), unused("game.epochs=5", "mode=protocol"));
     }
 
+    @Test
+    void messagesWithoutARateAreReported() throws IOException {
+        assertEquals(
+                List.of("a run without messages does not use messages.kbytes (--set); set 'messages.rate'"),
+                unused("mode=protocol", "messages.kbytes=10"));
+    }
+
     private List<String> unused(String... overrides) throws IOException {
         Path file = Files.writeString(directory.resolve("x.yaml"), SMALL);
         return Unused.notes(new ScenarioReader().read(file, List.of(overrides)).orThrow());
