@@ -19,6 +19,9 @@ import java.util.stream.Stream;
  * <p>The paper leaves some details open. Here the current neighbours are always candidates, so that a good link is not
  * lost because the sample omits it. So are up to m peers that the neighbours do not reach, because otherwise no peer
  * might link to them. The cost counts all targets, not only the sample. Each epoch draws a new sample.
+ *
+ * <p>Sampling does not make an epoch linear, because each candidate still needs a search of the whole overlay. In a
+ * large game, these searches take nine tenths of a decision.
  */
 public final class SampledBestResponse implements WiringPolicy, CompactReader {
     private final int sample;

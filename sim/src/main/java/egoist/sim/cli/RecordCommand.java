@@ -34,7 +34,19 @@ import picocli.CommandLine.Spec;
         footer = {
             "  egoist sim record --api 127.0.0.1:61224 --for 30m --out real",
             "  egoist sim run real/scenario.yaml --out simulated",
-            "  egoist sim compare real simulated"
+            "  egoist sim compare real simulated",
+            "",
+            "Besides the usual result files, the folder has:",
+            "  scenario.yaml      the overlay in mode protocol",
+            "  delays.csv         median round trips in ms between the members at the end",
+            "  delays.nodes.csv   their names",
+            "  delays.links.csv   their links",
+            "  sessions.csv       when each member was present, if any joined or left",
+            "  all-delays.csv     round trips including members that left, if any did",
+            "",
+            "The member needs Egoist 0.3 or later. About ten times, and after each join, it asks every other member"
+                    + " for its delays. Samples are left out while it is silent or not ready, and a minute of silence"
+                    + " ends the recording. To record from another machine, forward the API's port with 'ssh -L'."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses a proxy from {@code https_proxy}, {@code http_proxy}, {@code all_proxy} and {@code no_proxy}, in lower or upper case. Java
  * itself ignores these variables. Where none applies, Java's own properties such as {@code https.proxyHost} do.
+ * Even with {@code socks5h://}, Java asks the local DNS first.
  */
 final class Proxies {
     static final int MAX_PORT = 65_535;

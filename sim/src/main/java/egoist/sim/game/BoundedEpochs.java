@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the turns of the peers that use bounded best response with equal parameters. An epoch spreads the landmark vectors, which
- * then stay fixed while each peer takes its turn.
+ * then stay fixed while each peer takes its turn. These peers take their turns after the peers of other policies.
  *
  * <p>The turns are taken in blocks. The peers of a block decide in parallel on the links at the start of the block.
  * Their changes are then made in the order of the turns, and a peer decides again if an earlier change in the block
