@@ -42,9 +42,21 @@ as "echo 'topics: [' >>/etc/egoist/node.yaml; if systemctl reload egoist-node; t
   egoist node status $config | grep 'until the file is valid'; egoist node doctor $config 2>&1 | grep 'until the file is valid'
   cp /saved.yaml /etc/egoist/node.yaml; systemctl reload egoist-node; ! egoist node status $config | grep 'until the file is valid'"
 
-step 'a downgrade, and the upgrade again'
+step 'the store works under the unit, also if its temporary folder is noexec, and survives a crash'
+as "echo 'topics: meter from server' >>/etc/egoist/node.yaml; cp /etc/egoist/node.yaml /saved.yaml; systemctl reload egoist-node
+  egoist node publish $config --durable --retain meter first"
+as "mkdir -p /run/systemd/system/egoist-node.service.d
+  printf '[Service]\\nNoExecPaths=/tmp\\n' >/run/systemd/system/egoist-node.service.d/noexec.conf
+  systemctl daemon-reload; systemctl kill -s KILL egoist-node; systemctl restart egoist-node"
+retained() { as "egoist node subscribe $config --count 1 --for 30 meter | grep -x first"; }
+retained
+# shellcheck disable=SC2016 # expanded on the machine
+as 'grep -q "/var/lib/.*egoist-.*sqlite" /proc/$(systemctl show -P MainPID egoist-node)/maps'
+
+step 'a downgrade, and the upgrade again, which finds the store'
 change other
 change new
+retained
 
 step 'a node without an API is reloaded too'
 as "printf 'api:\\n  listen: \"\"\\n' >>/etc/egoist/node.yaml; systemctl restart egoist-node; systemctl reload egoist-node
