@@ -250,7 +250,7 @@ public final class Node implements NodeView, AutoCloseable {
      */
     @Internal
     public static Node start(NodeSettings settings, NodeListener listener, StreamRules announced) throws IOException {
-        return start(settings, listener, Harness.NONE, announced);
+        return begin(make(settings, StoreLimits.DEFAULT, listener, Harness.NONE), announced);
     }
 
     /**
@@ -269,7 +269,7 @@ public final class Node implements NodeView, AutoCloseable {
      */
     @Internal
     public static Node startIn(Harness harness, NodeSettings settings, NodeListener listener) throws IOException {
-        return start(settings, listener, harness, StreamRules.NONE);
+        return begin(make(settings, StoreLimits.DEFAULT, listener, harness), StreamRules.NONE);
     }
 
     /**
@@ -316,11 +316,6 @@ public final class Node implements NodeView, AutoCloseable {
     @Internal
     public List<RevocationList> revocationLists() {
         return transport.revocationStore().lists();
-    }
-
-    private static Node start(NodeSettings settings, NodeListener listener, Harness harness, StreamRules announced)
-            throws IOException {
-        return begin(make(settings, StoreLimits.DEFAULT, listener, harness), announced);
     }
 
     private static Node begin(Node node, StreamRules announced) throws IOException {
