@@ -399,7 +399,9 @@ final class PublishQueue {
             addReset();
         }
         restate();
-        notifyAll();
+        if (!isFull()) { // the messages that wait for the disk can fill it alone
+            notifyAll();
+        }
         return new Body(entries, count);
     }
 
