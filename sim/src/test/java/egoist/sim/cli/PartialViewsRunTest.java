@@ -111,10 +111,10 @@ class PartialViewsRunTest {
 
     @Test
     void aBudgetThatIsTooLowIsRefusedWithTheLeastOne() throws IOException {
-        String said = command("validate", "k=8", "policies={policy: close-random, budget-kbps: 0.66}")
+        String said = command("validate", "k=8", "policies={policy: close-random, budget-kbps: 0.67}")
                 .err();
-        assertTrue(said.contains("at least 0.67 for k = 8"), said);
-        command("validate", "k=8", "policies={policy: close-random, budget-kbps: 0.67}")
+        assertTrue(said.contains("at least 0.68 for k = 8"), said);
+        command("validate", "k=8", "policies={policy: close-random, budget-kbps: 0.68}")
                 .expect(ExitCodes.OK);
     }
 
