@@ -9,6 +9,7 @@ import egoist.node.identity.internal.AuthorityFolder;
 import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -70,6 +71,8 @@ public final class CaCreateCommand implements Callable<Integer> {
         if (!overlay.matches("[A-Za-z0-9._-]{1,64}")) {
             throw new UserError("--overlay must be 1 to 64 letters, digits, dots, hyphens or underscores");
         }
+        Path earlier = directory.resolveSibling("ca");
+        boolean mayReplace = Files.exists(new KeyFiles(earlier, "ca").keyStore());
         try {
             files.refuseToOverwrite();
             CertificateAuthority authority = CertificateAuthority.create(overlay, validity(days));
@@ -83,8 +86,16 @@ public final class CaCreateCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         out.println("created the authority of overlay " + overlay + ", valid " + days + " days");
         out.println("  keep safe, offline if possible:  " + files.keyStore() + " and its password file");
-        out.println("  copy to every node:              " + files.certificate());
-        out.println("next: egoist node ca issue --ca " + directory + " --name n1 --out n1");
+        String issue = "egoist node ca issue --ca " + directory + " --name n1 --out n1";
+        if (mayReplace) {
+            out.println("to replace the authority in " + earlier + ", append " + files.certificate()
+                    + " to every node's ca.crt, and run this for each member:");
+            out.println("  egoist node ca renew --ca " + directory + " --name NAME");
+            out.println("for a separate overlay, run: " + issue);
+        } else {
+            out.println("  copy to every node:              " + files.certificate());
+            out.println("next: " + issue);
+        }
         return ExitCodes.OK;
     }
 

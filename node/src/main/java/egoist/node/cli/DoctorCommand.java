@@ -57,7 +57,11 @@ public final class DoctorCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        NodeConfig config = config();
+        return examine(config());
+    }
+
+    /** Prints the findings, and returns the exit code. */
+    private int examine(NodeConfig config) {
         List<Examination.Finding> findings = new Examination(config, ClientOptions.timeout(timeoutSeconds)).findings();
         PrintWriter out = spec.commandLine().getOut();
         if (format == Reading.Layout.JSON) {
@@ -72,12 +76,18 @@ public final class DoctorCommand implements Callable<Integer> {
         return failed ? ExitCodes.ERROR : ExitCodes.OK;
     }
 
-    /** Returns the configuration. If it is invalid, says what that means for a node that is running. */
+    /** Returns the configuration. If it is invalid, first reports what can be checked nevertheless. */
     private NodeConfig config() {
         try {
             return options.config();
         } catch (UserError e) {
             Path file = options.source();
+            NodeConfig lackingSecrets =
+                    options.reader().readWithoutSecrets(file, options.given()).value();
+            if (lackingSecrets != null) {
+                examine(lackingSecrets);
+                throw e;
+            }
             NodeConfig essential = file == null
                     ? null
                     : LocalNode.essential(file, options.reader()).value();

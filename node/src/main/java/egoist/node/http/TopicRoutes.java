@@ -86,7 +86,8 @@ final class TopicRoutes implements AutoCloseable {
             throw new RequestException(503, "this node carries no messages yet");
         }
         if (!topics.stores()) {
-            throw new RequestException(409, "durable messages and sessions need the setting messages.store");
+            throw new RequestException(
+                    409, "messages.store is false; for durable messages and sessions, set it to true and restart");
         }
         return topics;
     }

@@ -10,6 +10,7 @@ import egoist.node.client.internal.NodeExitCodes;
 import egoist.node.http.LoneNode;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.MessageSettings;
+import egoist.node.topic.StoreLimits;
 import egoist.node.topic.Topics;
 import egoist.node.view.NodeProblem;
 import java.io.ByteArrayInputStream;
@@ -100,6 +101,14 @@ class PublishSubscribeTest {
         publish(new byte[0], "news 5 --durable").assertEnds(0, "");
         subscribe(out, "--session s -n 4").assertEnds(0, "");
         assertEquals("1\n2\n3\n4\n5\n", out.toString(UTF_8));
+    }
+
+    @Test
+    void aNodeWithoutAStoreSaysHowToTurnItOn() throws Exception {
+        lone = new LoneNode(folder);
+        lone.close();
+        lone.start(StoreLimits.OFF);
+        publish(new byte[0], "news 5 --durable").assertEnds(1, "messages.store is false");
     }
 
     @Test

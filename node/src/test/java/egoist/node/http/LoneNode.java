@@ -12,6 +12,7 @@ import egoist.node.identity.OverlayKeys;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.MessageSettings;
 import egoist.node.topic.MessageTraffic;
+import egoist.node.topic.StoreLimits;
 import egoist.protocol.PeerRecipe;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,7 +54,11 @@ public final class LoneNode implements AutoCloseable {
 
     /** Starts the node again after {@link #close}, with its API at the same address. */
     public void start() throws IOException {
-        node = Node.start(settings, event -> {});
+        start(StoreLimits.DEFAULT);
+    }
+
+    public void start(StoreLimits store) throws IOException {
+        node = Node.start(settings, event -> {}, store);
         node.follow(TopicRules.parse("news from n1"));
         About about = new About("1", List::of, settings.peer().config());
         server = StatusServer.start(
