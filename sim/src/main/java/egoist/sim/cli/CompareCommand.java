@@ -142,6 +142,11 @@ final class CompareCommand implements Callable<Integer> {
         }
         if (!answer.question().against().isEmpty()
                 && (failOn == Outcome.WORSE ? answer.hasWorse() : answer.hasBetter())) {
+            if (second == null && !spec.commandLine().getParseResult().hasMatchedOption("--fail-on")) {
+                PrintWriter err = spec.commandLine().getErr();
+                err.println("note: the exit code is 3, because a value is worse than the one named by --against");
+                err.flush();
+            }
             return SimExitCodes.FAILED;
         }
         if (answer.question().against().isEmpty() || answer.entries().allMatch(entry -> entry.change() == null)) {

@@ -150,6 +150,13 @@ final class QuestionBlock {
         }
     }
 
+    /** Returns what a scenario lacks if it is asked about messages but measures none, and otherwise nothing. */
+    private static String adviceOnMessages(Question asked, Set<String> offered) {
+        return asked.by().contains("messages-") && offered.stream().noneMatch(name -> name.contains("messages-"))
+                ? "; messages are measured only with 'messages.rate', and in a game only with 'messages.repair: false'"
+                : "";
+    }
+
     /** Checks {@code by}, and adds the axis of the applications if they are compared. */
     private void checkOutcome(Question asked, Set<String> offered, Map<String, Set<String>> axes) {
 
@@ -163,9 +170,10 @@ final class QuestionBlock {
             throw new Question.InvalidException(
                     "by",
                     Question.unknown(
-                            "figure or measure",
-                            asked.by(),
-                            offered.stream().map(named).distinct().toList()));
+                                    "figure or measure",
+                                    asked.by(),
+                                    offered.stream().map(named).distinct().toList())
+                            + adviceOnMessages(asked, offered));
         }
         if (labels) {
             axes.put(

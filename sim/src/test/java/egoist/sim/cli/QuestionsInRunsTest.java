@@ -164,6 +164,7 @@ class QuestionsInRunsTest {
             value = {
                 "compare: {by: propagation-p68-ms}; did you mean 'propagation-p67-ms'",
                 "compare: {by: messages-p90-ms}; there is no figure or measure",
+                "compare: {by: vote/messages-p90-ms}; in a game only with 'messages.repair: false'",
                 "compare: {among: sise}; did you mean 'size'",
                 "compare: {against: best-respons}; did you mean 'best-response'",
                 "compare: {group: hom}; did you mean 'home'",
