@@ -111,7 +111,7 @@ final class EgoistProfiles {
                                 "sampled-best-response",
                                 REPORT,
                                 Knowledge.LINK_STATE,
-                                "In the report, a sample of candidates is drawn only once, for a peer that joins the overlay. In Egoist's "
+                                "In the technical report, a sample of candidates is drawn only once, for a peer that joins the overlay. In Egoist's "
                                         + "version, every peer draws a new sample in every epoch.")
                         .style(6)
                         .decision(Decision.SAMPLED),
@@ -135,7 +135,7 @@ final class EgoistProfiles {
                                 "topology-biased-best-response",
                                 REPORT,
                                 Knowledge.LINK_STATE,
-                                "In the report, a sample of candidates is drawn only once, for a peer that joins the overlay. In Egoist's "
+                                "In the technical report, a sample of candidates is drawn only once, for a peer that joins the overlay. In Egoist's "
                                         + "version, every peer draws a new sample in every epoch.")
                         .style(17)
                         .decision(Decision.SAMPLED),

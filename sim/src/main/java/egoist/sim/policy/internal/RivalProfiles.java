@@ -22,8 +22,8 @@ final class RivalProfiles {
                     + " the successor and evenly spaced fingers; if k is larger, the rest is its successor list. There is no "
                     + "link to the predecessor.";
     private static final String BUCKETS =
-            " The original keeps up to 20 contacts in each of about log2 n buckets. In Egoist, a peer has k links, "
-                    + "which the buckets get in turn; if k is smaller than log2 n, evenly spaced buckets get one each.";
+            " The original keeps up to 20 contacts in each of about log2 n buckets. Egoist deals a peer's k links out "
+                    + "to the buckets, one at a time. With fewer links than buckets, evenly spaced buckets get one each.";
 
     /** Measured for Chord, Kademlia and a random regular graph with k = 8. */
     private static final double STRUCTURE_SECONDS = 120e-6;
