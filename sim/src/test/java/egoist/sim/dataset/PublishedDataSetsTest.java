@@ -174,7 +174,7 @@ class PublishedDataSetsTest {
                     .mapToDouble(row -> Double.parseDouble(row.get(column)))
                     .findFirst()
                     .orElseThrow();
-            String figure = String.format(Locale.ROOT, "%s %.2f", policy, ratio);
+            String figure = String.format(Locale.ROOT, "| %s | %.2f |", policy, ratio);
             assertTrue(Files.readString(Path.of("../README.md")).contains(figure), figure);
         }
         for (String file : List.of("manifest.json", "report.html")) {
