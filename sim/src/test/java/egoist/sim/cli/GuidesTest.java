@@ -66,6 +66,8 @@ class GuidesTest {
         for (ManualPage.Block block : prepare("write-a-scenario.md", 2).blocks()) {
             assertShown(block, run(block.command(), block.command().contains(" validate ") ? 2 : 0));
         }
+        String output = run("egoist sim compare results/threshold --against eps=0.1 --figure efficiency", 3);
+        assertTrue(output.contains("note: the exit code is 3, because"), output);
     }
 
     @Test
@@ -76,6 +78,7 @@ class GuidesTest {
     @Test
     void churnFaultsAndLiesPrintWhatIsShown() throws IOException {
         follow("churn.md", 3);
+        run("egoist sim run attack.yaml --set seeds=1 --out results/attack", 0);
         run("egoist sim plot results/split --format pdf --out figures", 0);
         assertTrue(Files.size(study.folder.resolve("figures/cost-time.delay.n30.k4.pdf")) > 1000);
     }
