@@ -45,16 +45,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
 
 /** A running node: one peer, its links and its threads. Safe for use by many threads. */
 public final class Node implements NodeView, AutoCloseable {
-    private static final long MICROS_PER_MILLI = 1000;
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(3);
-    private static final long FLUSH_MILLIS = 200;
 
     private final NodeSettings settings;
     private final PeerConfig config;
@@ -546,23 +541,8 @@ public final class Node implements NodeView, AutoCloseable {
             return;
         }
         leaving = true;
-        streams.leave();
-        try {
-            long drainMillis = config.joining().drainMicros() / MICROS_PER_MILLI;
-            topics.leave(patience);
-            driver.leave(restarts).get(drainMillis + patience.toMillis(), TimeUnit.MILLISECONDS);
-            streams.resetAll();
-            if (restarts) {
-                transport.farewell();
-            }
-            transport.drain(patience);
-            Thread.sleep(FLUSH_MILLIS);
-            announcer.happened(NodeEvent.Kind.LEFT, "", "", "");
-        } catch (ExecutionException | TimeoutException e) {
-            announcer.happened(NodeEvent.Kind.WARNING, "", "leave", "left before all neighbours were notified");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        new Departure(streams, topics, driver, transport, announcer)
+                .run(config.joining().drainMicros(), patience, restarts);
         close();
     }
 

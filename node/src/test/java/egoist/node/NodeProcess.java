@@ -23,8 +23,12 @@ final class NodeProcess implements AutoCloseable {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
     /** The JVM options of node processes: those of the package's service, with a smaller heap. */
-    static final List<String> OPTIONS =
-            List.of("@" + Path.of("packaging/egoist-node.options").toAbsolutePath(), "-XX:NewSize=4m", "-XX:MaxNewSize=16m", "-Xmx48m", "-Xss256k");
+    static final List<String> OPTIONS = List.of(
+            "@" + Path.of("packaging/egoist-node.options").toAbsolutePath(),
+            "-XX:NewSize=4m",
+            "-XX:MaxNewSize=16m",
+            "-Xmx48m",
+            "-Xss256k");
 
     private static final QuickStart PLAIN = new QuickStart(OPTIONS, ClassPath.text());
 
