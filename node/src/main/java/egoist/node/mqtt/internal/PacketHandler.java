@@ -9,6 +9,7 @@ import io.netty.handler.codec.mqtt.MqttMessageType;
 import io.netty.handler.codec.mqtt.MqttProperties;
 import io.netty.handler.codec.mqtt.MqttPubReplyMessageVariableHeader;
 import io.netty.handler.codec.mqtt.MqttPublishMessage;
+import io.netty.handler.codec.mqtt.MqttQoS;
 import io.netty.handler.codec.mqtt.MqttReasonCodes.UnsubAck;
 import io.netty.handler.codec.mqtt.MqttSubAckMessage;
 import io.netty.handler.codec.mqtt.MqttSubAckPayload;
@@ -59,7 +60,10 @@ final class PacketHandler {
     }
 
     private void publish(MqttPublishMessage packet) throws Rejection, InterruptedException {
-        Publication message = Publication.of(packet, session.tag());
+        // A message with a tag takes twice as long to forward, so it has one only if it can meet a filter with No
+        // Local.
+        boolean kept = packet.fixedHeader().isRetain() || packet.fixedHeader().qosLevel() != MqttQoS.AT_MOST_ONCE;
+        Publication message = Publication.of(packet, kept || session.usesNoLocal() ? session.tag() : 0);
         int qos = message.attributes().getQos();
         int packetId = packet.variableHeader().packetId();
         if (qos == 0) {
@@ -142,12 +146,19 @@ final class PacketHandler {
         }
     }
 
-    private void subscribe(MqttSubscribeMessage packet) throws Rejection {
+    private void subscribe(MqttSubscribeMessage packet) throws Rejection, InterruptedException {
         List<MqttTopicSubscription> wanted = packet.payload().topicSubscriptions();
         int id = (int) Packets.unsigned(
                 packet.idAndPropertiesVariableHeader().properties(), MqttProperties.SUBSCRIPTION_IDENTIFIER, 0);
         List<Integer> codes = new ArrayList<>();
         sender.start(session, request.maxPacketBytes());
+        if (!session.usesNoLocal() && wanted.stream().anyMatch(one -> isNoLocal(one.option()))) {
+            // The client's messages without a tag may still wait behind a durable one.
+            var unused = socket.input.awaitNode(() -> {
+                context.topics.awaitRelease();
+                return session;
+            });
+        }
         synchronized (session) { // holds back retained messages until the SUBACK is queued
             for (MqttTopicSubscription one : wanted) {
                 codes.add(subscribe(one.topicFilter(), one.option(), id));
@@ -159,12 +170,16 @@ final class PacketHandler {
         }
     }
 
+    private boolean isNoLocal(MqttSubscriptionOption option) {
+        return option.isNoLocal() || request.bridge();
+    }
+
     private int subscribe(String filter, MqttSubscriptionOption option, int id) {
         int qos = option.qos().value();
         try {
             FilterNote options = FilterNote.newBuilder()
                     .setQos(qos)
-                    .setNoLocal(option.isNoLocal() || request.bridge())
+                    .setNoLocal(isNoLocal(option))
                     .setRetainAsPublished(option.isRetainAsPublished() || request.bridge())
                     .setSubscriptionId(id)
                     .build();

@@ -69,6 +69,11 @@ final class Session {
         return tag;
     }
 
+    /** Returns whether the messages that are not kept for later need the {@link #tag} too. */
+    synchronized boolean usesNoLocal() {
+        return filters.usesNoLocal();
+    }
+
     /** Returns how long the client wants the session to outlast its connection. */
     long expirySeconds() {
         return expirySeconds;

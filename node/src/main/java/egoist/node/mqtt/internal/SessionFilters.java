@@ -15,9 +15,17 @@ final class SessionFilters {
     /** Only the filters with wildcards, because most are plain topics, for which an index takes much more memory. */
     private final FilterIndex<String> wildcards = new FilterIndex<>();
 
+    private boolean usesNoLocal;
+
+    /** Returns whether any filter has ever had the option No Local. */
+    boolean usesNoLocal() {
+        return usesNoLocal;
+    }
+
     /** Returns the filter's previous options, or null. */
     @Nullable
     FilterNote put(String filter, FilterNote options) {
+        usesNoLocal |= options.getNoLocal();
         FilterNote previous = byFilter.put(filter, options);
         if (previous == null && hasWildcard(filter)) {
             wildcards.add(filter, filter);

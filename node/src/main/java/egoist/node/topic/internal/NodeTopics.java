@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -173,6 +174,13 @@ public final class NodeTopics implements Topics, AutoCloseable {
         }
         engine.start(); // in case no thread could be created for an earlier message
         return accepted;
+    }
+
+    /** Waits until this node's subscribers have all that it has published so far. */
+    public void awaitRelease() throws InterruptedException {
+        CountDownLatch released = new CountDownLatch(1);
+        var unused = state.publishing.settled().thenRun(released::countDown);
+        released.await();
     }
 
     /** Returns whether the node has durable messages and persistent sessions. */

@@ -216,6 +216,17 @@ class MqttSessionTest extends OneServer {
     }
 
     @Test
+    void noLocalHoldsForMessagesFromJustBeforeTheSubscription() throws Exception {
+        RawClient client = rig.connect5("client", "00");
+        client.send("32 'home/a' 0001 00 <x>", "30 'home/b' 00 <y>", "82 0002 00 'home/#' 04")
+                .expect("40 0001", "90 0002 00 00")
+                .send("30 'home/b' 00 <z>")
+                .ping();
+        rig.connect("writer").send("30 'home/c' <other>");
+        client.expect("30 'home/c' 00 <other>");
+    }
+
+    @Test
     void sendsTheCopiesOfAMessageWithinTheWindowAndAcrossConnections() throws Exception {
         String windowOfOne = "08 210001 1100015180";
         RawClient reader = rig.connect5("reader", windowOfOne)
