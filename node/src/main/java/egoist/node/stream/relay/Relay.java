@@ -177,7 +177,10 @@ public final class Relay {
         joint.out.settled();
         joints.add(joint);
         try {
-            if (threads.begin("relay back", () -> copy(joint, joint.out.socket(), in.socket(), joint.back, back))) {
+            // The rules may have changed during the call, and a node without rules never looks at its circuits again.
+            if (isPermitted(joint)
+                    && threads.begin(
+                            "relay back", () -> copy(joint, joint.out.socket(), in.socket(), joint.back, back))) {
                 copy(joint, in.socket(), joint.out.socket(), joint.there, there);
             }
         } finally {
@@ -252,10 +255,14 @@ public final class Relay {
     /** Closes the circuits that the rules no longer permit. */
     public void lookAfter() {
         for (Joint joint : joints) {
-            if (!permission.relaysFor(joint.entry) || permission.denies(joint.exit)) {
+            if (!isPermitted(joint)) {
                 joint.close();
             }
         }
+    }
+
+    private boolean isPermitted(Joint joint) {
+        return permission.relaysFor(joint.entry) && !permission.denies(joint.exit);
     }
 
     public void close() {
