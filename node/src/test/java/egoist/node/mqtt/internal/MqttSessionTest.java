@@ -218,8 +218,9 @@ class MqttSessionTest extends OneServer {
     @Test
     void noLocalHoldsForMessagesFromJustBeforeTheSubscription() throws Exception {
         RawClient client = rig.connect5("client", "00");
-        client.send("32 'home/a' 0001 00 <x>", "30 'home/b' 00 <y>", "82 0002 00 'home/#' 04")
-                .expect("40 0001", "90 0002 00 00")
+        var unused = node.topics().publishDurably("t", new byte[1]); // later messages wait for its sync
+        client.send("30 'home/b' 00 <y>", "82 0002 00 'home/#' 04")
+                .expect("90 0002 00 00")
                 .send("30 'home/b' 00 <z>")
                 .ping();
         rig.connect("writer").send("30 'home/c' <other>");
