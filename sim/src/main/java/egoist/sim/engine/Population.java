@@ -161,7 +161,7 @@ final class Population {
         return peer != null && peer.leaving();
     }
 
-    /** Stops the peer, gracefully or by crashing. Returns false if it stays online for now to drain its traffic. */
+    /** Stops the peer, gracefully or by crashing. Returns false if it stays online to drain its traffic. */
     boolean depart(int id, boolean gracefully) {
         OverlayPeer peer = machine(id);
         if (peer == null) {
