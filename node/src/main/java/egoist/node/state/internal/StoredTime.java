@@ -20,8 +20,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The file {@code life}, which holds an upper bound on the timestamps that a node has signed. Each run starts its clock
- * above the bound, so that its records supersede all earlier ones even if the machine's clock was set back.
+ * The file {@code life}, which holds an upper bound on the timestamps that a node has signed or stored. Each run starts
+ * its clock above the bound, so that its records supersede all earlier ones even if the machine's clock was set back. An
+ * idle node uses no timestamp, and leaves the file alone.
  *
  * <p>Members refuse timestamps that are more than a day ahead, so a bound from a wrong clock must be given up. The
  * machine's clock alone cannot decide that, because it may be the one that is wrong. The bound is lowered only if no
@@ -129,7 +130,7 @@ public final class StoredTime {
         }
 
         private long usedMicros() {
-            return Math.max(clock.micros(), clock.evidence().latestSignedMicros());
+            return Math.max(clock.micros(), clock.evidence().latestUsedMicros());
         }
 
         private boolean save(long used, long margin) {
@@ -141,9 +142,12 @@ public final class StoredTime {
             return problems.isEmpty();
         }
 
-        /** Raises the stored bound before the clock reaches it, and reports problems. Called once a second. */
+        /**
+         * Raises the stored bound when the timestamps in use come near it, and reports problems. Called once a second, so the
+         * first timestamp after an idle time exceeds the bound for that long.
+         */
         public void poll() {
-            if (usedMicros() >= dueMicros) {
+            if (clock.evidence().latestUsedMicros() >= dueMicros) {
                 long age = clock.micros() - clock.startMicros();
                 save(usedMicros(), Math.max(MIN_MARGIN_MICROS, Math.min(MAX_MARGIN_MICROS, 2 * age)));
             }

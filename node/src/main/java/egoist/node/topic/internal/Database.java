@@ -52,6 +52,7 @@ final class Database implements AutoCloseable {
 
     private final Connection connection;
     private final Map<String, PreparedStatement> statements = new HashMap<>();
+    private long changes;
 
     /** Reads the current row of a result. */
     interface Row<T> {
@@ -137,7 +138,13 @@ final class Database implements AutoCloseable {
         PreparedStatement statement = bind(sql, values);
         int changed = statement.executeUpdate();
         statement.clearParameters(); // a parameter may be a large message
+        changes += changed;
         return changed;
+    }
+
+    /** Returns the number of rows that all updates so far have changed. */
+    long changes() {
+        return changes;
     }
 
     /** Runs a query. The caller must close the result. */

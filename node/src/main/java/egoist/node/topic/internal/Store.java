@@ -61,6 +61,9 @@ final class Store {
             return true;
         }
 
+        /** Runs before the commit of a transaction that has changed a row. */
+        default void changed() {}
+
         /** Runs before each commit. Tests fail here. */
         default void beforeCommit() throws IOException {}
     }
@@ -200,8 +203,12 @@ final class Store {
             if (failing) {
                 open.touch(); // only a real write shows that the disk works again
             }
+            long changes = open.changes();
             for (Write write : group) {
                 write.work.run(open);
+            }
+            if (open.changes() != changes) {
+                host.changed();
             }
             if (!Files.exists(directory.resolve(Database.NAME))
                     || !Files.exists(directory.resolve(Database.NAME + "-wal"))) {

@@ -37,6 +37,12 @@ final class StoreThread implements Store.Host {
         }
     }
 
+    /** Stored times and ids come from the node's clock, so the next run's must be later. */
+    @Override
+    public void changed() {
+        links.clock().evidence().used(links.clock().micros());
+    }
+
     @Override
     public void problem(String text) {
         links.problems(

@@ -9,12 +9,15 @@ public final class ClockEvidence {
     private volatile boolean metMember;
     private volatile boolean tooFarAhead;
 
-    /** Records a timestamp that this node has signed. It is ahead of the node's clock if it supersedes an earlier run's. */
-    public void signed(long micros) {
+    /**
+     * Records a time that the next run must exceed, because this node has signed or stored it. It is ahead of the node's
+     * clock if it supersedes an earlier run's.
+     */
+    public void used(long micros) {
         latestMicros.accumulateAndGet(micros, Math::max);
     }
 
-    public long latestSignedMicros() {
+    public long latestUsedMicros() {
         return latestMicros.get();
     }
 

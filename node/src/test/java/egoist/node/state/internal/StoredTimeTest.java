@@ -73,6 +73,7 @@ class StoredTimeTest {
     void aRunSupersedesOneThatCrashedAlthoughTheClockIsBehind(int uptime) {
         StoredTime.Run crashed = boot();
         for (int i = 0; i < uptime; i++) {
+            crashed.clock().evidence().used(crashed.clock().micros());
             crashed.poll();
             seconds++;
         }
@@ -82,6 +83,22 @@ class StoredTimeTest {
         assertTrue(next.clock().micros() > crashed.clock().micros());
         assertEquals(List.of("clock"), causes());
         assertEquals(Optional.empty(), next.restartReason());
+    }
+
+    @Test
+    void anIdleRunWritesNothingUntilItUsesATimestamp() throws IOException {
+        StoredTime.Run idle = boot();
+        String before = Files.readString(directory.resolve("life"));
+        for (int i = 0; i < 3600; i++) {
+            seconds++;
+            idle.poll();
+        }
+        assertEquals(before, Files.readString(directory.resolve("life")));
+
+        idle.clock().evidence().used(idle.clock().micros());
+        idle.poll();
+        ahead = -30 * DAY;
+        assertTrue(boot().clock().micros() > idle.clock().micros());
     }
 
     @Test

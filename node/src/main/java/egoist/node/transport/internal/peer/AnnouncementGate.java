@@ -185,7 +185,9 @@ public final class AnnouncementGate {
     }
 
     private synchronized void remember(byte[] payload) {
-        if (ownPayloads.size() >= MAX_OWN) {
+        if (ownPayloads.isEmpty()) { // the first announcement has fixed the epoch
+            context.clock().evidence().used(context.clock().micros());
+        } else if (ownPayloads.size() >= MAX_OWN) {
             ownPayloads.removeFirst();
         }
         ownPayloads.addLast(payload);

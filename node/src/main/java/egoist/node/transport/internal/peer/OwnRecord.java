@@ -92,7 +92,7 @@ public final class OwnRecord {
         reached = endpoints;
         KnownNode self = directory.self();
         long issued = Math.max(clock.micros(), laterThanMicros + 1);
-        clock.evidence().signed(issued);
+        clock.evidence().used(issued);
         KnownNode fresh = verifier.own(self.probeKey(), endpoints, self.roster(), issued);
         directory.renew(fresh);
         flood.accept(fresh);
