@@ -59,9 +59,11 @@ final class MessageStore {
     }
 
     List<MessageStream> streams() {
-        return sources.values().stream()
-                .flatMap(source -> source.streams.stream())
-                .toList();
+        List<MessageStream> streams = new ArrayList<>(sources.size());
+        for (Source source : sources.values()) {
+            source.streams.forEach(streams::add);
+        }
+        return streams;
     }
 
     private Source source(MessageStream stream) {
@@ -105,8 +107,12 @@ final class MessageStore {
      */
     @Nullable
     MessageStream claimed(int id, long incarnation, Partner partner) {
+        MessageStream known = find(id, incarnation);
+        if (known != null) {
+            return known;
+        }
         Source source = sources.get(id);
-        if (source != null && find(id, incarnation) == null) {
+        if (source != null) {
             int kept = 0;
             for (int i = source.streams.size() - 1; i >= 0; i--) {
                 MessageStream stream = source.streams.get(i);

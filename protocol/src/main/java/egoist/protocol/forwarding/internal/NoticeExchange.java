@@ -3,6 +3,7 @@ package egoist.protocol.forwarding.internal;
 import static egoist.protocol.forwarding.internal.SpreadContext.NEVER;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -57,12 +58,12 @@ final class NoticeExchange {
     /** Sends a partner the latest changes without waiting for the next round. */
     void sendNow(Partner partner) {
         if (partner.sent < version) {
-            send(
-                    partner,
-                    partner.sent,
-                    List.copyOf(changes.tailMap(partner.sent, false).values()),
-                    new TreeMap<>());
+            send(partner, partner.sent, changedAfter(partner.sent), new HashMap<>());
         }
+    }
+
+    private List<MessageStream> changedAfter(long earlier) {
+        return new ArrayList<>(changes.tailMap(earlier, false).values());
     }
 
     /** Makes a partner send all its notices again, by starting a new session. */
@@ -110,17 +111,14 @@ final class NoticeExchange {
         boolean round = now >= dueMicros;
         dueMicros = round ? NEVER : dueMicros;
         long next = dueMicros;
-        Map<Long, Notice> made = new TreeMap<>();
+        Map<Long, Notice> made = new HashMap<>();
+        Map<Long, List<MessageStream>> changed = new HashMap<>(); // most partners are at the same version
         for (Partner partner : partners.all()) {
             if (now >= partner.repeatMicros) {
-                repeat(partner, made);
+                repeat(partner, changed.computeIfAbsent(partner.acknowledged, this::changedAfter), made);
             }
             if (round && (partner.owed || partner.sent < version)) {
-                send(
-                        partner,
-                        partner.sent,
-                        List.copyOf(changes.tailMap(partner.sent, false).values()),
-                        made);
+                send(partner, partner.sent, changed.computeIfAbsent(partner.sent, this::changedAfter), made);
             }
             if (partner.repeatMicros == NEVER && (partner.acknowledged < partner.sent || partner.unconfirmed)) {
                 partner.repeatMicros = now + (REPEAT_MICROS << Math.min(partner.repeats, MAX_DOUBLINGS));
@@ -130,11 +128,11 @@ final class NoticeExchange {
         return next;
     }
 
-    private void repeat(Partner partner, Map<Long, Notice> made) {
+    private void repeat(Partner partner, List<MessageStream> unacknowledged, Map<Long, Notice> made) {
         partner.repeatMicros = NEVER;
         List<MessageStream> needed = new ArrayList<>();
         boolean overdue = partner.unconfirmed;
-        for (MessageStream stream : changes.tailMap(partner.acknowledged, false).values()) {
+        for (MessageStream stream : unacknowledged) {
             boolean needs = needs(partner, stream);
             overdue |= needs;
             if (needs || stream.version > partner.sent) {

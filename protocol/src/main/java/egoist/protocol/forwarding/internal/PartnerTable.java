@@ -84,9 +84,10 @@ final class PartnerTable {
     List<Partner> update(PartnerSet set, boolean mayKnowUs) {
         Partner[] updated = new Partner[set.ids().length];
         boolean[] selected = set.selected(context.rule.meshDegree());
-        List<Partner> gone = new ArrayList<>(Arrays.asList(all));
+        boolean same = Arrays.equals(ids, set.ids()); // drivers repeat the set each second, for its costs
+        List<Partner> gone = new ArrayList<>(same ? List.of() : Arrays.asList(all));
         for (int i = 0; i < updated.length; i++) {
-            Partner partner = find(set.ids()[i]);
+            Partner partner = same ? all[i] : find(set.ids()[i]);
             if (partner == null) {
                 partner = new Partner(set.ids()[i], newSession());
                 partner.unconfirmed = mayKnowUs;
