@@ -32,6 +32,11 @@ final class WireSize implements MessageHandler {
         if (message instanceof Ping || message instanceof Pong) {
             return PROBE_DATAGRAM;
         }
+        if (message instanceof KeepAlive alive) {
+            WireSize size = new WireSize();
+            size.onKeepAlive(0, alive);
+            return size.bytes;
+        }
         if (message instanceof ViewMessage partial) {
             return partial.wireBytes();
         }

@@ -3,6 +3,7 @@ package egoist.protocol.partial.internal;
 import static egoist.protocol.partial.internal.DistanceVector.MAX_DISTANCE;
 import static egoist.protocol.partial.internal.DistanceVector.hash;
 
+import egoist.protocol.message.ViewMessage.PackedVector;
 import egoist.protocol.message.ViewMessage.SurveyReply;
 import egoist.protocol.policy.bounded.internal.Lanes;
 import java.util.Arrays;
@@ -59,15 +60,30 @@ final class AlignedVectors {
 
     /** Makes the vector of a reply the reference if it is newer or has many better landmarks. */
     void consider(SurveyReply reply, int length) {
-        long[] theirs = reply.vector();
-        seen += theirs.length > 0 ? 1 : 0;
-        boolean newer = reply.generation() > generation && 2 * theirs.length > reference.length;
-        if (theirs.length > 0 && (newer || (reply.generation() >= generation && isForeign(theirs)))) {
-            reference = theirs.length > landmarks ? Arrays.copyOf(theirs, landmarks) : theirs;
-            generation = reply.generation();
-            Arrays.fill(aligned, null);
-            rescale(length);
+        if (isBetter(reply.vector(), reply.generation())) {
+            adopt(reply.vector(), reply.generation(), length);
         }
+    }
+
+    /** Does the same for a {@link PackedVectors#named} vector. */
+    void consider(PackedVector named, int length) {
+        if (isBetter(named.landmarks(), named.generation())) {
+            adopt(PackedVectors.unpack(named), named.generation(), length);
+        }
+    }
+
+    /** Counts a vector, and compares its landmarks with the reference. */
+    private boolean isBetter(long[] theirs, int ofGeneration) {
+        seen += theirs.length > 0 ? 1 : 0;
+        boolean newer = ofGeneration > generation && 2 * theirs.length > reference.length;
+        return theirs.length > 0 && (newer || (ofGeneration >= generation && isForeign(theirs)));
+    }
+
+    private void adopt(long[] theirs, int ofGeneration, int length) {
+        reference = theirs.length > landmarks ? Arrays.copyOf(theirs, landmarks) : theirs;
+        generation = ofGeneration;
+        Arrays.fill(aligned, null);
+        rescale(length);
     }
 
     private boolean isForeign(long[] theirs) {

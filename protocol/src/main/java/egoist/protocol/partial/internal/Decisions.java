@@ -2,6 +2,7 @@ package egoist.protocol.partial.internal;
 
 import egoist.protocol.Timer;
 import egoist.protocol.message.ViewMessage.BriefReply;
+import egoist.protocol.message.ViewMessage.PackedVector;
 import egoist.protocol.message.ViewMessage.SurveyReply;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringPolicy;
@@ -207,21 +208,38 @@ final class Decisions {
 
     void onReply(int from, BriefReply reply) {
         if (inquiry != null) {
-            onReply(from, inquiry.expand(from, reply));
+            SurveyReply withoutVector = new SurveyReply(
+                    reply.sentMicros(),
+                    reply.wanted(),
+                    reply.links(),
+                    reply.room(),
+                    reply.descends(),
+                    reply.partners(),
+                    Self.NO_PEERS,
+                    Self.NO_PEERS,
+                    0,
+                    Self.NO_ENTRIES);
+            onReply(from, withoutVector, inquiry.named(reply));
         }
     }
 
     void onReply(int from, SurveyReply reply) {
+        onReply(from, reply, null);
+    }
+
+    private void onReply(int from, SurveyReply reply, @Nullable PackedVector packed) {
         slowestMicros = Math.max(slowestMicros, self.now() - reply.sentMicros());
         int cost = self.costSince(reply.sentMicros());
         int row = table.find(from);
         if (row >= 0) {
             linker.measured(row, cost);
         }
-        if (landmarkSearch != null) {
+        if (landmarkSearch != null && packed != null) {
+            landmarkSearch.vectors().consider(packed, cost);
+        } else if (landmarkSearch != null) {
             landmarkSearch.vectors().consider(reply, cost);
         }
-        if (inquiry != null && (inquiry.onReply(from, reply, cost) || isEnough(inquiry))) {
+        if (inquiry != null && (inquiry.onReply(from, reply, packed, cost) || isEnough(inquiry))) {
             inquiry.stopWaiting(false);
             resume(inquiry);
         }

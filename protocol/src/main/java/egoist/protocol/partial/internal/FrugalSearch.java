@@ -153,7 +153,7 @@ final class FrugalSearch implements VectorSearch {
             SurveyReply reply = inquiry.reply(slot);
             if (reply != null && table.find(inquiry.peer(slot)) < 0) {
                 planned.set(slot);
-                LinkPlan.Link link = plan.add(inquiry.peer(slot), inquiry.cost(slot), reply.vector());
+                LinkPlan.Link link = plan.add(inquiry.peer(slot), inquiry.cost(slot), inquiry.vector(slot));
                 link.weak = reply.links() <= self.config.degree();
                 link.movable = reply.room();
             }
@@ -163,15 +163,16 @@ final class FrugalSearch implements VectorSearch {
 
     private void addPartner(LinkPlan into, int peer) {
         int row = table.find(peer);
-        SurveyReply reply = inquiry.reply(inquiry.slot(peer));
+        int slot = inquiry.slot(peer);
+        SurveyReply reply = inquiry.reply(slot);
         int length = table.cost(row) < 0 ? (int) DistanceVector.MAX_DISTANCE : table.cost(row);
-        LinkPlan.Link link = into.add(peer, length, reply == null ? Self.NO_ENTRIES : reply.vector());
+        LinkPlan.Link link = into.add(peer, length, inquiry.vector(slot));
         link.weak = reply != null && reply.links() - 1 <= self.config.degree();
         link.open = table.isChosen(row);
         link.stays = table.has(row, PartnerTable.BACK | PartnerTable.DONATED);
         link.movable = link.open && (link.stays || link.lower || reply == null || reply.descends());
         if (reply != null) {
-            table.setHeight(row, DistanceVector.height(reply.vector()));
+            table.setHeight(row, PackedVectors.height(inquiry.vector(slot)));
         }
     }
 }

@@ -31,11 +31,15 @@ final class Inquiry {
 
     private int[] costs = new int[INITIAL_SLOTS];
     private @Nullable SurveyReply[] replies = new SurveyReply[INITIAL_SLOTS];
+    /** The vectors of brief replies stay packed, because a search holds hundreds of them. */
+    private @Nullable PackedVector[] vectors = new PackedVector[INITIAL_SLOTS];
     /** An open-addressing table of slots plus one. A search looks up hundreds of peers. */
     private char[] index = new char[2 * INITIAL_SLOTS];
 
     private int size;
     private int awaited;
+    /** The first slot that the current round has added. */
+    private int roundStart;
     /** The landmarks that replies to brief surveys need not name, and their digest. */
     private long[] known = Self.NO_ENTRIES;
 
@@ -115,22 +119,16 @@ final class Inquiry {
         send(slot, 0, Self.NO_PEERS);
     }
 
-    /** Returns a brief reply as a full one. It keeps the vector of an earlier reply if it has none. */
-    SurveyReply expand(int from, BriefReply brief) {
-        SurveyReply earlier = reply(slot(from));
-        PackedVector packed = brief.vector();
-        long[] kept = earlier == null ? Self.NO_ENTRIES : earlier.vector();
-        return new SurveyReply(
-                brief.sentMicros(),
-                brief.wanted(),
-                brief.links(),
-                brief.room(),
-                brief.descends(),
-                brief.partners(),
-                Self.NO_PEERS,
-                Self.NO_PEERS,
-                packed == null ? 0 : packed.generation(),
-                packed == null ? kept : PackedVectors.unpack(packed, known, digest));
+    /** Returns the vector of a brief reply with its landmarks, or null if it has none. */
+    @Nullable
+    PackedVector named(BriefReply brief) {
+        return brief.vector() == null ? null : PackedVectors.named(brief.vector(), known, digest);
+    }
+
+    /** Returns the last vector that a brief reply has brought for a slot. It is empty if there is none. */
+    PackedVector vector(int slot) {
+        PackedVector vector = slot < 0 ? null : vectors[slot];
+        return vector == null ? PackedVectors.EMPTY : vector;
     }
 
     /** Repeats the survey of a peer that has not answered. */
@@ -147,6 +145,7 @@ final class Inquiry {
             states = Arrays.copyOf(states, 2 * size);
             costs = Arrays.copyOf(costs, 2 * size);
             replies = Arrays.copyOf(replies, 2 * size);
+            vectors = Arrays.copyOf(vectors, 2 * size);
             index = new char[4 * size];
             for (int slot = 0; slot < size; slot++) {
                 index[position(peers[slot])] = (char) (slot + 1);
@@ -169,14 +168,21 @@ final class Inquiry {
                 brief ? new BriefSurvey(self.now(), parts, digest) : new Survey(self.now(), parts, offered));
     }
 
-    /** Stores a reply, and returns whether it completes the round. */
-    boolean onReply(int from, SurveyReply reply, int cost) {
+    /**
+     * Stores a reply, and returns whether it completes the round.
+     *
+     * @param vector the {@link #named} vector of a brief reply
+     */
+    boolean onReply(int from, SurveyReply reply, @Nullable PackedVector vector, int cost) {
         int slot = slot(from);
         if (slot < 0 || reply.wanted() != (states[slot] & ~AWAITED)) {
             return false;
         }
         costs[slot] = replies[slot] == null ? cost : Math.min(costs[slot], cost);
         replies[slot] = reply;
+        if (vector != null) {
+            vectors[slot] = vector;
+        }
         if ((states[slot] & AWAITED) == 0) {
             return false;
         }
@@ -201,6 +207,7 @@ final class Inquiry {
     void stopWaiting(boolean overdue) {
         self.surveysLost += overdue ? awaited : 0;
         awaited = 0;
+        roundStart = size;
         for (int slot = 0; slot < size; slot++) {
             states[slot] &= ~AWAITED;
         }
@@ -216,6 +223,17 @@ final class Inquiry {
                         + peers[size / 2]
                         + states[size / 2]
                         + costs[size / 2]
-                        + replies.length;
+                        + replies.length
+                        + (awaited == 1 ? prefetchRound() : 0);
+    }
+
+    /** Reads the vectors that the search will price when the last reply of this round has arrived. */
+    private long prefetchRound() {
+        long read = 0;
+        for (int slot = roundStart; slot < size; slot++) {
+            SurveyReply reply = replies[slot];
+            read += reply == null ? 0 : reply.links() + vector(slot).steps().length;
+        }
+        return read;
     }
 }

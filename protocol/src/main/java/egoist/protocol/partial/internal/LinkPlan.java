@@ -2,14 +2,13 @@ package egoist.protocol.partial.internal;
 
 import static egoist.protocol.partial.internal.DistanceVector.MAX_DISTANCE;
 
+import egoist.protocol.message.ViewMessage.PackedVector;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.internal.LandmarkRule;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,9 +19,8 @@ final class LinkPlan {
     /** A present or possible link. */
     static final class Link {
         final int peer;
-        /** The distance to each landmark over this link. */
-        private final int[] distances;
-        /** The same, with a surcharge where the path may lead back through the deciding peer. */
+        private final PackedVector vector;
+        /** The distance to each landmark over this link. Pricing adds a surcharge where the path may lead back. */
         private final int[] offers;
         /** Whether the other end is nearer to the root than the deciding peer. */
         final boolean lower;
@@ -40,23 +38,24 @@ final class LinkPlan {
         private long promise;
 
         private boolean followed;
+        private boolean isChosen;
 
-        private Link(int peer, int length, int[] distances, boolean lower) {
+        private Link(int peer, int length, PackedVector vector, int[] distances, boolean lower) {
             this.peer = peer;
             this.lower = lower;
             this.length = length;
-            this.distances = distances;
-            this.offers = distances.clone();
+            this.vector = vector;
+            this.offers = distances;
         }
     }
 
     /**
-     * The plan without one of its links: the least offers of the others, the sum of their fees, and whether one of them
-     * leads to a lower peer.
+     * The plan without one of its links, with the part of its cost that does not depend on distances.
      *
      * @param closed null for an empty slot
+     * @param descends whether one of the other links leads to a lower peer
      */
-    private record Choice(@Nullable Link closed, int[] offers, long fees, boolean descends) {}
+    private record Choice(@Nullable Link closed, long fees, boolean descends) {}
 
     /** The distance of a landmark that is out of reach, as a multiple of the greatest in the reference. */
     private static final int RANGE = 4;
@@ -76,6 +75,8 @@ final class LinkPlan {
     private final List<Link> staying = new ArrayList<>();
     /** The slots that a link could take; empty until they are needed after a change. */
     private final List<Choice> choices = new ArrayList<>();
+    /** The offers of the plan's links, with a slot for each of the choices. */
+    private final BestOffers offers;
     /** The deciding peer's distances without any link. */
     private final int[] unreached;
     /** The deciding peer's distances before the search. */
@@ -84,6 +85,8 @@ final class LinkPlan {
     private int priced;
     /** The deciding peer's cost before the search. */
     private long present;
+    /** The cost that a change must beat. */
+    private long planCost;
 
     /**
      * Creates a plan without links.
@@ -101,49 +104,46 @@ final class LinkPlan {
             greatest = Math.max(greatest, entry & MAX_DISTANCE);
         }
         this.far = (int) Math.min(MAX_DISTANCE, RANGE * greatest);
-        this.mine = align(own, 0);
+        this.mine = PackedVectors.distances(own, reference, 0, far);
+        this.offers = new BestOffers(reference.length);
         this.unreached = new int[reference.length];
         this.height = DistanceVector.height(own);
         this.isRoot = DistanceVector.isRoot(own);
     }
 
-    /** Returns the distances over a link to a peer with the given vector, which may have other landmarks. */
-    private int[] align(long[] vector, int length) {
-        int[] distances = new int[reference.length];
-        for (int i = 0, at = 0; i < distances.length; i++) {
-            long landmark = reference[i] & ~MAX_DISTANCE;
-            while (at < vector.length && vector[at] < landmark) {
-                at++;
-            }
-            distances[i] = at == vector.length ? far : (int) Math.min(far, vector[at] - landmark + length);
-        }
-        return distances;
-    }
-
-    /** Adds a link to a peer with the given vector. The caller then sets its traits. */
-    Link add(int peer, int length, long[] vector) {
-        Link link = new Link(peer, length, align(vector, Math.max(1, length)), DistanceVector.height(vector) < height);
+    /** Adds a link to a peer with a {@link PackedVectors#named} vector. The caller then sets its traits. */
+    Link add(int peer, int length, PackedVector vector) {
+        Link link = new Link(peer, length, vector, distances(vector, length), PackedVectors.height(vector) < height);
         links.add(link);
         return link;
     }
 
+    private int[] distances(PackedVector vector, int length) {
+        return PackedVectors.distances(vector, reference, Math.max(1, length), far);
+    }
+
     /** Takes the links added so far as the present ones. */
     void start() {
-        links.forEach(link -> lower(mine, link.distances));
-        present = Arrays.stream(mine).asLongStream().sum();
-        Arrays.setAll(unreached, i -> mine[i] == 0 ? 0 : far);
-        links.stream().filter(link -> link.open).forEach(chosen::add);
-        links.stream().filter(link -> link.stays).forEach(staying::add);
+        for (Link link : links) {
+            lower(mine, link.offers);
+            link.isChosen = link.open;
+            if (link.open) {
+                chosen.add(link);
+            }
+            if (link.stays) {
+                staying.add(link);
+            }
+        }
+        for (int i = 0; i < mine.length; i++) {
+            present += mine[i];
+            unreached[i] = mine[i] == 0 ? 0 : far;
+        }
     }
 
     /** Fills the empty slots, and swaps links until no swap pays. */
     void improve(int degree) {
-        int tolerance = far / RANGE / STEPS;
-        for (Link link : links.subList(priced, links.size())) {
-            for (int i = 0; i < mine.length; i++) {
-                int theirs = link.distances[i] - link.length;
-                link.offers[i] += theirs + tolerance >= mine[i] + link.length ? theirs / LEADS_BACK : 0;
-            }
+        for (int i = priced; i < links.size(); i++) {
+            addSurcharges(links.get(i).offers, links.get(i).length);
         }
         // The earlier links have been tried against the same choices.
         for (int from = priced; changeOnce(from, degree); from = 0) {
@@ -152,54 +152,78 @@ final class LinkPlan {
         priced = links.size();
     }
 
+    private void addSurcharges(int[] distances, int length) {
+        int tolerance = far / RANGE / STEPS;
+        for (int i = 0; i < distances.length; i++) {
+            int theirs = distances[i] - length;
+            distances[i] += theirs + tolerance >= mine[i] + length ? theirs / LEADS_BACK : 0;
+        }
+    }
+
     /** Makes the best change with one of the links from an index on, and returns whether there was one. */
     private boolean changeOnce(int from, int degree) {
-        boolean fills = chosen.size() < degree;
-        if (choices.isEmpty() && fills) {
-            choices.add(without(null));
-        } else if (choices.isEmpty()) {
-            chosen.stream().filter(link -> link.movable).forEach(link -> choices.add(without(link)));
+        if (choices.isEmpty()) {
+            listChoices(chosen.size() < degree);
         }
         Link taken = null;
         Link closed = null;
-        long least = fills || choices.isEmpty()
-                ? Long.MAX_VALUE
-                : cost(choices.get(0), Objects.requireNonNull(choices.get(0).closed));
-        for (Link link : links.subList(from, links.size())) {
+        long least = planCost;
+        for (int i = from; i < links.size(); i++) {
+            Link link = links.get(i);
             link.promise = Long.MAX_VALUE;
-            for (Choice choice : chosen.contains(link) ? List.<Choice>of() : choices) {
-                long cost = cost(choice, link);
+            if (link.isChosen) {
+                continue;
+            }
+            long[] sums = offers.sumsWith(link.offers);
+            long fee = fee(link);
+            for (int slot = 0; slot < choices.size(); slot++) {
+                long cost = sums[slot] + fee + otherCosts(choices.get(slot), link);
                 link.promise = Math.min(link.promise, cost);
                 if (link.movable && cost < least) {
                     taken = link;
-                    closed = choice.closed;
+                    closed = choices.get(slot).closed;
                     least = cost;
                 }
             }
         }
-        if (taken != null) {
+        if (closed != null) {
             chosen.remove(closed);
+            closed.isChosen = false;
+        }
+        if (taken != null) {
             chosen.add(taken);
+            taken.isChosen = true;
         }
         return taken != null;
     }
 
-    private Choice without(@Nullable Link closed) {
-        int[] offers = unreached.clone();
+    private void listChoices(boolean fills) {
+        offers.reset(unreached, Math.max(1, chosen.size()));
         long fees = 0;
-        boolean descends = isRoot;
+        int descents = isRoot ? 1 : 0;
         for (Link link : staying) {
-            lower(offers, link.offers);
-            descends |= link.lower;
+            offers.addFixed(link.offers);
+            descents += link.lower ? 1 : 0;
         }
         for (Link link : chosen) {
-            if (link != closed) {
-                lower(offers, link.offers);
-                descends |= link.lower;
-                fees += fee(link);
+            fees += fee(link);
+            descents += link.lower ? 1 : 0;
+        }
+        for (Link link : chosen) {
+            if (fills || !link.movable) {
+                offers.addFixed(link.offers);
+            } else {
+                offers.add(link.offers, choices.size());
+                choices.add(new Choice(link, fees - fee(link), descents > (link.lower ? 1 : 0)));
             }
         }
-        return new Choice(closed, offers, fees, descends);
+        if (fills) {
+            choices.add(new Choice(null, fees, descents > 0));
+        }
+        Link first = choices.isEmpty() ? null : choices.get(0).closed;
+        planCost = first == null
+                ? Long.MAX_VALUE
+                : offers.sumsWith(first.offers)[0] + fee(first) + otherCosts(choices.get(0), first);
     }
 
     /** A new link must save the share epsilon, and one to a weakly linked peer earns the share redundancy. */
@@ -208,12 +232,8 @@ final class LinkPlan {
     }
 
     /** A plan without a way down to the root costs more than any plan that has one. */
-    private long cost(Choice choice, Link link) {
-        long cost = choice.fees + fee(link) + (choice.descends || link.lower ? 0 : (long) far * mine.length);
-        for (int i = 0; i < mine.length; i++) {
-            cost += Math.min(choice.offers[i], link.offers[i]);
-        }
-        return cost;
+    private long otherCosts(Choice choice, Link link) {
+        return choice.fees + (choice.descends || link.lower ? 0 : (long) far * mine.length);
     }
 
     private static void lower(int[] least, int[] distances) {
@@ -244,11 +264,15 @@ final class LinkPlan {
     /** Returns the deciding peer's vector after the planned changes. */
     long[] vector() {
         int[] least = unreached.clone();
-        staying.forEach(link -> lower(least, link.distances));
-        chosen.forEach(link -> lower(least, link.distances));
-        return IntStream.range(0, least.length)
-                .filter(i -> least[i] < far)
-                .mapToLong(i -> (reference[i] & ~MAX_DISTANCE) | least[i])
-                .toArray();
+        staying.forEach(link -> lower(least, distances(link.vector, link.length)));
+        chosen.forEach(link -> lower(least, distances(link.vector, link.length)));
+        long[] vector = new long[least.length];
+        int size = 0;
+        for (int i = 0; i < least.length; i++) {
+            if (least[i] < far) {
+                vector[size++] = (reference[i] & ~MAX_DISTANCE) | least[i];
+            }
+        }
+        return size == vector.length ? vector : Arrays.copyOf(vector, size);
     }
 }

@@ -5,9 +5,12 @@ import static egoist.protocol.partial.internal.DistanceVector.MAX_DISTANCE;
 import egoist.protocol.message.ViewMessage.BriefDistances;
 import egoist.protocol.message.ViewMessage.PackedVector;
 import egoist.protocol.random.SplitMix64;
+import java.util.Arrays;
 
 /** Converts vectors to and from the form that takes one byte for each distance. */
 final class PackedVectors {
+    static final PackedVector EMPTY = pack(Self.NO_ENTRIES, 0);
+
     private static final int MAX_STEPS = 255;
 
     private PackedVectors() {}
@@ -60,20 +63,71 @@ final class PackedVectors {
     }
 
     /**
-     * Unpacks a vector. It is empty if the packed one names no landmarks and they are not the known ones.
+     * Returns a received vector with its landmarks, whose distances mean nothing. It is empty if it names none and they
+     * are not the known ones.
      *
      * @param known a vector with the landmarks that the receiver has named in its survey
      */
-    static long[] unpack(PackedVector packed, long[] known, int knownDigest) {
+    static PackedVector named(PackedVector packed, long[] known, int knownDigest) {
         long[] landmarks = packed.digest() == knownDigest ? known : packed.landmarks();
-        if (landmarks.length != packed.steps().length) {
-            return Self.NO_ENTRIES;
-        }
-        long[] vector = new long[landmarks.length];
-        for (int i = 0; i < vector.length; i++) {
-            long distance = i == 0 ? packed.toRoot() : (long) Byte.toUnsignedInt(packed.steps()[i]) * packed.step();
-            vector[i] = (landmarks[i] & ~MAX_DISTANCE) | Math.min(MAX_DISTANCE, distance);
-        }
+        return landmarks.length != packed.steps().length
+                ? EMPTY
+                : new PackedVector(
+                        packed.generation(),
+                        packed.digest(),
+                        landmarks,
+                        packed.toRoot(),
+                        packed.step(),
+                        packed.steps());
+    }
+
+    /** Returns the {@link DistanceVector#height} of a {@link #named} vector. */
+    static long height(PackedVector named) {
+        return named.steps().length == 0 ? PartnerTable.NO_HEIGHT : entry(named, 0);
+    }
+
+    /** Unpacks a {@link #named} vector. */
+    static long[] unpack(PackedVector named) {
+        long[] vector = new long[named.steps().length];
+        Arrays.setAll(vector, i -> entry(named, i));
         return vector;
+    }
+
+    private static long entry(PackedVector named, int i) {
+        long distance = i == 0 ? named.toRoot() : (long) Byte.toUnsignedInt(named.steps()[i]) * named.step();
+        return (named.landmarks()[i] & ~MAX_DISTANCE) | Math.min(MAX_DISTANCE, distance);
+    }
+
+    /**
+     * Returns the distances to the landmarks of {@code reference} over a link to a peer with a {@link #named} vector.
+     *
+     * @param far the greatest distance, which is also that of the landmarks that the peer lacks
+     */
+    static int[] distances(PackedVector named, long[] reference, int length, int far) {
+        if (named.landmarks() != reference || reference.length == 0) {
+            return distances(unpack(named), reference, length, far);
+        }
+        byte[] steps = named.steps();
+        int step = named.step();
+        int link = Math.min(far, length);
+        int[] distances = new int[steps.length];
+        for (int i = 0; i < distances.length; i++) {
+            distances[i] = Math.min(far, Byte.toUnsignedInt(steps[i]) * step + link);
+        }
+        distances[0] = Math.min(far, named.toRoot() + link);
+        return distances;
+    }
+
+    /** Does the same for a vector that is not packed. */
+    static int[] distances(long[] vector, long[] reference, int length, int far) {
+        int[] distances = new int[reference.length];
+        for (int i = 0, at = 0; i < distances.length; i++) {
+            long landmark = reference[i] & ~MAX_DISTANCE;
+            while (at < vector.length && vector[at] < landmark) {
+                at++;
+            }
+            distances[i] = at == vector.length ? far : (int) Math.min(far, vector[at] - landmark + length);
+        }
+        return distances;
     }
 }

@@ -316,7 +316,7 @@ public final class PartialPeer implements OverlayPeer {
      * @param message the message that will arrive; null for a timer
      */
     public long prefetch(int depth, @Nullable Message message) {
-        long read = depth == 0 ? self.id + table.size() : depth == 1 ? table.prefetch() : 0;
+        long read = depth == 0 ? self.id + table.size() : depth == 1 ? prefetchParts(message) : 0;
         if (message instanceof SurveyReply reply) {
             return read + decisions.prefetch(depth) + (depth == 1 ? Prefetch.ends(reply.vector()) : 0);
         } else if (message instanceof BriefReply reply) {
@@ -334,6 +334,12 @@ public final class PartialPeer implements OverlayPeer {
                     + (message == null ? roots.prefetch() + shuffler.prefetch(0) + decisions.prefetch(0) : 0);
         }
         return read + (vector == null ? 0 : vector.prefetch(depth, !(message instanceof Survey)));
+    }
+
+    private long prefetchParts(@Nullable Message message) {
+        boolean withHeights =
+                !(message instanceof KeepAlive || message instanceof BriefReply || message instanceof Shuffle);
+        return table.prefetch(withHeights) + (self.budget == null ? 0 : self.budget.probes() + self.now());
     }
 
     public int id() {

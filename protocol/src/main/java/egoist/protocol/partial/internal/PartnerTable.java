@@ -34,6 +34,7 @@ final class PartnerTable {
     private static final int MISSES = 3;
     private static final int WIDTH = 4;
     private static final int INITIAL_ROWS = 6;
+    private static final int ROWS_PER_LINE = 4;
 
     private int[] rows = new int[WIDTH * INITIAL_ROWS];
     /** For each row, the partner's height in the generation in use, and in the one being built. */
@@ -203,7 +204,11 @@ final class PartnerTable {
     }
 
     /** See {@link PartialPeer#prefetch}. */
-    long prefetch() {
-        return rows[0] + rows[rows.length - 1] + heights[0] + heights[heights.length / 2] + carrying.length;
+    long prefetch(boolean withHeights) {
+        long read = rows[WIDTH * Math.max(0, size - 1)] + (withHeights ? heights[0] + heights[size] : 0);
+        for (int row = 0; row < size; row += ROWS_PER_LINE) {
+            read += rows[WIDTH * row];
+        }
+        return read + carrying.length;
     }
 }

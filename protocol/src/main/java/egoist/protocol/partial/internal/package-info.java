@@ -13,7 +13,7 @@
  *   <li>{@code NearestPeers}: the nearest peers found so far, for the policies that link to such peers.
  *   <li>{@code Inquiry}: the surveys of one decision and their replies.
  *   <li>{@code LocalProblems} and {@code PolicySearch} run any policy; {@code LandmarkSearch} runs bounded best response,
- *       and {@code LinkPlan} and {@code FrugalSearch} do so within a budget.
+ *       and {@code FrugalSearch}, {@code LinkPlan} and {@code BestOffers} do so within a budget.
  *   <li>{@code Decisions}: when a decision starts, and how long it waits for replies.
  * </ol>
  *

@@ -2,6 +2,7 @@ package egoist.protocol.partial.internal;
 
 import static egoist.protocol.partial.internal.DistanceVector.DISTANCE_BITS;
 import static egoist.protocol.partial.internal.DistanceVector.MAX_DISTANCE;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +14,7 @@ import egoist.protocol.message.ViewMessage.BriefReply;
 import egoist.protocol.message.ViewMessage.PackedVector;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,14 +107,54 @@ class BudgetTest {
             PackedVector packed = PackedVectors.addressed(PackedVectors.pack(vector, 1), digest);
             int bytes = new BriefReply(0, 0, 0, true, true, Self.NO_PEERS, packed).wireBytes();
             assertEquals(68 + 17 + 32 * (Arrays.equals(known, same) ? 1 : 6), bytes);
-            long[] unpacked = PackedVectors.unpack(packed, known, digest);
+            long[] unpacked = PackedVectors.unpack(PackedVectors.named(packed, known, digest));
             assertEquals(vector[0], unpacked[0]);
             for (int i = 0; i < vector.length; i++) {
                 assertTrue(Math.abs(vector[i] - unpacked[i]) <= 500, "entry " + i);
             }
         }
         PackedVector unnamed = PackedVectors.addressed(PackedVectors.pack(vector, 1), PackedVectors.digest(same));
-        assertEquals(0, PackedVectors.unpack(unnamed, other, PackedVectors.digest(other)).length);
+        assertEquals(0, PackedVectors.unpack(PackedVectors.named(unnamed, other, PackedVectors.digest(other))).length);
+    }
+
+    @Test
+    void packedDistancesAreThoseOfTheUnpackedVector() {
+        SplitMix64 random = new SplitMix64(6);
+        for (int i = 0; i < 200; i++) {
+            long greatest = 1 + random.nextLong(MAX_DISTANCE >> (i % 20));
+            long[] known = LongStream.rangeClosed(1, i % 9)
+                    .map(hash -> hash << DISTANCE_BITS | random.nextLong(greatest + 1))
+                    .toArray();
+            PackedVector named = PackedVectors.named(PackedVectors.pack(known, 1), known, PackedVectors.digest(known));
+            int length = random.nextInt(1, Integer.MAX_VALUE) >> (i % 31);
+            int far = (int) Math.min(MAX_DISTANCE, (1 + i % 4) * greatest);
+            assertArrayEquals(
+                    PackedVectors.distances(PackedVectors.unpack(named), known, length, far),
+                    PackedVectors.distances(named, known, length, far));
+        }
+    }
+
+    @Test
+    void onePassPricesACandidateInPlaceOfEachLink() {
+        SplitMix64 random = new SplitMix64(7);
+        BestOffers offers = new BestOffers(8);
+        for (int trial = 0; trial < 100; trial++) {
+            int[][] rows = new int[4 + trial % 6][]; // no link, a fixed link, the candidate, and then the slots
+            Arrays.setAll(rows, row -> random.ints(8, 0, 10).toArray());
+            offers.reset(rows[0], rows.length - 3);
+            IntStream.range(3, rows.length).forEach(row -> offers.add(rows[row], row - 3));
+            offers.addFixed(rows[1]);
+            long[] expected = IntStream.range(3, rows.length)
+                    .mapToLong(closed -> IntStream.range(0, 8)
+                            .map(i -> IntStream.range(0, rows.length)
+                                    .filter(row -> row != closed)
+                                    .map(row -> rows[row][i])
+                                    .min()
+                                    .orElseThrow())
+                            .sum())
+                    .toArray();
+            assertArrayEquals(expected, offers.sumsWith(rows[2]));
+        }
     }
 
     @Test
