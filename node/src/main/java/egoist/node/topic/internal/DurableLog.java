@@ -73,11 +73,13 @@ final class DurableLog {
         byte[] item = Items.of(logged).setIncarnation(incarnation).build().toByteArray();
         long size = (long) ROW_BYTES + item.length + entry.topic().length();
         long millis = entry.mark().getMillis();
-        String insert = "INSERT OR IGNORE INTO log VALUES (?, ?, ?, ?, ?, ?, ?)";
-        if (database.update(insert, sequence, entry.topic(), millis, clock.steadyMillis(), bytes, size, attempt) == 0) {
+        @Nullable Object[] row = {sequence, entry.topic(), millis, clock.steadyMillis(), bytes, size, attempt};
+        if (attempt == null) {
+            database.insert("log", row);
+        } else if (database.update("INSERT OR IGNORE INTO log VALUES (?, ?, ?, ?, ?, ?, ?)", row) == 0) {
             return null;
         }
-        database.update("INSERT INTO content VALUES (?, ?)", sequence, item);
+        database.insert("content", sequence, item);
         tail = sequence;
         bytes += size;
         return logged;

@@ -235,8 +235,7 @@ final class StoredSessions {
             if (!row.session.isDiscarded()) {
                 byte[] item = Items.of(row.item, clock).toByteArray();
                 Long millis = row.item.gap() == null ? clock.steadyMillis() : null;
-                database.update(
-                        "INSERT INTO queue VALUES (?, ?, ?, ?)", row.item.storedId(), row.session.id, millis, item);
+                database.insert("queue", row.item.storedId(), row.session.id, millis, item);
                 untrimmedBytes += item.length;
             }
         }

@@ -31,6 +31,7 @@ class Machine implements Surroundings, Store.Host {
     long incarnation;
     long run;
     boolean diskFails;
+    int changes;
     String problem = "";
 
     Machine(int number) {
@@ -154,6 +155,11 @@ class Machine implements Surroundings, Store.Host {
     @Override
     public boolean syncs() {
         return false;
+    }
+
+    @Override
+    public void changed() {
+        changes++;
     }
 
     @Override

@@ -92,8 +92,11 @@ class StoreTest {
         for (Fleet.Member node : fleet.nodes) {
             Path log = node.directory.resolve(Database.NAME + "-wal");
             byte[] before = Files.readAllBytes(log);
+            int changes = node.changes;
             fleet.run(130);
             assertArrayEquals(before, Files.readAllBytes(log));
+            assertTrue(changes > 0);
+            assertEquals(changes, node.changes, "the node would raise its stored time");
         }
     }
 
