@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes the packets of one client within limits on size and memory, and records when bytes last moved. One
- * thread reads and one writes; any thread may ask about progress and close.
+ * thread reads and one at a time writes; any thread may ask about progress and close.
  */
 final class ClientSocket {
     /** The maximum size of a CONNECT, and of any packet that needs no share of the server's memory. */
@@ -258,6 +258,12 @@ final class ClientSocket {
             unsentBytes = 0;
             output.moved();
         }
+    }
+
+    /** Returns whether the next output waits for the disk. */
+    boolean needsSync() {
+        SessionStore session = store;
+        return session != null && session.needsSync();
     }
 
     private void awaitSync() throws IOException {

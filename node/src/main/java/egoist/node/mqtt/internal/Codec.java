@@ -1,6 +1,5 @@
 package egoist.node.mqtt.internal;
 
-import com.google.protobuf.CodedOutputStream;
 import egoist.node.mqtt.internal.Rejection.Reason;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -82,12 +81,13 @@ final class Codec {
     }
 
     /** Decodes one whole later packet. The payload of a PUBLISH shares the array. */
-    synchronized MqttMessage decode(byte[] bytes) throws Rejection {
+    MqttMessage decode(byte[] bytes) throws Rejection {
         PacketSyntax.check(bytes, version5);
-        return runDecoder(bytes);
+        MqttMessage plain = PlainPackets.decode(bytes, headerBytes(bytes), version5);
+        return plain != null ? plain : runDecoder(bytes);
     }
 
-    private MqttMessage runDecoder(byte[] bytes) throws Rejection {
+    synchronized MqttMessage runDecoder(byte[] bytes) throws Rejection {
         channel.pipeline().fireChannelRead(Unpooled.wrappedBuffer(bytes));
         MqttMessage packet = channel.readInbound();
         if (packet == null) {
@@ -122,6 +122,11 @@ final class Codec {
 
     /** Encodes a PUBLISH up to its payload, which all subscribers share and the encoder would copy for each. */
     byte[] encodeHead(Outgoing message) {
+        byte[] plain = PlainPackets.encodeHead(message, version5);
+        return plain != null ? plain : runEncoder(message);
+    }
+
+    byte[] runEncoder(Outgoing message) {
         byte[] empty = encode(new MqttPublishMessage(
                 new MqttFixedHeader(
                         MqttMessageType.PUBLISH,
@@ -133,7 +138,8 @@ final class Codec {
                 Unpooled.EMPTY_BUFFER));
         int start = headerBytes(empty);
         int fields = empty.length - start;
-        byte[] head = withFixedHeader(empty[0], fields + message.payload().size(), fields);
+        byte[] head =
+                Packets.withFixedHeader(empty[0], fields + message.payload().size(), fields);
         System.arraycopy(empty, start, head, head.length - fields, fields);
         return head;
     }
@@ -142,17 +148,6 @@ final class Codec {
         int bytes = 2;
         while (packet[bytes - 1] < 0) {
             bytes++;
-        }
-        return bytes;
-    }
-
-    /** Returns an array that starts with a packet's type and remaining length, followed by {@code room} zeros. */
-    private static byte[] withFixedHeader(int type, int length, int room) {
-        int digits = CodedOutputStream.computeUInt32SizeNoTag(length); // MQTT and protobuf write integers alike
-        byte[] bytes = new byte[1 + digits + room];
-        bytes[0] = (byte) type;
-        for (int digit = 1, rest = length; digit <= digits; digit++, rest >>>= 7) {
-            bytes[digit] = (byte) (digit < digits ? rest | 0x80 : rest);
         }
         return bytes;
     }

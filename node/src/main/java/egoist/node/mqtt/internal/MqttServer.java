@@ -89,6 +89,7 @@ public final class MqttServer implements AutoCloseable {
             server.listener.bind(address, BACKLOG);
             server.sessions.restore();
             server.timer.start();
+            context.acknowledger.start();
             server.acceptor.start();
             return server;
         } catch (IOException | OutOfMemoryError e) {
@@ -195,6 +196,7 @@ public final class MqttServer implements AutoCloseable {
                 Thread.currentThread().interrupt();
             }
         }
+        context.acknowledger.close();
         sessions.close();
     }
 

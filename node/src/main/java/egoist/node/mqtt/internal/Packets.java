@@ -1,5 +1,6 @@
 package egoist.node.mqtt.internal;
 
+import com.google.protobuf.CodedOutputStream;
 import io.netty.handler.codec.mqtt.MqttConnAckMessage;
 import io.netty.handler.codec.mqtt.MqttConnAckVariableHeader;
 import io.netty.handler.codec.mqtt.MqttConnectReturnCode;
@@ -57,5 +58,16 @@ final class Packets {
         return properties.getProperty(id) instanceof IntegerProperty found
                 ? Integer.toUnsignedLong(found.value())
                 : absent;
+    }
+
+    /** Returns an array that starts with a packet's type and remaining length, followed by {@code room} zeros. */
+    static byte[] withFixedHeader(int type, int length, int room) {
+        int digits = CodedOutputStream.computeUInt32SizeNoTag(length); // MQTT and protobuf write integers alike
+        byte[] bytes = new byte[1 + digits + room];
+        bytes[0] = (byte) type;
+        for (int digit = 1, rest = length; digit <= digits; digit++, rest >>>= 7) {
+            bytes[digit] = (byte) (digit < digits ? rest | 0x80 : rest);
+        }
+        return bytes;
     }
 }

@@ -36,6 +36,10 @@ final class Session {
     /** Reports on the reserved topics that are not items of the subscription. */
     private final ArrayDeque<Outgoing> reports = new ArrayDeque<>();
 
+    /** The attributes that were decoded last. Each item needs them twice, and most items have the same. */
+    private ByteString encoded = ByteString.EMPTY;
+
+    private Attributes decoded = Attributes.getDefaultInstance();
     private boolean paused;
     private volatile long expirySeconds;
     private volatile Runnable wakeSender = () -> {};
@@ -184,9 +188,17 @@ final class Session {
         return null;
     }
 
+    private Attributes attributes(Delivery item) {
+        if (!item.attributes().equals(encoded)) {
+            encoded = item.attributes();
+            decoded = Publication.decode(encoded);
+        }
+        return decoded;
+    }
+
     /** Returns the options with which the client gets a new item, once for each copy. */
     private List<FilterNote> copies(Delivery item) {
-        Attributes attributes = Publication.decode(item.attributes());
+        Attributes attributes = attributes(item);
         TopicGap gap = item.gap();
         if (gap != null) {
             countGap(SystemTopics.gap(gap));
@@ -208,7 +220,7 @@ final class Session {
     }
 
     private Outgoing outgoing(Delivery item, Window.Copy copy) {
-        Attributes attributes = Publication.decode(item.attributes());
+        Attributes attributes = attributes(item);
         MqttProperties properties = Publication.properties(attributes, copy.options.getSubscriptionId());
         if (attributes.hasExpirySeconds()) {
             properties.add(new IntegerProperty(
