@@ -288,6 +288,8 @@ class LauncherTest {
         assertTrue(plain.startsWith(String.join(" ", listed)) && !plain.contains("-Xmx"), plain);
         String sized = shell("JDK_JAVA_OPTIONS=-Xms1g project/egoist node status").output;
         assertTrue(sized.contains("SerialGC") && !sized.contains("-Xms"), sized);
+        String tight = shell("JDK_JAVA_OPTIONS=-XX:MaxHeapFreeRatio=50 project/egoist node status").output;
+        assertTrue(tight.contains("-Xms") && !tight.contains("MinHeapFreeRatio"), tight);
         String other = shell("JDK_JAVA_OPTIONS=-XX:+UseG1GC project/egoist node status").output;
         assertTrue(other.contains("Tier4") && !other.contains("SerialGC") && !other.contains("-Xms"), other);
     }
