@@ -146,7 +146,19 @@ public record TopicRules(Map<String, Audience> sources) {
         return filter;
     }
 
+    private static boolean isPrintableAscii(String name) {
+        for (int i = 0; i < name.length(); i++) {
+            if (name.charAt(i) < ' ' || name.charAt(i) > '~') {
+                return false;
+            }
+        }
+        return true;
+    }
+
     private static void checkText(String name) {
+        if (!name.isEmpty() && name.length() <= MAX_TOPIC_BYTES && isPrintableAscii(name)) {
+            return; // the topic of every message is checked
+        }
         boolean valid = !name.isEmpty() && name.getBytes(StandardCharsets.UTF_8).length <= MAX_TOPIC_BYTES;
         for (int i = 0; valid && i < name.length(); i += Character.charCount(name.codePointAt(i))) {
             valid = switch (Character.getType(name.codePointAt(i))) {

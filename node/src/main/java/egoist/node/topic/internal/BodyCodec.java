@@ -75,8 +75,11 @@ final class BodyCodec {
     }
 
     static int slots(Body.Entry entry) {
-        boolean large = entry.contentBytes() + WRAPPING > Topics.MAX_MESSAGE_BYTES;
-        return isWrapped(entry) && (isForOldNodes(entry) || entry.isMarked() || large) ? 2 : 1;
+        return entry.isMarked() || (isWrapped(entry) && (isForOldNodes(entry) || isLarge(entry))) ? 2 : 1;
+    }
+
+    private static boolean isLarge(Body.Entry entry) {
+        return entry.contentBytes() + WRAPPING > Topics.MAX_MESSAGE_BYTES;
     }
 
     static int maxBytes(Body.Entry entry) {

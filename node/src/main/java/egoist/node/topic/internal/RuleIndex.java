@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The rules for topics, indexed by their filters, with the counters of each. Thread-safe. */
 final class RuleIndex {
@@ -24,6 +25,11 @@ final class RuleIndex {
     private final TopicRules setting;
     private final Map<String, Rule> rules = new LinkedHashMap<>();
     private final FilterIndex<Rule> index = new FilterIndex<>();
+
+    /** The latest result of {@link #matching}, because messages often come in runs of one topic. */
+    private volatile @Nullable Match latest;
+
+    private record Match(String topic, List<Rule> rules) {}
 
     record Rule(
             String filter,
@@ -58,8 +64,12 @@ final class RuleIndex {
         return rules.values();
     }
 
-    /** Returns the rules that match a topic, or some topic of a filter. */
+    /** Returns the rules that match a topic, or some topic of a filter. The caller must not change the list. */
     List<Rule> matching(String filter) {
+        Match known = latest;
+        if (known != null && known.topic.equals(filter)) {
+            return known.rules;
+        }
         if (Filters.hasWildcard(filter)) {
             return all().stream()
                     .filter(rule -> Filters.overlap(rule.filter, filter))
@@ -67,6 +77,7 @@ final class RuleIndex {
         }
         List<Rule> found = new ArrayList<>(2);
         index.match(filter, found::add);
+        latest = new Match(filter, found);
         return found;
     }
 
