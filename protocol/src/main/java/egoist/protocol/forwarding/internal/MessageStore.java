@@ -23,6 +23,8 @@ final class MessageStore {
     /** Batches are released in this many steps in a retention period. */
     private static final int RELEASE_STEPS = 16;
 
+    private static final int FOUND_SLOTS = 32;
+
     /** The streams that {@link Repair} examines, by id. A dropped one leaves at once, so invented ones do not pile up. */
     final TreeMap<Long, MessageStream> watched = new TreeMap<>();
 
@@ -30,6 +32,9 @@ final class MessageStore {
     private final NoticeExchange notices;
     private final Sequencer sequencer;
     private final TreeMap<Integer, Source> sources = new TreeMap<>();
+    /** The stream last found for each slot of source ids. Every packet needs one, and the tree is rarely in the caches. */
+    private final @Nullable MessageStream[] found = new @Nullable MessageStream[FOUND_SLOTS];
+
     private long bytes;
     private long streamsCreated;
     private long releaseMicros = NEVER;
@@ -72,13 +77,22 @@ final class MessageStore {
 
     @Nullable
     MessageStream find(int id, long incarnation) {
+        MessageStream last = found[slot(id)];
+        if (last != null && last.source == id && last.incarnation == incarnation) {
+            return last;
+        }
         Source source = sources.get(id);
         for (int i = 0; source != null && i < source.streams.size(); i++) {
             if (source.streams.get(i).incarnation == incarnation) {
+                found[slot(id)] = source.streams.get(i);
                 return source.streams.get(i);
             }
         }
         return null;
+    }
+
+    private static int slot(int id) {
+        return Math.floorMod(id, FOUND_SLOTS);
     }
 
     /** Returns a stream, which is created if necessary, or null if the incarnation is too old. */
@@ -381,6 +395,7 @@ final class MessageStore {
         List.copyOf(stream.batches.values()).forEach(stored -> discard(stream, stored));
         List.copyOf(stream.transit.values()).forEach(stored -> remove(stream, stream.transit, stored));
         source.streams.remove(stream);
+        found[slot(stream.source)] = null;
         stream.dropped = true;
         watched.remove(stream.id);
         notices.dropped(stream);
