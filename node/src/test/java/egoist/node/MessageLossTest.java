@@ -36,7 +36,13 @@ class MessageLossTest {
             assertFalse(alone.topics().flush(Duration.ZERO));
             alone.close();
             assertFalse(lost.get());
-            assertTrue(overlay.log.stream().anyMatch(line -> line.contains("no partner has confirmed")));
+            overlay.start(overlay.settings(1).withBootstraps(List.of()))
+                    .close(); // publishes nothing, so it has no warning
+            assertEquals(
+                    1,
+                    overlay.log.stream()
+                            .filter(line -> line.contains("no partner has confirmed"))
+                            .count());
 
             Node again = overlay.openMember(1);
             TopicGap gap = assertInstanceOf(TopicGap.class, inbox.item());

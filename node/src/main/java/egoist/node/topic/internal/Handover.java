@@ -26,6 +26,9 @@ final class Handover {
      */
     private volatile long foreignSince = Long.MAX_VALUE;
 
+    /** The position after the report about the previous run, which is not a published message; 0 if there is none. */
+    private volatile long reportEnd;
+
     Handover(NodeSettings settings, MessageLinks links, Engine engine, Publishing publishing) {
         this.publishing = publishing;
         this.engine = engine;
@@ -42,6 +45,7 @@ final class Handover {
         if (file.open()) {
             engine.receipts().exempt(1);
             engine.queue().addLossReport();
+            reportEnd = engine.queue().plainEnd();
         }
     }
 
@@ -109,7 +113,7 @@ final class Handover {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            if (!confirmed && engine.queue().plainEnd() > 0) {
+            if (!confirmed && engine.queue().plainEnd() > reportEnd) {
                 links.warn(
                         "", "leave", "no partner has confirmed some of the last published messages, which may be lost");
             }
