@@ -155,7 +155,9 @@ public final class NodeTopics implements Topics, AutoCloseable {
 
     private Publishing.@Nullable Accepted add(Draft draft, long timeoutNanos) throws InterruptedException {
         Publishing.Accepted accepted;
-        engine.beforeMessage();
+        if (!draft.durable) { // that one is not ready to be sent when its publisher returns
+            engine.beforeMessage();
+        }
         try {
             accepted = state.publishing.publish(draft, timeoutNanos);
         } finally {
