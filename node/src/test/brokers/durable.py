@@ -26,7 +26,8 @@ from compare import LAUNCHER, Servers, certify, figure, node_settings
 PUBLISHERS = 100
 PUBACK = b"\x40\x02"
 PACKAGE_HEAP = "-Xms12m -XX:NewSize=4m -XX:MaxNewSize=16m -Xmx192m -Xss256k -XX:+ExitOnOutOfMemoryError"
-IDLE_SECONDS = 10
+SETTLE_SECONDS = 65  # a position in a log is saved within a minute
+IDLE_SECONDS = 65
 
 
 @dataclass
@@ -195,7 +196,7 @@ def sync_ms() -> float:
 
 def written_while_idle() -> list[str]:
     """Returns the nodes' files that change after they have had some time to finish their work."""
-    time.sleep(IDLE_SECONDS / 2)
+    time.sleep(SETTLE_SECONDS)
     since = time.time()
     time.sleep(IDLE_SECONDS)
     return [str(file) for file in Path().glob("n?/*") if file.stat().st_mtime > since]
@@ -204,7 +205,7 @@ def written_while_idle() -> list[str]:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--rounds", type=int, default=3, help="measured rounds, in which the systems take turns")
-    parser.add_argument("--warm-up", type=int, default=2, help="earlier rounds, in which Java compiles")
+    parser.add_argument("--warm-up", type=int, default=7, help="earlier rounds, in which Java compiles")
     parser.add_argument("--seconds", type=float, default=1.5, help="how long the clients publish for each rate")
     parser.add_argument("--backlog", type=int, default=100_000, help="messages that wait for the second server, once")
     options = parser.parse_args()
