@@ -36,8 +36,13 @@ class MessageLossTest {
             assertFalse(alone.topics().flush(Duration.ZERO));
             alone.close();
             assertFalse(lost.get());
-            overlay.start(overlay.settings(1).withBootstraps(List.of()))
-                    .close(); // publishes nothing, so it has no warning
+            // These runs lose nothing themselves, and must keep the report for one that has a partner.
+            overlay.start(overlay.settings(1).withBootstraps(List.of())).close();
+            try (Node storing = overlay.start(overlay.settings(1).withBootstraps(List.of()))) {
+                storing.topics()
+                        .publishDurably("unwanted", new byte[0], false, null)
+                        .get();
+            }
             assertEquals(
                     1,
                     overlay.log.stream()

@@ -121,6 +121,7 @@ final class Handover {
     }
 
     void close() {
-        file.close(finished || isKnownToPartner());
+        // A run that has met no partner must leave the report to the next one.
+        file.close((finished && engine.receipts().known() >= reportEnd) || isKnownToPartner());
     }
 }
