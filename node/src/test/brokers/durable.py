@@ -25,7 +25,7 @@ from compare import LAUNCHER, Servers, certify, figure, node_settings
 
 PUBLISHERS = 100
 PUBACK = b"\x40\x02"
-PACKAGE_HEAP = "-Xms12m -XX:NewSize=4m -XX:MaxNewSize=16m -Xmx192m -Xss256k -XX:+ExitOnOutOfMemoryError"
+PACKAGE_HEAP = "-Xms12m -XX:NewSize=4m -XX:MaxNewSize=16m -XX:MinHeapFreeRatio=40 -Xmx192m -Xss256k -XX:+ExitOnOutOfMemoryError"
 SETTLE_SECONDS = 65  # a position in a log is saved within a minute
 IDLE_SECONDS = 65
 

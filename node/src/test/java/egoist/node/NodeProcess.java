@@ -27,6 +27,7 @@ final class NodeProcess implements AutoCloseable {
             "@" + Path.of("packaging/egoist-node.options").toAbsolutePath(),
             "-XX:NewSize=4m",
             "-XX:MaxNewSize=16m",
+            "-XX:MinHeapFreeRatio=40",
             "-Xmx48m",
             "-Xss256k");
 
