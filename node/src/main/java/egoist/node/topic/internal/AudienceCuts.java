@@ -1,8 +1,6 @@
 package egoist.node.topic.internal;
 
-import egoist.protocol.forwarding.internal.MemberProfile;
 import egoist.protocol.forwarding.internal.Profiles;
-import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
@@ -31,8 +29,7 @@ final class AudienceCuts {
 
     /** Returns whether another member is known to want a topic. Any thread may ask. */
     boolean isWanted(String topic) {
-        List<MemberProfile> members = profiles.members();
-        return members.stream().skip(1).anyMatch(member -> member.interest().wants(topic));
+        return profiles.othersWant(topic);
     }
 
     /** Returns whether a batch ends between two entries. */

@@ -56,6 +56,17 @@ public final class Profiles {
         return audience.cardinality() == members.size() ? null : audience;
     }
 
+    /** Returns whether a member other than the one with the id 0 may want a topic. */
+    public boolean othersWant(String topic) {
+        int key = TopicClasses.key(topic);
+        for (Group group : groups) {
+            if (group.members.length() > 1 && group.interest.overlaps(key)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns whether the same members want the topics with these two keys. */
     public boolean sameAudience(int key, int otherKey) {
         for (int i = 0; key != otherKey && i < groups.size(); i++) {
