@@ -235,12 +235,15 @@ final class Sender {
         return polledWrites == earlier && earlier % 2 == 1 && socket.output.silentNanos() > 0;
     }
 
-    synchronized void wake() {
-        woken = true;
-        notifyAll();
-        if (shared) {
-            context.acknowledger.add(this);
+    void wake() {
+        synchronized (this) {
+            woken = true;
+            notifyAll();
+            if (!shared) {
+                return;
+            }
         }
+        context.acknowledger.add(this); // it may run at once, and needs the lock
     }
 
     private synchronized void awaitWake() throws InterruptedException {
