@@ -15,8 +15,8 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Callable
-from contextlib import ExitStack
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -86,13 +86,18 @@ class Subscriber:
         self.socket.close()
 
 
-def publish(system: System, topic: bytes, window: int, more: Callable[[int], bool], subscriber: Subscriber | None) -> int:
+@contextmanager
+def publishers(system: System) -> Iterator[list[socket.socket]]:
+    with ExitStack() as stack:
+        yield [stack.enter_context(system.connect(0, b"p%d" % i, clean=True)) for i in range(PUBLISHERS)]
+
+
+def publish(ends: list[socket.socket], topic: bytes, window: int, more: Callable[[int], bool], subscriber: Subscriber | None) -> int:
     """Publishes 100 bytes at a time from all clients, and returns the count once all are acknowledged and received."""
     head = bytes([0x32, 104 + len(topic)]) + clients.mqtt_text(topic)
     numbers = [0] * PUBLISHERS
     sent = answer_bytes = 0
-    with ExitStack() as stack, selectors.DefaultSelector() as selector:
-        ends = [stack.enter_context(system.connect(0, b"p%d" % i, clean=True)) for i in range(PUBLISHERS)]
+    with selectors.DefaultSelector() as selector:
 
         def send(i: int, count: int) -> int:
             first, numbers[i] = numbers[i], numbers[i] + count
@@ -122,9 +127,10 @@ def rate(system: System, server: int, window: int, seconds: float) -> float:
     topic = b"far" if server else b"near"
     subscriber = Subscriber(system, server, topic)
     subscriber.await_subscription()
-    began = time.perf_counter()
-    count = publish(system, topic, window, lambda _: time.perf_counter() < began + seconds, subscriber)
-    result = count / (time.perf_counter() - began)
+    with publishers(system) as ends:
+        began = time.perf_counter()
+        count = publish(ends, topic, window, lambda _: time.perf_counter() < began + seconds, subscriber)
+        result = count / (time.perf_counter() - began)
     subscriber.close()
     return result
 
@@ -133,7 +139,8 @@ def drain(system: System, backlog: int) -> float:
     """Publishes while the second server is stopped, and returns the rate from its first message to its last."""
     system.second.terminate()
     system.second.wait()
-    count = publish(system, b"far", 20, lambda sent: sent < backlog, None)
+    with publishers(system) as ends:
+        count = publish(ends, b"far", 20, lambda sent: sent < backlog, None)
     system.second = system.start_second()
     subscriber = Subscriber(system, 1, b"far")
     while not subscriber.received:
@@ -204,10 +211,10 @@ def written_while_idle() -> list[str]:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--rounds", type=int, default=3, help="measured rounds, in which the systems take turns")
+    parser.add_argument("--rounds", type=int, default=7, help="measured rounds, in which the systems take turns")
     parser.add_argument("--warm-up", type=int, default=7, help="earlier rounds, in which Java compiles")
     parser.add_argument("--seconds", type=float, default=1.5, help="how long the clients publish for each rate")
-    parser.add_argument("--backlog", type=int, default=100_000, help="messages that wait for the second server, once")
+    parser.add_argument("--backlog", type=int, default=100_000, help="messages that wait for the second server")
     options = parser.parse_args()
     os.environ["PATH"] += ":/usr/sbin"
     subprocess.run([LAUNCHER, "node", "--version"], check=True)
@@ -222,10 +229,11 @@ def main() -> None:
             for name, system in systems.items():
                 rounds[name].append([rate(system, server, window, options.seconds) for server, window in cases.values()])
                 print(f"round {number + 1}, {name}:", *map(figure, rounds[name][-1]), file=sys.stderr)
-        results = [
-            [*(statistics.median(column) for column in zip(*rounds[name][options.warm_up :])), drain(system, options.backlog)]
-            for name, system in systems.items()
-        ]
+        for number in range(options.warm_up, options.warm_up + options.rounds):  # last, because each restarts a server
+            for name, system in systems.items():
+                rounds[name][number].append(drain(system, options.backlog))
+                print(f"backlog, {name}:", figure(rounds[name][number][-1]), file=sys.stderr)
+        results = [[statistics.median(column) for column in zip(*rounds[name][options.warm_up :])] for name in systems]
         print("| messages a second | mosquitto | Egoist | ratio |\n| --- | --- | --- | --- |")
         for case, base, own in zip([*cases, f"a backlog of {options.backlog:,}"], *results):
             print(f"| {case} | {figure(base)} | {figure(own)} | {own / base:.2f} |")
