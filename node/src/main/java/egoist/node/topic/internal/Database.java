@@ -11,7 +11,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -25,13 +24,15 @@ import org.sqlite.SQLiteConnection;
  */
 final class Database implements AutoCloseable {
     static final String NAME = "messages.db";
-    static final int VERSION = 1;
+    static final int VERSION = 2;
 
-    /** The limits of what {@link #insert} holds back. */
-    private static final int MAX_HELD_ROWS = 128;
+    /**
+     * Small items that are written together share a row, a <em>bundle</em>, because a row takes more time than all else that
+     * the store does for an item. A bundle fits a page of SQLite, so that changing it rewrites no more than that.
+     */
+    static final int BUNDLE_BYTES = 4000;
 
-    private static final int MAX_HELD_BYTES = 256 << 10;
-
+    /** Creates version 1. */
     private static final List<String> SCHEMA = List.of(
             // This node's durable messages. A row of log outlasts its content, so that a gap can be counted.
             """
@@ -56,15 +57,17 @@ final class Database implements AutoCloseable {
             CREATE TRIGGER released AFTER DELETE ON queue BEGIN
               UPDATE session SET bytes = bytes - length(old.item) WHERE id = old.session; END""");
 
+    /**
+     * Turns version 1 into version 2, in which a row with several items holds a Bundle in place of an Item. Its key is that of
+     * its last item. The sequences in a row of log are consecutive, and their topics are separated by "#".
+     */
+    private static final List<String> BUNDLES = List.of(
+            "ALTER TABLE log ADD COLUMN items INTEGER NOT NULL DEFAULT 1",
+            "ALTER TABLE queue ADD COLUMN items INTEGER NOT NULL DEFAULT 1");
+
     private final Connection connection;
     private final Map<String, PreparedStatement> statements = new HashMap<>();
     private long changes;
-
-    /** The rows that {@link #insert} has held back, by table, and the size of their blobs. */
-    private final Map<String, List<@Nullable Object[]>> held = new LinkedHashMap<>();
-
-    private int heldRows;
-    private long heldBytes;
 
     /** Reads the current row of a result. */
     interface Row<T> {
@@ -112,11 +115,12 @@ final class Database implements AutoCloseable {
         execute("PRAGMA journal_mode = WAL");
         execute("PRAGMA journal_size_limit = 8388608");
         execute("PRAGMA temp_store = MEMORY");
-        if (version == 0) {
+        if (version < VERSION) {
             execute("BEGIN");
-            for (String statement : SCHEMA) {
-                execute(statement);
+            if (version == 0) {
+                executeAll(SCHEMA);
             }
+            executeAll(BUNDLES);
             touch();
             execute("COMMIT");
         }
@@ -127,57 +131,19 @@ final class Database implements AutoCloseable {
         execute("PRAGMA user_version = " + VERSION);
     }
 
+    private void executeAll(List<String> sql) throws SQLException {
+        for (String statement : sql) {
+            execute(statement);
+        }
+    }
+
     private void execute(String sql) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute(sql);
         }
     }
 
-    /**
-     * Inserts a row before the next statement, which may therefore be the one that fails. Rows share statements, which makes
-     * them several times cheaper.
-     */
-    void insert(String table, @Nullable Object... row) throws SQLException {
-        held.computeIfAbsent(table, unused -> new ArrayList<>()).add(row);
-        for (Object value : row) {
-            heldBytes += value instanceof byte[] blob ? blob.length : 0;
-        }
-        changes++;
-        if (++heldRows == MAX_HELD_ROWS || heldBytes > MAX_HELD_BYTES) {
-            insertHeld();
-        }
-    }
-
-    /** Each statement takes a power of two of rows, so that few need to be prepared. */
-    private void insertHeld() throws SQLException {
-        if (heldRows == 0) {
-            return;
-        }
-        heldRows = 0;
-        heldBytes = 0;
-        for (Map.Entry<String, List<@Nullable Object[]>> table : held.entrySet()) {
-            List<@Nullable Object[]> rows = table.getValue();
-            for (int done = 0, count; done < rows.size(); done += count) {
-                count = Integer.highestOneBit(rows.size() - done);
-                insertAll(table.getKey(), rows.subList(done, done + count));
-            }
-            rows.clear();
-        }
-    }
-
-    /** The whole transaction is rolled back after a failure, so OR FAIL saves SQLite a journal for the statement. */
-    private void insertAll(String table, List<@Nullable Object[]> rows) throws SQLException {
-        int columns = rows.get(0).length;
-        @Nullable Object[] values = new @Nullable Object[columns * rows.size()];
-        for (int i = 0; i < rows.size(); i++) {
-            System.arraycopy(rows.get(i), 0, values, i * columns, columns);
-        }
-        String row = "(?" + ",?".repeat(columns - 1) + ")";
-        update("INSERT OR FAIL INTO " + table + " VALUES " + row + ("," + row).repeat(rows.size() - 1), values);
-    }
-
     private PreparedStatement bind(String sql, @Nullable Object... values) throws SQLException {
-        insertHeld();
         PreparedStatement statement = statements.get(sql);
         if (statement == null) {
             statement = connection.prepareStatement(sql);
@@ -227,9 +193,6 @@ final class Database implements AutoCloseable {
 
     /** Ends a failed transaction. The driver does not let a failed statement be used again. */
     void rollBack() {
-        held.clear();
-        heldRows = 0;
-        heldBytes = 0;
         try {
             for (PreparedStatement statement : statements.values()) {
                 statement.close();

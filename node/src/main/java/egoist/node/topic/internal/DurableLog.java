@@ -1,14 +1,21 @@
 package egoist.node.topic.internal;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import egoist.node.topic.StoreLimits;
 import egoist.node.topic.TopicGap;
 import egoist.node.topic.internal.DurableWire.Ask;
+import egoist.node.topic.internal.DurableWire.Bundle;
 import egoist.node.topic.internal.DurableWire.Item;
+import egoist.node.topic.internal.DurableWire.Mark;
 import egoist.node.topic.internal.DurableWire.Page;
 import egoist.protocol.forwarding.internal.Interest;
 import java.io.IOException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +36,9 @@ final class DurableLog {
     /** A row's time for the bound on age. Only in this run, whose first sequence is ?1, can sleep be left out. */
     private static final String TIME = "(CASE WHEN sequence >= ?1 THEN steady_millis ELSE millis END)";
 
+    /** Separates the topics of a bundle. No topic contains it. */
+    private static final String SEPARATOR = "#";
+
     private final StoreLimits bounds;
     private final MessageClock clock;
 
@@ -40,6 +50,12 @@ final class DurableLog {
     /** The messages to discard before the rows of old ones are counted again. */
     private long untilForgetting;
 
+    /** The appended messages that are to share the next row, with their encodings and their size. */
+    private final List<Body.Entry> pending = new ArrayList<>();
+
+    private final List<ByteString> pendingItems = new ArrayList<>();
+    private long pendingBytes;
+
     DurableLog(StoreLimits bounds, MessageClock clock) {
         this.bounds = bounds;
         this.clock = clock;
@@ -47,6 +63,7 @@ final class DurableLog {
 
     /** Reads the end of the log, and returns whether it has ever had a message. Must begin each use. */
     boolean begin(Database database) throws SQLException {
+        clearPending(); // a failed transaction may have left some
         try (ResultSet last =
                 database.query("SELECT sequence, bytes_before + bytes FROM log ORDER BY sequence DESC LIMIT 1")) {
             boolean found = last.next();
@@ -60,7 +77,7 @@ final class DurableLog {
     }
 
     /**
-     * Adds a message, and returns it with its sequence.
+     * Adds a message, and returns it with its sequence. {@link #end} must follow the last one.
      *
      * @param attempt identifies the message among those of its topic; null for none
      * @return null if the log has had a message with that attempt
@@ -70,19 +87,60 @@ final class DurableLog {
         long sequence = Math.max(tail + 1, firstOfRun);
         Body.Entry logged = entry.with(
                 entry.mark().toBuilder().setSequence(sequence).setPrevious(tail).build());
-        byte[] item = Items.of(logged).setIncarnation(incarnation).build().toByteArray();
-        long size = (long) ROW_BYTES + item.length + entry.topic().length();
-        long millis = entry.mark().getMillis();
-        @Nullable Object[] row = {sequence, entry.topic(), millis, clock.steadyMillis(), bytes, size, attempt};
-        if (attempt == null) {
-            database.insert("log", row);
-        } else if (database.update("INSERT OR IGNORE INTO log VALUES (?, ?, ?, ?, ?, ?, ?)", row) == 0) {
+        ByteString item = Items.of(logged).setIncarnation(incarnation).build().toByteString();
+        long size = size(entry.topic(), item);
+        if (attempt != null || pendingBytes + size > Database.BUNDLE_BYTES) {
+            writePending(database, null);
+        }
+        pending.add(logged);
+        pendingItems.add(item);
+        pendingBytes += size;
+        if (attempt != null && !writePending(database, attempt)) {
             return null;
         }
-        database.insert("content", sequence, item);
         tail = sequence;
-        bytes += size;
         return logged;
+    }
+
+    private static long size(String topic, ByteString item) {
+        return (long) ROW_BYTES + item.size() + topic.length();
+    }
+
+    /** Writes the pending messages as one row, and returns false if there are none or the log has had their attempt. */
+    private boolean writePending(Database database, @Nullable String attempt) throws SQLException {
+        if (pending.isEmpty()) {
+            return false;
+        }
+        Mark last = pending.get(pending.size() - 1).mark();
+        String topics = pending.stream().map(Body.Entry::topic).collect(Collectors.joining(SEPARATOR));
+        @Nullable
+        Object[] row = {
+            last.getSequence(),
+            topics,
+            last.getMillis(),
+            clock.steadyMillis(),
+            bytes,
+            pendingBytes,
+            attempt,
+            pending.size()
+        };
+        boolean fresh = database.update("INSERT OR IGNORE INTO log VALUES (?, ?, ?, ?, ?, ?, ?, ?)", row) > 0;
+        if (fresh) {
+            byte[] content = pending.size() == 1
+                    ? pendingItems.get(0).toByteArray()
+                    : Bundle.newBuilder().addAllItems(pendingItems).build().toByteArray();
+            database.update("INSERT INTO content VALUES (?, ?)", last.getSequence(), content);
+            bytes += pendingBytes;
+            untilForgetting -= pending.size() - 1; // the row will count as one when it is discarded
+        }
+        clearPending();
+        return fresh;
+    }
+
+    private void clearPending() {
+        pending.clear();
+        pendingItems.clear();
+        pendingBytes = 0;
     }
 
     /** Returns whether the log has another payload for an attempt. It cannot tell once it has discarded that. */
@@ -100,8 +158,12 @@ final class DurableLog {
         return tail;
     }
 
-    /** Discards the messages beyond the bounds. Returns true the first time that it is the size which ends one. */
-    boolean trim(Database database) throws SQLException {
+    /**
+     * Writes the appended messages, and discards those beyond the bounds. Returns true the first time that it is the size which
+     * ends one.
+     */
+    boolean end(Database database) throws SQLException {
+        writePending(database, null);
         long kept = firstKept(database);
         boolean fills = !filled
                 && bytes > bounds.bytes()
@@ -117,8 +179,9 @@ final class DurableLog {
             long remembered = Math.max(1, bounds.bytes() / BYTES_PER_DISCARDED);
             untilForgetting = remembered / 8;
             database.update("""
-                    DELETE FROM log WHERE sequence <
-                      (SELECT sequence FROM log WHERE sequence < ? ORDER BY sequence DESC LIMIT 1 OFFSET ?)""", kept, remembered);
+                    DELETE FROM log WHERE sequence < (SELECT sequence FROM
+                      (SELECT sequence, sum(items) OVER (ORDER BY sequence DESC) AS later FROM log WHERE sequence < ?)
+                      WHERE later > ? LIMIT 1)""", kept, remembered);
         }
         return fills;
     }
@@ -126,7 +189,7 @@ final class DurableLog {
     /** Returns the sequence from which messages are within the bounds. An idle node does not delete the others. */
     private long firstKept(Database database) throws SQLException {
         return database.number(
-                "SELECT sequence FROM log WHERE sequence >= (SELECT min(sequence) FROM content) AND " + TIME
+                "SELECT sequence - items + 1 FROM log WHERE sequence >= (SELECT min(sequence) FROM content) AND " + TIME
                         + " >= ?2 AND bytes_before >= ?3 ORDER BY sequence LIMIT 1",
                 tail + 1,
                 firstOfRun,
@@ -151,7 +214,11 @@ final class DurableLog {
                         clock.steadyMillis() - maxAgeMillis);
         boolean known = after == 0
                 ? database.number("SELECT bytes_before FROM log ORDER BY sequence LIMIT 1", 0) == 0
-                : database.number("SELECT 1 FROM log WHERE sequence = ?", 0, after) == 1;
+                : database.number(
+                                "SELECT sequence - items FROM log WHERE sequence >= ? ORDER BY sequence LIMIT 1",
+                                after,
+                                after)
+                        < after;
         if (!known) {
             page.addGaps(unknownGap());
         }
@@ -181,9 +248,10 @@ final class DurableLog {
                 "SELECT sequence, topic FROM log WHERE sequence > ? AND sequence < ? ORDER BY sequence", after, kept)) {
             while (row.next()) {
                 end = row.getLong(1);
-                if (interest.wants(row.getString(2))) {
-                    counts.add(Item.newBuilder().setTopic(row.getString(2)).build(), Item.Gap.LOST);
-                }
+                topics(row, after).stream()
+                        .filter(interest::wants)
+                        .forEach(topic ->
+                                counts.add(Item.newBuilder().setTopic(topic).build(), Item.Gap.LOST));
             }
         }
         page.addAllGaps(counts.gaps());
@@ -193,30 +261,45 @@ final class DurableLog {
                 : database.number("SELECT max(sequence) FROM log WHERE sequence <= ?", 0, after);
     }
 
+    /** Returns the topics of the messages after a sequence, in a row that starts with the columns sequence and topic. */
+    private static List<String> topics(ResultSet row, long after) throws SQLException {
+        List<String> topics = List.of(row.getString(2).split(SEPARATOR, -1));
+        return topics.subList((int) Math.max(0, topics.size() - (row.getLong(1) - after)), topics.size());
+    }
+
     private long readMessages(Database database, long after, Interest interest, int maxBytes, Page.Builder page)
             throws SQLException, IOException {
         long end = after;
         long size = 0;
         try (ResultSet row = database.query(
-                "SELECT sequence, topic, bytes, " + TIME
-                        + ", item FROM log JOIN content USING (sequence) WHERE sequence > ?2 ORDER BY sequence LIMIT ?3",
+                "SELECT sequence, topic, items, " + TIME
+                        + ", item FROM log JOIN content USING (sequence) WHERE sequence > ?2 ORDER BY sequence",
                 firstOfRun,
-                after,
-                MAX_SCANNED)) {
-            while (row.next()) {
-                if (interest.wants(row.getString(2))) {
-                    size += row.getLong(3);
-                    if (size > maxBytes && page.getItemsCount() > 0) {
-                        break;
+                after)) {
+            for (int scanned = 0; scanned < MAX_SCANNED && row.next(); scanned += row.getInt(3)) {
+                List<ByteString> items = topics(row, after).stream().anyMatch(interest::wants) ? items(row) : List.of();
+                long ageMillis = clock.steadyMillis() - row.getLong(4);
+                for (ByteString encoded : items) {
+                    Item.Builder item = Item.newBuilder().mergeFrom(encoded);
+                    long sequence = item.getMark().getSequence();
+                    if (sequence > after && interest.wants(item.getTopic())) {
+                        size += size(item.getTopic(), encoded);
+                        if (size > maxBytes && page.getItemsCount() > 0) {
+                            return item.getMark().getPrevious();
+                        }
+                        page.addItems(item.setAgeMillis(ageMillis));
                     }
-                    page.addItems(Item.newBuilder()
-                            .mergeFrom(row.getBytes(5))
-                            .setAgeMillis(clock.steadyMillis() - row.getLong(4))
-                            .build());
                 }
                 end = row.getLong(1);
             }
         }
         return end;
+    }
+
+    private static List<ByteString> items(ResultSet row) throws SQLException, IOException {
+        byte[] content = row.getBytes(5);
+        return row.getInt(3) == 1
+                ? List.of(UnsafeByteOperations.unsafeWrap(content))
+                : Bundle.parseFrom(content).getItemsList();
     }
 }

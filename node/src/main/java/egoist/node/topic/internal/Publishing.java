@@ -189,7 +189,7 @@ final class Publishing {
             one.draft.alongside.run(database);
             one.ready = logged;
         }
-        if (log.trim(database)) {
+        if (log.end(database)) {
             surroundings.warn(
                     "store-size",
                     "durable messages fill messages.store-size, so the oldest are discarded early;"

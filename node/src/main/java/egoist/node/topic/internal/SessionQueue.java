@@ -2,7 +2,6 @@ package egoist.node.topic.internal;
 
 import egoist.node.topic.internal.DurableWire.Item;
 import java.io.IOException;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -149,16 +148,15 @@ final class SessionQueue {
     }
 
     private boolean read(Database database, long after, List<Delivery> items) throws SQLException, IOException {
-        try (ResultSet row = database.query(
-                "SELECT id, item FROM queue WHERE session = ? AND id > ? ORDER BY id", session.id, after)) {
-            for (long bytes = 0; bytes < CACHE_BYTES && row.next(); ) {
-                Item item = Item.parseFrom(row.getBytes(2));
-                Delivery delivery =
-                        Items.delivery(item, Items.origin(item), owner.clock).storedAs(row.getLong(1));
-                items.add(delivery);
-                bytes += delivery.bytes();
-            }
-        }
+        long[] bytes = {0};
+        new QueueTable(database, session.id).scan(after, stored -> {
+            Item item = Item.parseFrom(stored.item());
+            Delivery delivery =
+                    Items.delivery(item, Items.origin(item), owner.clock).storedAs(stored.id());
+            items.add(delivery);
+            bytes[0] += delivery.bytes();
+            return bytes[0] < CACHE_BYTES;
+        });
         return true;
     }
 
@@ -189,27 +187,25 @@ final class SessionQueue {
             throws SQLException, IOException {
         GapCounts counts = new GapCounts();
         ArrayDeque<Long> ids = new ArrayDeque<>();
-        long freed = 0;
-        try (ResultSet row = database.query(
-                "SELECT id, millis, item FROM queue WHERE session = ? AND id > ? AND id <= ? ORDER BY id",
-                session.id,
-                after,
-                upTo)) {
-            while (row.next() && (freed < bytes || row.getLong(2) < millis || row.getObject(2) == null)) {
-                Item item = Item.parseFrom(row.getBytes(3));
-                counts.add(item, Item.Gap.SLOW_SUBSCRIBER);
-                ids.add(row.getLong(1));
-                freed += item.getGap() == Item.Gap.NONE ? item.getSerializedSize() : 0;
+        long[] freed = {0};
+        QueueTable table = new QueueTable(database, session.id);
+        table.scan(after, stored -> {
+            boolean needless = freed[0] >= bytes && stored.millis() != null && stored.millis() >= millis;
+            if (stored.id() > upTo || needless) {
+                return false;
             }
+            Item item = Item.parseFrom(stored.item());
+            counts.add(item, Item.Gap.SLOW_SUBSCRIBER);
+            ids.add(stored.id());
+            freed[0] += item.getGap() == Item.Gap.NONE ? item.getSerializedSize() : 0;
+            return true;
+        });
+        if (freed[0] > 0) {
+            table.deleteBetween(after, ids.getLast());
+            table.insert(counts.gaps().stream()
+                    .map(gap -> new QueueTable.Stored(ids.remove(), null, gap.toByteString()))
+                    .iterator());
         }
-        if (freed > 0) {
-            database.update(
-                    "DELETE FROM queue WHERE session = ? AND id > ? AND id <= ?", session.id, after, ids.getLast());
-            for (Item gap : counts.gaps()) {
-                database.update(
-                        "INSERT INTO queue VALUES (?, ?, NULL, ?)", ids.remove(), session.id, gap.toByteArray());
-            }
-        }
-        return freed > 0;
+        return freed[0] > 0;
     }
 }

@@ -31,7 +31,7 @@ public final class StoredSession {
     private final Map<String, ByteString> notes = new ConcurrentHashMap<>();
     private volatile boolean discarded;
 
-    /** The released items that the store has not taken yet. One statement deletes them all. */
+    /** The released items that the store has not taken yet. They are deleted together. */
     @GuardedBy("this")
     private @Nullable List<Long> releasing;
 
@@ -142,25 +142,21 @@ public final class StoredSession {
     public synchronized void release(long storedId) {
         if (releasing == null) {
             List<Long> ids = new ArrayList<>();
-            change(database -> {
-                // The sign keeps SQLite from searching by session.
-                String delete = "DELETE FROM queue WHERE id IN (SELECT value FROM json_each(?)) AND +session = ?";
-                database.update(delete, seal(ids), id);
-            });
+            change(database -> new QueueTable(database, id).delete(seal(ids)));
             releasing = ids;
         }
         releasing.add(storedId);
     }
 
-    /** Returns the ids as JSON, and makes later releases begin another list. */
-    private synchronized String seal(List<Long> ids) {
+    /** Returns the ids, and makes later releases begin another list. */
+    private synchronized List<Long> seal(List<Long> ids) {
         releasing = null;
-        return ids.toString();
+        return ids;
     }
 
     /** Deletes the items up to a {@link Delivery#storedId}. */
     public void releaseUpTo(long storedId) {
-        change(database -> database.update("DELETE FROM queue WHERE session = ? AND id <= ?", id, storedId));
+        change(database -> new QueueTable(database, id).deleteBetween(0, storedId));
     }
 
     /** Makes the stored items that were not released unread again, as after a restart. */

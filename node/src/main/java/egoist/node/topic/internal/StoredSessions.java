@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -231,17 +232,28 @@ final class StoredSessions {
 
     /** Runs on the store's thread, without the lock. */
     void write(Database database, List<Row> taken) throws SQLException, IOException {
+        Map<StoredSession, List<Delivery>> queues = new LinkedHashMap<>();
         for (Row row : taken) {
-            if (!row.session.isDiscarded()) {
-                byte[] item = Items.of(row.item, clock).toByteArray();
-                Long millis = row.item.gap() == null ? clock.steadyMillis() : null;
-                database.insert("queue", row.item.storedId(), row.session.id, millis, item);
-                untrimmedBytes += item.length;
+            queues.computeIfAbsent(row.session, unused -> new ArrayList<>()).add(row.item);
+        }
+        long now = clock.steadyMillis();
+        for (Map.Entry<StoredSession, List<Delivery>> queue : queues.entrySet()) {
+            if (!queue.getKey().isDiscarded()) {
+                Iterator<QueueTable.Stored> items =
+                        queue.getValue().stream().map(item -> encode(item, now)).iterator();
+                untrimmedBytes += new QueueTable(database, queue.getKey().id).insert(items);
             }
         }
         if (untrimmedBytes > bounds.bytes() / TRIM_STEPS) {
             trim(database);
         }
+    }
+
+    private QueueTable.Stored encode(Delivery item, long millis) {
+        return new QueueTable.Stored(
+                item.storedId(),
+                item.gap() == null ? millis : null,
+                Items.of(item, clock).toByteString());
     }
 
     void written(List<Row> taken, boolean success) {

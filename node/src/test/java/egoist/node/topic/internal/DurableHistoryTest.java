@@ -56,6 +56,7 @@ class DurableHistoryTest {
         final Fleet.Member node;
         final Map<Integer, CompletableFuture<Void>> unacknowledged = new LinkedHashMap<>();
         final List<Integer> acknowledged = new ArrayList<>();
+        final List<Integer> acknowledgedInBursts = new ArrayList<>();
         final Map<String, List<Integer>> got = new HashMap<>();
         final Map<String, Long> missed = new HashMap<>();
         final Map<String, String> lastValues = new TreeMap<>();
@@ -64,6 +65,7 @@ class DurableHistoryTest {
         Will will;
         long readId;
         int next;
+        int burstNumber;
         boolean diskHasFailed;
         boolean hadUnknownGap;
 
@@ -95,6 +97,19 @@ class DurableHistoryTest {
             unacknowledged.put(
                     number,
                     node.publish(draft(topic(), "" + number).durable(true).attempt("attempt " + number)));
+        }
+
+        /** Sends messages that share rows of the store. A crash may come before any of them is stored, or after all. */
+        void publishBurst(int count) {
+            for (int i = 0; i < count; i++) {
+                int number = ++burstNumber;
+                var unused = node.publish(draft(burstTopic(), "" + number).durable(true))
+                        .thenRun(() -> acknowledgedInBursts.add(number));
+            }
+        }
+
+        String burstTopic() {
+            return topic() + "/bursts";
         }
 
         void collect() {
@@ -169,7 +184,10 @@ class DurableHistoryTest {
             all.remove(removed);
             List<Programs> subscribers =
                     all.stream().filter(one -> one.session != null).toList();
-            subscribers.forEach(subscriber -> all.forEach(source -> checkLog(subscriber, source)));
+            for (Programs subscriber : subscribers) {
+                all.forEach(source -> checkLog(subscriber, source.topic(), source.acknowledged));
+                all.forEach(source -> checkLog(subscriber, source.burstTopic(), source.acknowledgedInBursts));
+            }
             checkValues(subscribers);
             for (Programs writer : subscribers) { // each follows the previous one, whatever its clock says
                 writer.node.publish(draft("state/0", writer.topic()).retained(true));
@@ -186,7 +204,7 @@ class DurableHistoryTest {
 
         private void act(Programs one) {
             Fleet.Member node = one.node;
-            switch (random.nextInt(25)) {
+            switch (random.nextInt(26)) {
                 case 0, 1, 2, 3 -> one.publish();
                 case 4, 5 -> {
                     String value = random.nextInt(5) == 0 ? "" : "v" + ++values;
@@ -211,6 +229,7 @@ class DurableHistoryTest {
                 case 21 -> node.cut = !node.cut && random.nextBoolean();
                 case 22 -> fleet.skip(Duration.ofSeconds(random.nextInt(150)));
                 case 23 -> changeWill(one);
+                case 24 -> one.publishBurst(random.nextInt(2, 60));
                 default -> harm(one);
             }
         }
@@ -264,18 +283,18 @@ class DurableHistoryTest {
             }
         }
 
-        private void checkLog(Programs subscriber, Programs source) {
-            List<Integer> got = subscriber.got.getOrDefault(source.topic(), List.of());
-            String what = source.topic() + " at " + subscriber.topic() + ": " + got;
+        private void checkLog(Programs subscriber, String topic, List<Integer> acknowledged) {
+            List<Integer> got = subscriber.got.getOrDefault(topic, List.of());
+            String what = topic + " at " + subscriber.topic() + ": " + got;
             if (subscriber.diskHasFailed) { // it delivers from memory then, and fetches that again after a crash
-                assertTrue(subscriber.hadUnknownGap || got.containsAll(source.acknowledged), what);
+                assertTrue(subscriber.hadUnknownGap || got.containsAll(acknowledged), what);
             } else if (discards) {
                 assertEquals(got.stream().sorted().distinct().toList(), got, what);
-                long missed = subscriber.missed.getOrDefault(source.topic(), 0L);
-                assertEquals(source.acknowledged.size(), got.size() + missed, what);
+                long missed = subscriber.missed.getOrDefault(topic, 0L);
+                assertEquals(acknowledged.size(), got.size() + missed, what);
             } else {
-                assertEquals(source.acknowledged, got, what);
-                assertFalse(subscriber.missed.containsKey(source.topic()), what);
+                assertEquals(acknowledged, got, what);
+                assertFalse(subscriber.missed.containsKey(topic), what);
             }
         }
 

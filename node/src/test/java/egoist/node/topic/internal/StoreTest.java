@@ -11,72 +11,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.CatchUp;
-import egoist.node.topic.StoreLimits;
 import egoist.node.topic.Topics;
 import egoist.protocol.forwarding.internal.Interest;
 import egoist.protocol.forwarding.internal.MemberProfile;
 import egoist.protocol.forwarding.internal.Profiles;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Single cases for the store: a hub that wants everything, a sensor without rules, and a second hub. */
-class StoreTest {
-    private static final String ALL = "+/# from all";
-
-    private Fleet fleet;
-    private Fleet.Member hub;
-    private Fleet.Member sensor;
-    private Fleet.Member other;
-
-    @BeforeEach
-    void start(@TempDir Path directory) throws IOException {
-        fleet = new Fleet(directory, new StoreLimits(5 << 20, Duration.ofDays(1)), ALL, "", ALL);
-        hub = fleet.node(1);
-        sensor = fleet.node(2);
-        other = fleet.node(3);
-    }
-
-    @AfterEach
-    void stop() {
-        fleet.close();
-    }
-
-    private static Draft durable(String topic, String text) {
-        return draft(topic, text).durable(true);
-    }
-
-    private static Path file(Fleet.Member node) {
-        return node.directory.resolve(Database.NAME);
-    }
-
-    private static StoredSession session(Fleet.Member node) {
-        StoredSession session = node.state.deliveries.session("s");
-        session.feed().add("#", CatchUp.NONE);
-        return session;
-    }
-
-    private String drain(StoredSession session) {
-        List<String> parts = new ArrayList<>();
-        for (int idle = 0; idle < 2; fleet.settle()) {
-            String part = read(session.feed());
-            idle = part.isEmpty() ? idle + 1 : 0;
-            parts.addAll(part.isEmpty() ? List.of() : List.of(part));
-        }
-        return String.join(", ", parts);
-    }
-
+/** Single cases for the store. */
+class StoreTest extends StoreFixture {
     @Test
     void plainMessagesCreateNoFileAndAnIdleNodeWritesNothing() throws IOException {
         Feed feed = hub.subscribe("#");
@@ -284,45 +233,6 @@ class StoreTest {
         assertEquals(0, hub.state.deliveries.retainedMessages());
     }
 
-    private static Will connect(Fleet.Member node) {
-        Will will = node.state.wills.register("plug", durable("plug", "offline").retained(true), Duration.ZERO);
-        node.publish(durable("plug", "online").retained(true));
-        return will;
-    }
-
-    @Test
-    void membersDeliverAWillOnceAndTheTrueStateReturns() {
-        Feed feed = hub.subscribe("#");
-        connect(sensor);
-        fleet.run(3);
-        sensor.cut = true;
-        fleet.run(10);
-        sensor.cut = false;
-        fleet.run(10);
-        assertEquals("plug=online, plug=offline, plug=online*", read(feed));
-        sensor.crash();
-        fleet.run(10);
-        assertEquals("plug=offline", read(feed));
-        sensor.start();
-        fleet.run(20);
-        assertEquals("", read(feed));
-        assertEquals("plug=offline*", read(hub.subscribe("#")));
-    }
-
-    @Test
-    void aMessageFromBeforeTheCrashDoesNotRepeatTheWill() {
-        Feed feed = hub.subscribe("#");
-        sensor.state.wills.register("plug", durable("plug", "offline").retained(true), Duration.ZERO);
-        fleet.run(3);
-        sensor.publish(durable("plug", "online").retained(true));
-        sensor.runStore();
-        sensor.crash();
-        fleet.run(10);
-        sensor.start();
-        fleet.run(20);
-        assertEquals("plug=offline, plug LOST 1", read(feed));
-    }
-
     @Test
     void aSessionWhoseRuleIsWithdrawnGetsAGap() {
         StoredSession session = hub.state.deliveries.session("s");
@@ -342,29 +252,6 @@ class StoreTest {
         fleet.run(2);
         assertTrue(other.isCompletedExceptionally() && !same.isCompletedExceptionally());
         assertEquals("a=1", read(feed));
-    }
-
-    @Test
-    void aWillOutlastsAPowerCutOfAllMachines() {
-        connect(sensor);
-        fleet.run(3);
-        fleet.running().forEach(Fleet.Member::crash);
-        hub.start();
-        Feed feed = hub.subscribe("#");
-        fleet.run(40);
-        assertEquals("plug=online*, plug=offline", read(feed));
-    }
-
-    @Test
-    void aClientThatMovesDoesNotEndOffline() {
-        Feed feed = hub.subscribe("#");
-        Will old = connect(sensor);
-        fleet.run(3);
-        connect(other);
-        fleet.run(3);
-        old.publish(Duration.ofSeconds(4));
-        fleet.run(3);
-        assertEquals("plug=online, plug=online", read(feed));
     }
 
     @Test
@@ -403,41 +290,5 @@ class StoreTest {
         hub.publish(draft("light", "on"));
         hub.publish(draft("snapshot", large));
         assertEquals("light=on, snapshot=", read(feed));
-    }
-
-    /** {@code -Degoist.golden=write} writes the sample of a new format. That of a released one never changes. */
-    @Test
-    void theSampleOfVersion1Opens() throws IOException {
-        if ("write".equals(System.getProperty("egoist.golden")) && getClass().getResource("messages-1.db") == null) {
-            writeSample();
-            return;
-        }
-        hub.crash();
-        try (InputStream sample = getClass().getResourceAsStream("messages-1.db")) {
-            Files.copy(sample, file(hub));
-        }
-        hub.start();
-        Feed remote = other.subscribe("#");
-        StoredSession session = hub.state.deliveries.session("s");
-        assertEquals(Map.of("note", ByteString.copyFromUtf8("kept")), session.notes());
-        assertEquals("own=1, plug=online, own-will=gone", drain(session));
-        assertEquals("own=1*, plug=online*", read(hub.subscribe("#")));
-        hub.publish(durable("own", "1").attempt("key"));
-        sensor.crash();
-        fleet.run(40);
-        assertEquals("plug=offline", drain(session));
-        assertEquals("own=1*, own-will=gone", read(remote));
-    }
-
-    private void writeSample() throws IOException {
-        session(hub).put("note", ByteString.copyFromUtf8("kept"));
-        hub.publish(durable("own", "1").retained(true).attempt("key"));
-        hub.state.wills.register("client", durable("own-will", "gone"), Duration.ZERO);
-        fleet.settle();
-        connect(sensor);
-        fleet.run(3);
-        hub.crash();
-        Path folder = Files.createDirectories(Path.of("src/test/resources/egoist/node/topic/internal"));
-        Files.copy(file(hub), folder.resolve("messages-1.db"), StandardCopyOption.REPLACE_EXISTING);
     }
 }

@@ -1,0 +1,74 @@
+package egoist.node.topic.internal;
+
+import static egoist.node.topic.internal.Machine.read;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import com.google.protobuf.ByteString;
+import egoist.protocol.forwarding.internal.Interest;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Opens a sample of each format of {@code messages.db}. {@code -Degoist.golden=write} writes a missing one; none ever changes. */
+class StoreSamplesTest extends StoreFixture {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aSampleOpens(int version) throws IOException {
+        String name = "messages-" + version + ".db";
+        if ("write".equals(System.getProperty("egoist.golden")) && getClass().getResource(name) == null) {
+            writeSample(name);
+            return;
+        }
+        hub.crash();
+        try (InputStream sample = getClass().getResourceAsStream(name)) {
+            Files.copy(sample, file(hub));
+        }
+        hub.start();
+        Feed remote = other.subscribe("#");
+        StoredSession session = hub.state.deliveries.session("s");
+        String bundle = version == 1 ? "" : "a=1, b=2, ";
+        assertEquals(Map.of("note", ByteString.copyFromUtf8("kept")), session.notes());
+        assertEquals("own=1, " + bundle + "plug=online, own-will=gone", drain(session));
+        assertEquals("own=1*, plug=online*", read(hub.subscribe("#")));
+        hub.publish(durable("own", "1").attempt("key"));
+        sensor.crash();
+        fleet.run(40);
+        assertEquals("plug=offline", drain(session));
+        assertEquals("own=1*, own-will=gone", read(remote));
+        assertEquals(version == 1 ? List.of("own", "own-will") : List.of("own", "a", "b", "own-will"), loggedTopics());
+    }
+
+    private List<String> loggedTopics() {
+        DurableWire.Ask ask = DurableWire.Ask.newBuilder()
+                .setAfter(0)
+                .addAllInterest(Interest.ALL.patterns())
+                .build();
+        DurableWire.Page.Builder page = DurableWire.Page.newBuilder();
+        hub.state.store.read(
+                database -> hub.state.log.read(database, ask, 0, 1 << 20, page), failure -> assertNull(failure));
+        hub.runStore();
+        return page.getItemsList().stream().map(DurableWire.Item::getTopic).toList();
+    }
+
+    private void writeSample(String name) throws IOException {
+        session(hub).put("note", ByteString.copyFromUtf8("kept"));
+        hub.publish(durable("own", "1").retained(true).attempt("key"));
+        hub.publish(durable("a", "1"));
+        hub.publish(durable("b", "2"));
+        hub.state.wills.register("client", durable("own-will", "gone"), Duration.ZERO);
+        fleet.settle();
+        connect(sensor);
+        fleet.run(3);
+        hub.crash();
+        Path folder = Files.createDirectories(Path.of("src/test/resources/egoist/node/topic/internal"));
+        Files.copy(file(hub), folder.resolve(name), StandardCopyOption.REPLACE_EXISTING);
+    }
+}

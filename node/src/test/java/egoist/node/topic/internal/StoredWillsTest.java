@@ -1,0 +1,65 @@
+package egoist.node.topic.internal;
+
+import static egoist.node.topic.internal.Machine.read;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class StoredWillsTest extends StoreFixture {
+    @Test
+    void membersDeliverAWillOnceAndTheTrueStateReturns() {
+        Feed feed = hub.subscribe("#");
+        connect(sensor);
+        fleet.run(3);
+        sensor.cut = true;
+        fleet.run(10);
+        sensor.cut = false;
+        fleet.run(10);
+        assertEquals("plug=online, plug=offline, plug=online*", read(feed));
+        sensor.crash();
+        fleet.run(10);
+        assertEquals("plug=offline", read(feed));
+        sensor.start();
+        fleet.run(20);
+        assertEquals("", read(feed));
+        assertEquals("plug=offline*", read(hub.subscribe("#")));
+    }
+
+    @Test
+    void aMessageFromBeforeTheCrashDoesNotRepeatTheWill() {
+        Feed feed = hub.subscribe("#");
+        sensor.state.wills.register("plug", durable("plug", "offline").retained(true), Duration.ZERO);
+        fleet.run(3);
+        sensor.publish(durable("plug", "online").retained(true));
+        sensor.runStore();
+        sensor.crash();
+        fleet.run(10);
+        sensor.start();
+        fleet.run(20);
+        assertEquals("plug=offline, plug LOST 1", read(feed));
+    }
+
+    @Test
+    void aWillOutlastsAPowerCutOfAllMachines() {
+        connect(sensor);
+        fleet.run(3);
+        fleet.running().forEach(Fleet.Member::crash);
+        hub.start();
+        Feed feed = hub.subscribe("#");
+        fleet.run(40);
+        assertEquals("plug=online*, plug=offline", read(feed));
+    }
+
+    @Test
+    void aClientThatMovesDoesNotEndOffline() {
+        Feed feed = hub.subscribe("#");
+        Will old = connect(sensor);
+        fleet.run(3);
+        connect(other);
+        fleet.run(3);
+        old.publish(Duration.ofSeconds(4));
+        fleet.run(3);
+        assertEquals("plug=online, plug=online", read(feed));
+    }
+}
