@@ -20,7 +20,7 @@ import org.sqlite.SQLiteConnection;
 /**
  * The SQLite file {@code messages.db}, with its schema. The blobs are messages of {@code durable.proto}. Not thread-safe.
  *
- * <p>Version 1 of the format is that of commit b7100726 (Egoist 0.6).
+ * <p>Version 1 of the format is that of commit b7100726, and version 2 that of 174767ad (Egoist 0.6).
  */
 final class Database implements AutoCloseable {
     static final String NAME = "messages.db";
