@@ -178,10 +178,11 @@ final class DurableLog {
         if (untilForgetting < 0) {
             long remembered = Math.max(1, bounds.bytes() / BYTES_PER_DISCARDED);
             untilForgetting = remembered / 8;
+            long excess = database.number("SELECT sum(items) FROM log WHERE sequence < ?", 0, kept) - remembered;
+            // A running sum is slow, so it starts with the few rows to delete.
             database.update("""
                     DELETE FROM log WHERE sequence < (SELECT sequence FROM
-                      (SELECT sequence, sum(items) OVER (ORDER BY sequence DESC) AS later FROM log WHERE sequence < ?)
-                      WHERE later > ? LIMIT 1)""", kept, remembered);
+                      (SELECT sequence, sum(items) OVER (ORDER BY sequence) AS total FROM log) WHERE total >= ? LIMIT 1)""", excess);
         }
         return fills;
     }
