@@ -1,5 +1,6 @@
 package egoist.node.topic.internal;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import egoist.node.topic.TopicGap;
 import egoist.node.topic.internal.DurableWire.Item;
 import java.util.LinkedHashMap;
@@ -14,8 +15,9 @@ final class GapCounts {
     /** The keys are gaps without a count. */
     private final Map<Item, Long> counts = new LinkedHashMap<>();
 
-    /** Adds a message or an earlier gap. */
-    void add(Item item, Item.Gap reason) {
+    /** Adds a message or an earlier gap, and returns the gap that now covers it, without its count. */
+    @CanIgnoreReturnValue
+    Item add(Item item, Item.Gap reason) {
         boolean isGap = item.getGap() != Item.Gap.NONE;
         Item key = Item.newBuilder()
                 .setSource(item.getSource())
@@ -30,6 +32,7 @@ final class GapCounts {
                 key,
                 isGap ? item.getNumber() : 1,
                 (one, other) -> one == TopicGap.UNKNOWN || other == TopicGap.UNKNOWN ? TopicGap.UNKNOWN : one + other);
+        return key;
     }
 
     List<Item> gaps() {

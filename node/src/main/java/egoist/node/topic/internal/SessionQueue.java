@@ -5,7 +5,12 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -186,7 +191,8 @@ final class SessionQueue {
     private boolean trim(Database database, long after, long upTo, long bytes, long millis)
             throws SQLException, IOException {
         GapCounts counts = new GapCounts();
-        ArrayDeque<Long> ids = new ArrayDeque<>();
+        // A gap takes the id of its last item, so that acknowledging an earlier one does not release it.
+        Map<Item, Long> ids = new HashMap<>();
         long[] freed = {0};
         QueueTable table = new QueueTable(database, session.id);
         table.scan(after, stored -> {
@@ -195,15 +201,19 @@ final class SessionQueue {
                 return false;
             }
             Item item = Item.parseFrom(stored.item());
-            counts.add(item, Item.Gap.SLOW_SUBSCRIBER);
-            ids.add(stored.id());
+            ids.put(counts.add(item, Item.Gap.SLOW_SUBSCRIBER), stored.id());
             freed[0] += item.getGap() == Item.Gap.NONE ? item.getSerializedSize() : 0;
             return true;
         });
         if (freed[0] > 0) {
-            table.deleteBetween(after, ids.getLast());
+            table.deleteBetween(after, Collections.max(ids.values()));
             table.insert(counts.gaps().stream()
-                    .map(gap -> new QueueTable.Stored(ids.remove(), null, gap.toByteString()))
+                    .map(gap -> new QueueTable.Stored(
+                            Objects.requireNonNull(
+                                    ids.get(gap.toBuilder().clearNumber().build())),
+                            null,
+                            gap.toByteString()))
+                    .sorted(Comparator.comparingLong(QueueTable.Stored::id))
                     .iterator());
         }
         return freed[0] > 0;

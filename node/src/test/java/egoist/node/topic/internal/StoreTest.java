@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Single cases for the store. */
@@ -96,7 +97,25 @@ class StoreTest extends StoreFixture {
         fleet.run(5);
         assertEquals("a LOST 2, a=4, a=5, a=6, a=7, a=8", read(feed));
         StoredSession back = session(other);
-        assertEquals("a SLOW_SUBSCRIBER 2, b SLOW_SUBSCRIBER 1, a=4, a=5, a=6, a=7, a=8", drain(back));
+        assertEquals("b SLOW_SUBSCRIBER 1, a SLOW_SUBSCRIBER 2, a=4, a=5, a=6, a=7, a=8", drain(back));
+    }
+
+    @Test
+    void acknowledgingADiscardedMessageKeepsTheGapForTheLaterOnes() {
+        StoredSession session = session(hub);
+        session.keepFor(Duration.ofDays(7));
+        List.of("a", "b", "a", "c", "b").forEach(topic -> hub.publish(durable(topic, "")));
+        fleet.settle();
+        List<Long> ids = Stream.generate(session.feed()::next)
+                .limit(5)
+                .map(Delivery::storedId)
+                .toList();
+        session.detach();
+        fleet.skip(Duration.ofDays(2));
+        fleet.run(1);
+        StoredSession back = session(hub);
+        back.resumeAfter(ids.get(2));
+        assertEquals("c SLOW_SUBSCRIBER 1, b SLOW_SUBSCRIBER 2", drain(back));
     }
 
     @Test
