@@ -91,6 +91,7 @@ public final class MqttServer implements AutoCloseable {
             server.timer.start();
             context.acknowledger.start();
             server.acceptor.start();
+            context.topics.beforeClose(server::close);
             return server;
         } catch (IOException | OutOfMemoryError e) {
             server.close();
@@ -184,6 +185,7 @@ public final class MqttServer implements AutoCloseable {
     /** Sends the clients what is ready for them, and ends all connections, and the sessions that are not stored. */
     @Override
     public void close() {
+        context.topics.beforeClose(() -> {});
         leave();
         timer.end();
         awaitAcknowledgements();

@@ -51,6 +51,7 @@ public final class NodeTopics implements Topics, AutoCloseable {
     private final NodeThreads.Standing poller;
     private final boolean member;
     private volatile boolean polls;
+    private volatile Runnable beforeClose = () -> {};
 
     /**
      * Creates the component without starting anything.
@@ -265,6 +266,11 @@ public final class NodeTopics implements Topics, AutoCloseable {
         });
     }
 
+    /** Returns a future that completes when all changes of sessions so far are on the disk. */
+    public CompletableFuture<Void> sync() {
+        return state.store.sync();
+    }
+
     /** Registers a client's will. Members deliver it {@code delay} after they have declared this node failed. */
     public Will will(String clientId, Draft draft, Duration delay) {
         startPolling();
@@ -413,8 +419,14 @@ public final class NodeTopics implements Topics, AutoCloseable {
         handover.finish(timeout);
     }
 
+    /** Sets what runs before the store closes. A server must end its clients then, or their acknowledgements would be lost. */
+    public void beforeClose(Runnable action) {
+        beforeClose = action;
+    }
+
     @Override
     public void close() {
+        beforeClose.run();
         state.stop("the node has stopped");
         engine.close();
         poller.end();

@@ -107,6 +107,20 @@ class MqttRestartTest {
                 .ping();
     }
 
+    @Test
+    void aNodeThatClosesEndsItsClientsWhileItCanStoreTheirAcknowledgements() throws Exception {
+        start();
+        RawClient reader = rig.connect5("reader", "08 210001 1100000e10")
+                .send("82 0001 00 't' 02")
+                .expect("90 0001 00 02");
+        rig.connect("writer").send("34 't' 0001 <a>", "34 't' 0002 <b>").expect("50 0001", "50 0002");
+        reader.expect("34 't' 0001 00 <a>");
+        rig.node.close();
+        assertEquals(0, rig.server.status().clients());
+        restart();
+        rig.resume("reader", true).expect("3c 't' 0001 <a>", "34 't' 0002 <b>").ping();
+    }
+
     /** Mosquitto's library repeats PUBREC when it reconnects, and forgets the packet id at PUBREL. */
     @Test
     void aMessageIsNotSentAgainAfterAnEarlyPubRec() throws Exception {
