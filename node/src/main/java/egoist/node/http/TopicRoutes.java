@@ -10,6 +10,10 @@ import egoist.node.view.NodeView;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +26,8 @@ final class TopicRoutes implements AutoCloseable {
 
     /** Short enough for a response to end cleanly before the server cuts it off. */
     private static final int MAX_WAIT_SECONDS = SlowClientLimits.RESPONSE_SECONDS - 20;
+
+    private static final int DISK_SECONDS = 10;
 
     private static final int CONFIRM_SECONDS = 30;
     private static final int MAX_KEY_LENGTH = 100;
@@ -108,7 +114,23 @@ final class TopicRoutes implements AutoCloseable {
         } catch (IllegalStateException e) {
             throw new RequestException(409, String.valueOf(e.getMessage()));
         }
+        awaitDisk();
         return Reply.json(Documents.document().put("session", name));
+    }
+
+    private void awaitDisk() {
+        try {
+            storing().sync().get(DISK_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            throw new RequestException(
+                    503,
+                    String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()));
+        } catch (TimeoutException e) {
+            throw new RequestException(503, "the disk has not answered in " + DISK_SECONDS + " s");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new RequestException(503, "the node is stopping");
+        }
     }
 
     private static String session(String name) {
