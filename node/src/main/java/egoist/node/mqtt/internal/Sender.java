@@ -297,7 +297,7 @@ final class Sender {
             socket.flush();
             socket.output.reserve(size);
         }
-        Outgoing message = session.next();
+        Outgoing message = session.next(packetId -> reply(Packets.reply(MqttMessageType.PUBREL, packetId, 0)));
         writeReplies(); // a SUBACK precedes its retained messages
         if (message != null) {
             byte[] head = codec.encodeHead(message);

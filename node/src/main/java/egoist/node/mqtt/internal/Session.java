@@ -17,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -167,8 +168,18 @@ final class Session {
         return item.payload().size();
     }
 
-    /** Takes the item that {@link #nextSize} has announced. Returns null if it is not for the client. */
-    synchronized @Nullable Outgoing next() {
+    /**
+     * Takes the item that {@link #nextSize} has announced. Returns null if it is not for the client.
+     *
+     * @param release takes the packet ids whose PUBREL must precede it
+     */
+    synchronized @Nullable Outgoing next(IntConsumer release) {
+        Outgoing message = next();
+        window.takeAbandoned().forEach(release::accept);
+        return message;
+    }
+
+    private @Nullable Outgoing next() {
         if (!reports.isEmpty()) {
             return reports.remove();
         }
@@ -178,12 +189,15 @@ final class Session {
         }
         Window.Copy copy = window.peek();
         Delivery item = copy == null ? null : window.item(copy);
-        if (copy != null && item != null) {
+        if (copy != null && item != null && window.isFull()) {
+            return null; // abandoned copies have taken the room
+        } else if (copy != null && item != null) {
             Outgoing message = outgoing(item, copy);
             window.sent(copy);
             return message;
         } else if (copy != null && !window.readAgain(copy)) {
-            skip(copy.packetId, copy.topic(), "unacknowledged");
+            window.abandon(copy);
+            reportGap(copy.topic(), "unacknowledged");
         }
         return null;
     }
@@ -240,6 +254,10 @@ final class Session {
     /** Gives up on a message, and reports a gap in its place. */
     synchronized void skip(int packetId, String topic, String reason) {
         acknowledged(packetId);
+        reportGap(topic, reason);
+    }
+
+    private void reportGap(String topic, String reason) {
         if (!topic.startsWith("$")) {
             String gap = SystemTopics.gap(topic, reason);
             countGap(gap);

@@ -36,6 +36,9 @@ final class Window {
 
     private final Set<Integer> awaitingPubComp = new LinkedHashSet<>();
 
+    /** Those of them that the current connection has yet to release, although no PUBREC has asked for that. */
+    private final List<Integer> abandoned = new ArrayList<>();
+
     /** The packet ids that count against the client's Receive Maximum. */
     private final Set<Integer> outstanding = new HashSet<>();
 
@@ -49,6 +52,7 @@ final class Window {
         private long position = NOT_READ;
         private String topic = "#";
         private boolean noted;
+        private boolean discarded;
 
         private Message(long storedId) {
             this.storedId = storedId;
@@ -115,6 +119,7 @@ final class Window {
                 .filter(copy -> copy.message.position != NOT_READ)
                 .forEach(unsent::add);
         unsent.addAll(withQos0);
+        abandoned.clear();
         outstanding.clear();
         outstanding.addAll(awaitingPubComp);
         return List.copyOf(awaitingPubComp);
@@ -137,7 +142,9 @@ final class Window {
         long lastLost =
                 item.gap() == null ? item.storedId() - 1 : item.storedId(); // a gap takes the id of a lost message
         while (!expected.isEmpty() && expected.firstKey() <= lastLost) {
-            List.copyOf(expected.pollFirstEntry().getValue().copies).forEach(this::complete);
+            Message lost = expected.pollFirstEntry().getValue();
+            lost.discarded = true;
+            List.copyOf(lost.copies).forEach(this::abandon);
         }
         Message message = expected.remove(item.storedId());
         if (message != null) {
@@ -228,6 +235,27 @@ final class Window {
         return true;
     }
 
+    /**
+     * Gives up on a copy whose message is lost. With QoS 2, the client may hold its packet id, and without a PUBREL would
+     * take the next message with that id for a repetition.
+     */
+    void abandon(Copy copy) {
+        if (copy.options.getQos() == 2 && copy.attempted) {
+            received(copy.packetId);
+            outstanding.add(copy.packetId);
+            abandoned.add(copy.packetId);
+        } else {
+            complete(copy);
+        }
+    }
+
+    /** Returns the packet ids that {@link #abandon} has left since the last call. Each needs a PUBREL. */
+    List<Integer> takeAbandoned() {
+        List<Integer> taken = List.copyOf(abandoned);
+        abandoned.clear();
+        return taken;
+    }
+
     /** Ends an exchange after PUBACK or PUBCOMP, or gives it up. */
     void acknowledged(int packetId) {
         Copy copy = unacknowledged.get(packetId);
@@ -268,7 +296,9 @@ final class Window {
         if (!message.copies.isEmpty()) {
             return;
         }
-        store.release(message.storedId);
+        if (!message.discarded) { // its gap may have the same id
+            store.release(message.storedId);
+        }
         if (keepsRead) {
             long oldest = NOT_READ;
             for (Copy copy : unacknowledged.values()) {

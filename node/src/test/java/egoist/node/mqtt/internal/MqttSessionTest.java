@@ -200,6 +200,18 @@ class MqttSessionTest extends OneServer {
         assertEquals(3 << 20, again.expectStart("32 't' 0002").length());
     }
 
+    @Test
+    void releasesThePacketIdOfADiscardedMessageWithQos2() throws Exception {
+        RawClient reader = rig.resume("reader", false).subscribe("t", 2);
+        node.publish("t", new byte[] {'a'});
+        reader.expect("34 't' 0001 <a>").close();
+        rig.awaitClients(0);
+        node.publish("t", new byte[3 << 20]);
+        node.publish("t", new byte[3 << 20]);
+        awaitDelivery();
+        rig.resume("reader", true).expect("62 0001").expectStart("34 't' 0002");
+    }
+
     /** Home Assistant and Node-RED assign messages to overlapping subscriptions by one identifier in each packet. */
     @Test
     void sendsSubscriptionIdentifiersAndHonoursOptions() throws Exception {
