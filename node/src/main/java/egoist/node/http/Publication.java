@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Publishes the messages of one request, and waits for their confirmation if the request asks for it. */
@@ -19,6 +20,8 @@ final class Publication {
     private final Publications.Request request;
     /** The durable messages that are accepted, and not known to be stored. */
     private final ArrayDeque<CompletableFuture<Void>> storing = new ArrayDeque<>();
+
+    private final AtomicBoolean diskFailed = new AtomicBoolean();
 
     private long position;
     private int offered;
@@ -81,6 +84,7 @@ final class Publication {
         if (durability != null) {
             Draft draft = new Draft(request.topic(), UnsafeByteOperations.unsafeWrap(message))
                     .durable(true)
+                    .series(diskFailed)
                     .retained(request.retain())
                     .confirmed(request.confirmSeconds() > 0)
                     .attempt(

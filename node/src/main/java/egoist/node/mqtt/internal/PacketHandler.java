@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Acts on the packets between CONNECT and DISCONNECT, on the connection's reading thread. */
 final class PacketHandler {
@@ -33,6 +34,9 @@ final class PacketHandler {
     private final ClientSocket socket;
     private final Sender sender;
     private final boolean version5;
+
+    /** Whether a message could not be stored. Before MQTT 5, the client then repeats it and all later ones. */
+    private final AtomicBoolean failed = new AtomicBoolean();
 
     PacketHandler(ServerContext context, ConnectRequest request, Session session, ClientSocket socket, Sender sender) {
         this.context = context;
@@ -94,7 +98,7 @@ final class PacketHandler {
         long position = confirm ? context.topics.position() : 0;
         CompletableFuture<Void> stored;
         try {
-            stored = submit(message, draft);
+            stored = submit(message, version5 ? draft : draft.series(failed));
         } catch (Rejection e) {
             if (!version5 || e.reason() == Reason.STOPPING) {
                 throw e;

@@ -6,6 +6,7 @@ import egoist.node.topic.Topics;
 import egoist.node.topic.internal.DurableWire.Mark;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** A message that is to be published, with its options. Not thread-safe. */
@@ -26,6 +27,9 @@ public final class Draft {
 
     /** Runs when that is on the disk. */
     Runnable noted = () -> {};
+
+    /** Whether an earlier message of the same {@link #series} has failed. */
+    AtomicBoolean broken = new AtomicBoolean();
 
     private ByteString attributes = ByteString.EMPTY;
     private Mark mark = Body.NO_MARK;
@@ -81,6 +85,15 @@ public final class Draft {
     /** States that the publisher will ask for a confirmation, so the message must be able to reach a partner. */
     public Draft confirmed(boolean yes) {
         confirmed = yes;
+        return this;
+    }
+
+    /**
+     * Makes this durable message fail if an earlier one with the same flag has. A publisher that repeats all from the first
+     * failure would otherwise change their order.
+     */
+    public Draft series(AtomicBoolean failed) {
+        broken = failed;
         return this;
     }
 

@@ -177,6 +177,10 @@ final class Publishing {
         seal(group);
         log.begin(database);
         for (Held one : group) {
+            if (one.draft.broken.get()) {
+                one.failure = new IOException("an earlier message of the same publisher could not be stored");
+                continue;
+            }
             Body.Entry logged = log.append(database, one.entry, surroundings.incarnation(), one.draft.attempt);
             if (logged != null && logged.isRetained()) {
                 writeRetained(database, new OwnTopics.Change(logged, false));
@@ -204,7 +208,10 @@ final class Publishing {
         synchronized (queue) {
             for (Held one : group) {
                 one.waits = false;
-                one.failure = failure != null ? failure : one.failure;
+                if (failure != null) {
+                    one.failure = failure;
+                    one.draft.broken.set(true);
+                }
             }
             while (!held.isEmpty() && !held.element().waits) {
                 Held one = held.remove();
