@@ -84,6 +84,7 @@ final class Checkpoints {
     void end() {
         write(true);
         ended = true;
+        sessions.subscriptions.run(sessions::saveUnsaved);
     }
 
     private static void writePositions(Database database, Map<GlobalId, Long> reached) throws SQLException {

@@ -26,6 +26,8 @@ public final class Delivery {
     /** The id in a session's queue; for an item that is only in memory, the negated id of the last stored one before it. */
     private long id;
 
+    private boolean unsaved;
+
     /** The delivery that is charged for the content: this one, or the retained message that it repeats. */
     final Delivery content;
 
@@ -66,6 +68,18 @@ public final class Delivery {
         Delivery copy = new Delivery(origin, entry, reason, storedFor, arrivedNanos, content);
         copy.id = storedId;
         return copy;
+    }
+
+    /** Returns a copy that is only in memory, because it could not be stored with an id. */
+    Delivery unsavedAs(long storedId) {
+        Delivery copy = storedAs(-storedId);
+        copy.unsaved = true;
+        return copy;
+    }
+
+    /** Returns whether the item is to be stored later, with the id {@link #placedAfter}. */
+    boolean isUnsaved() {
+        return unsaved;
     }
 
     /** Returns the item's id in a {@link StoredSession}, or 0 if it is only in memory. Ids rise, also across restarts. */

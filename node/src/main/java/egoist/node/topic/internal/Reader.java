@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import org.jspecify.annotations.Nullable;
@@ -94,6 +95,37 @@ final class Reader implements Feed {
     void appendUnstored(Delivery item, long afterId) {
         item.placeAfter(afterId);
         enqueue(item);
+    }
+
+    /** Queues items that could not be stored, in the order of their ids. Later items may be in memory already. */
+    void insertUnsaved(List<Delivery> items) {
+        ArrayDeque<Delivery> later = new ArrayDeque<>();
+        while (!queue.isEmpty() && queue.getLast().placedAfter() >= items.get(0).placedAfter()) {
+            later.push(queue.removeLast());
+        }
+        for (Delivery item : items) {
+            while (!later.isEmpty() && later.element().placedAfter() < item.placedAfter()) {
+                queue.add(later.pop());
+            }
+            enqueue(item);
+        }
+        queue.addAll(later);
+        signal();
+    }
+
+    /** Returns the unread items that could not be stored. */
+    List<Delivery> unsaved() {
+        return queue.stream().filter(Delivery::isUnsaved).toList();
+    }
+
+    /** Removes unread items, and leaves the others in the set. */
+    void removeAll(Set<Delivery> items) {
+        List<Delivery> unread = queue.stream().filter(items::contains).toList();
+        queue.removeIf(items::contains);
+        for (Delivery item : unread) {
+            items.remove(item);
+            countUnread(item, -1);
+        }
     }
 
     private void enqueue(Delivery item) {

@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,14 @@ final class SessionQueue {
     private long lastId;
     private boolean loading;
 
+    /** The number of items that the disk lacks, including those that were read or discarded from memory. */
+    private long missing;
+
+    /** Whether some of them may be unread, and not being written. */
+    private boolean hasUnsaved;
+
+    private boolean saving;
+
     SessionQueue(StoredSessions owner, StoredSession session, Reader reader) {
         this.owner = owner;
         this.session = session;
@@ -53,6 +63,10 @@ final class SessionQueue {
         Delivery stored = owner.store(session, item);
         if (stored == null) {
             return false;
+        }
+        if (stored.isUnsaved()) {
+            keepInMemory(List.of(stored));
+            return true;
         }
         if (cachedId >= lastId && session.isAttached() && cacheBytes < CACHE_BYTES && owner.mayCache()) {
             add(stored);
@@ -80,19 +94,60 @@ final class SessionQueue {
         owner.cached(bytes);
     }
 
-    /** Takes the outcome of writing an item. One that has failed is delivered from memory. */
-    void written(Delivery item, boolean success) {
-        writtenId = item.storedId();
+    /** Takes the outcome of writing items. Those that have failed are delivered from memory. */
+    void written(List<Delivery> items, boolean success) {
+        writtenId = items.get(items.size() - 1).storedId();
         if (!success) {
-            session.setIncomplete(true);
-            if (cache.remove(item)) {
-                count(-item.bytes());
-            }
-            reader.appendUnstored(item.storedAs(0), item.storedId());
-        }
-        if (cache.isEmpty() || cache.element().storedId() == writtenId) {
+            items.stream().filter(cache::remove).forEach(item -> count(-item.bytes()));
+            keepInMemory(
+                    items.stream().map(item -> item.unsavedAs(item.storedId())).toList());
+        } else if (cache.isEmpty() || cache.element().storedId() >= items.get(0).storedId()) {
             reader.signal();
         }
+    }
+
+    private void keepInMemory(List<Delivery> items) {
+        reader.insertUnsaved(items);
+        missing += items.size();
+        hasUnsaved = true;
+        session.setIncomplete(true);
+    }
+
+    /** Moves the unread items that could not be stored to the disk. Earlier items must have been given to the store. */
+    void saveUnsaved() {
+        List<Delivery> items = hasUnsaved && !saving ? reader.unsaved() : List.of();
+        hasUnsaved &= saving;
+        if (items.isEmpty()) {
+            return;
+        }
+        saving = true;
+        owner.store.write(
+                database -> {
+                    for (Delivery item : session.isDiscarded() ? List.<Delivery>of() : items) {
+                        // Stored items may lie between them, so they cannot share a row.
+                        QueueTable.Stored row =
+                                owner.encode(item.storedAs(item.placedAfter()), owner.clock.steadyMillis());
+                        new QueueTable(database, session.id).insert(List.of(row).iterator());
+                    }
+                },
+                failure -> owner.subscriptions.run(() -> saved(items, failure == null)));
+        // The outcome may come too late to be stored, because the node is stopping.
+        session.setIncomplete(missing > items.size());
+    }
+
+    private void saved(List<Delivery> items, boolean success) {
+        saving = false;
+        if (success) {
+            Set<Delivery> gone = new HashSet<>(items);
+            reader.removeAll(gone);
+            gone.forEach(item -> session.release(item.placedAfter()));
+            missing -= items.size() - gone.size();
+            writtenId = Math.max(writtenId, items.get(items.size() - 1).placedAfter());
+            lastId = Math.max(lastId, writtenId);
+            dropCache();
+        }
+        hasUnsaved |= !success;
+        session.setIncomplete(missing > 0);
     }
 
     /** Returns whether an unread item has an id of at most {@code id}, or may have. */

@@ -178,7 +178,7 @@ final class StoredSessions {
         return lastId;
     }
 
-    /** Returns an item with its id if it is to be written for a session, or else null. */
+    /** Returns an item with its id if it is to be written for a session, now or {@linkplain Delivery#isUnsaved later}, or else null. */
     @SuppressWarnings("ReferenceEquality") // the sessions of one message share its entry
     @Nullable
     Delivery store(StoredSession session, Delivery item) {
@@ -191,8 +191,7 @@ final class StoredSessions {
             return null;
         }
         if (store.isFailing() || unwrittenBytes > MAX_UNWRITTEN_BYTES) {
-            session.setIncomplete(true);
-            return null;
+            return item.unsavedAs(++lastId);
         }
         Delivery stored = item.storedAs(++lastId);
         boolean shares = !rows.isEmpty() && rows.get(rows.size() - 1).item.entry == item.entry;
@@ -232,12 +231,8 @@ final class StoredSessions {
 
     /** Runs on the store's thread, without the lock. */
     void write(Database database, List<Row> taken) throws SQLException, IOException {
-        Map<StoredSession, List<Delivery>> queues = new LinkedHashMap<>();
-        for (Row row : taken) {
-            queues.computeIfAbsent(row.session, unused -> new ArrayList<>()).add(row.item);
-        }
         long now = clock.steadyMillis();
-        for (Map.Entry<StoredSession, List<Delivery>> queue : queues.entrySet()) {
+        for (Map.Entry<StoredSession, List<Delivery>> queue : bySession(taken).entrySet()) {
             if (!queue.getKey().isDiscarded()) {
                 Iterator<QueueTable.Stored> items =
                         queue.getValue().stream().map(item -> encode(item, now)).iterator();
@@ -249,7 +244,15 @@ final class StoredSessions {
         }
     }
 
-    private QueueTable.Stored encode(Delivery item, long millis) {
+    private static Map<StoredSession, List<Delivery>> bySession(List<Row> rows) {
+        Map<StoredSession, List<Delivery>> queues = new LinkedHashMap<>();
+        for (Row row : rows) {
+            queues.computeIfAbsent(row.session, unused -> new ArrayList<>()).add(row.item);
+        }
+        return queues;
+    }
+
+    QueueTable.Stored encode(Delivery item, long millis) {
         return new QueueTable.Stored(
                 item.storedId(),
                 item.gap() == null ? millis : null,
@@ -257,12 +260,17 @@ final class StoredSessions {
     }
 
     void written(List<Row> taken, boolean success) {
-        for (Row row : taken) {
-            unwrittenBytes -= row.bytes;
-            if (!row.session.isDiscarded()) {
-                row.session.queue.written(row.item, success);
+        taken.forEach(row -> unwrittenBytes -= row.bytes);
+        bySession(taken).forEach((session, items) -> {
+            if (!session.isDiscarded()) {
+                session.queue.written(items, success);
             }
-        }
+        });
+    }
+
+    /** Writes the items that are in memory because the disk has failed or was too slow. */
+    void saveUnsaved() {
+        sessions.values().forEach(session -> session.queue.saveUnsaved());
     }
 
     /** Discards the messages that are too old, and then the oldest ones of the longest queues. */
@@ -288,6 +296,9 @@ final class StoredSessions {
     /** Ends expired sessions, and enforces the bounds. Must be called once a second. */
     void poll() {
         sessions.values().stream().filter(StoredSession::hasExpired).toList().forEach(StoredSession::discard);
+        if (!store.isFailing() && !isCrowded() && rows.isEmpty()) {
+            saveUnsaved();
+        }
         // A reader that has stopped must not keep the memory from the others.
         if (starved) {
             starved = false;

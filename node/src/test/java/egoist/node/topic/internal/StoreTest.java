@@ -165,48 +165,6 @@ class StoreTest extends StoreFixture {
     }
 
     @Test
-    void aFailingDiskAcknowledgesNothingUntilItWorksAgain() {
-        Feed feed = hub.subscribe("#");
-        hub.diskFails = true;
-        CompletableFuture<Void> refused = hub.publish(durable("a", "1").retained(true));
-        hub.publish(draft("b", "2"));
-        fleet.run(1);
-        assertTrue(refused.isCompletedExceptionally());
-        assertTrue(hub.problem.endsWith("messages.db: No space left on device"), hub.problem);
-        hub.diskFails = false;
-        fleet.run(6);
-        assertEquals("", hub.problem);
-        assertEquals("b=2", read(feed));
-        assertEquals("", read(other.subscribe("#")));
-    }
-
-    @Test
-    void aDeletedFileAcknowledgesNothing() throws IOException {
-        sensor.publish(durable("a", "1"));
-        fleet.run(1);
-        Files.delete(file(sensor));
-        CompletableFuture<Void> refused = sensor.publish(durable("a", "2"));
-        fleet.run(1);
-        assertTrue(refused.isCompletedExceptionally() && sensor.problem.contains("deleted"), sensor.problem);
-    }
-
-    @Test
-    void aDamagedFileIsLeftAloneAndMembersKeepItsRetainedMessages() throws IOException {
-        sensor.publish(durable("a", "1").retained(true));
-        fleet.run(2);
-        sensor.crash();
-        Files.writeString(file(sensor), "damaged".repeat(1000));
-        sensor.start();
-        CompletableFuture<Void> refused = sensor.publish(durable("b", "2"));
-        sensor.publish(draft("c", "3").retained(true));
-        fleet.run(20);
-        assertTrue(refused.isCompletedExceptionally());
-        assertTrue(sensor.problem.contains("the file is damaged"), sensor.problem);
-        assertEquals("damaged".repeat(1000), Files.readString(file(sensor)));
-        assertEquals("a=1*, c=3*", read(hub.subscribe("#")));
-    }
-
-    @Test
     void aDeletionOutlastsRestartsEvenIfTheRulesDoNotAcceptTheNodeItself() {
         hub.rules = "a from n2";
         hub.restart();

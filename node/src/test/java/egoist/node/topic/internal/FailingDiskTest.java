@@ -1,0 +1,117 @@
+package egoist.node.topic.internal;
+
+import static egoist.node.topic.internal.Fleet.draft;
+import static egoist.node.topic.internal.Machine.read;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+
+class FailingDiskTest extends StoreFixture {
+    @Test
+    void aFailingDiskAcknowledgesNothingUntilItWorksAgain() {
+        Feed feed = hub.subscribe("#");
+        hub.diskFails = true;
+        CompletableFuture<Void> refused = hub.publish(durable("a", "1").retained(true));
+        hub.publish(draft("b", "2"));
+        fleet.run(1);
+        assertTrue(refused.isCompletedExceptionally());
+        assertTrue(hub.problem.endsWith("messages.db: No space left on device"), hub.problem);
+        hub.diskFails = false;
+        fleet.run(6);
+        assertEquals("", hub.problem);
+        assertEquals("b=2", read(feed));
+        assertEquals("", read(other.subscribe("#")));
+    }
+
+    @Test
+    void aSessionKeepsItsOrderThroughAFailingDiskAndIsStoredAfterTheRepair() {
+        for (boolean stopsAtOnce : List.of(true, false)) {
+            session(hub);
+            fleet.run(1);
+            hub.diskFails = true;
+            for (int i = 1; i <= 4; i++) {
+                sensor.publish(durable("a", "" + i));
+                sensor.runStore();
+                sensor.send();
+                hub.receive(sensor);
+                if (i == 2) {
+                    hub.runStore();
+                }
+            }
+            hub.diskFails = false;
+            if (stopsAtOnce) {
+                hub.restart();
+            } else {
+                fleet.run(7);
+                hub.crash();
+                hub.start();
+            }
+            StoredSession back = session(hub);
+            assertEquals("a=1, a=2, a=3, a=4", drain(back));
+            back.discard();
+        }
+    }
+
+    @Test
+    void aMessageThatTheDiskRefusesStaysAheadOfLaterOnesInMemory() {
+        StoredSession session = session(hub);
+        fleet.run(1);
+        hub.diskFails = true;
+        sensor.publish(durable("a", "1"));
+        sensor.publish(draft("a", "2"));
+        sensor.publish(durable("a", "3"));
+        sensor.publish(draft("a", "4"));
+        assertEquals("a=1, a=2, a=3, a=4", drain(session));
+        hub.diskFails = false;
+        fleet.run(7);
+        hub.restart();
+        assertEquals("# LOST -1", drain(session(hub)));
+    }
+
+    @Test
+    void aSeriesEndsAtItsFirstFailure() {
+        Feed feed = hub.subscribe("#");
+        AtomicBoolean series = new AtomicBoolean();
+        sensor.diskFails = true;
+        sensor.publish(durable("a", "1").series(series));
+        sensor.runStore();
+        sensor.diskFails = false;
+        CompletableFuture<Void> later = sensor.publish(durable("a", "2").series(series));
+        sensor.publish(durable("b", "3"));
+        fleet.run(1);
+        assertTrue(later.isCompletedExceptionally());
+        assertEquals("b=3", read(feed));
+    }
+
+    @Test
+    void aDeletedFileAcknowledgesNothing() throws IOException {
+        sensor.publish(durable("a", "1"));
+        fleet.run(1);
+        Files.delete(file(sensor));
+        CompletableFuture<Void> refused = sensor.publish(durable("a", "2"));
+        fleet.run(1);
+        assertTrue(refused.isCompletedExceptionally() && sensor.problem.contains("deleted"), sensor.problem);
+    }
+
+    @Test
+    void aDamagedFileIsLeftAloneAndMembersKeepItsRetainedMessages() throws IOException {
+        sensor.publish(durable("a", "1").retained(true));
+        fleet.run(2);
+        sensor.crash();
+        Files.writeString(file(sensor), "damaged".repeat(1000));
+        sensor.start();
+        CompletableFuture<Void> refused = sensor.publish(durable("b", "2"));
+        sensor.publish(draft("c", "3").retained(true));
+        fleet.run(20);
+        assertTrue(refused.isCompletedExceptionally());
+        assertTrue(sensor.problem.contains("the file is damaged"), sensor.problem);
+        assertEquals("damaged".repeat(1000), Files.readString(file(sensor)));
+        assertEquals("a=1*, c=3*", read(hub.subscribe("#")));
+    }
+}
