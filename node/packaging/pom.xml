@@ -212,6 +212,20 @@
                   </arguments>
                 </configuration>
               </execution>
+              <execution>
+                <id>build-4a495154</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${root}/.ci/build-release</executable>
+                  <arguments>
+                    <argument>4a495154</argument>
+                    <argument>${released}/4a495154</argument>
+                  </arguments>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
           <plugin>
@@ -361,6 +375,22 @@
                     <configurationFile><path>${released}/1feff4f7/sim/spark/target/egoist-spark-0.5.0.jar</path></configurationFile>
                     <configurationFile><path>${released}/1feff4f7/node/target/egoist-node-0.5.0.jar</path></configurationFile>
                     <configurationFile><path>${released}/1feff4f7/benchmarks/target/egoist-benchmarks-0.5.0.jar</path></configurationFile>
+                  </oldVersions>
+                </configuration>
+              </execution>
+              <execution>
+                <id>4a495154</id>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+                <configuration>
+                  <oldVersions>
+                    <configurationFile><path>${released}/4a495154/protocol/target/egoist-protocol-0.6.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/4a495154/protocol/common/target/egoist-common-0.6.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/4a495154/sim/target/egoist-sim-0.6.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/4a495154/sim/spark/target/egoist-spark-0.6.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/4a495154/node/target/egoist-node-0.6.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/4a495154/benchmarks/target/egoist-benchmarks-0.6.0.jar</path></configurationFile>
                   </oldVersions>
                 </configuration>
               </execution>
