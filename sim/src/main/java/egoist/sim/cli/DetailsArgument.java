@@ -7,8 +7,8 @@ import egoist.sim.report.compare.internal.AnswerTable;
 import egoist.sim.report.results.ResultFolder;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -31,9 +31,11 @@ final class DetailsArgument {
             ResultTable.Format format,
             PrintWriter out,
             RunMessages messages) {
-        Optional<AnswerTable> answer = Answer.stored(
-                        new ResultFolder(directory), note -> messages.always("note: " + note + "\n"))
-                .map(AnswerTable::new);
+        ResultFolder folder = new ResultFolder(directory);
+        Optional<Answer> stored = Answer.stored(folder, note -> messages.always("note: " + note + "\n"));
+        Optional<AnswerTable> answer = stored.map(AnswerTable::new);
+        List<String> limits = stored.map(Answer::limits).orElseGet(() -> Answer.limitsOfCosts(folder));
+        messages.shown(limits);
         boolean markdown = format == ResultTable.Format.MARKDOWN;
         if (answer.isPresent() && (markdown || format == ResultTable.Format.TABLE)) {
             out.print(answer.get().print(markdown, details || markdown) + (details ? "\n" : ""));
@@ -43,13 +45,16 @@ final class DetailsArgument {
                         "--details prints all rows, the path costs, the other measures and the notes on the policies");
                 return false;
             }
-        } else {
-            answer.ifPresent(table -> messages.always(table.notes(false)));
+        } else if (!markdown && format != ResultTable.Format.TABLE) {
+            messages.always(answer.map(table -> table.notes(false)).orElse(AnswerTable.notes(limits, false)));
         }
+        List<String> notes = new ArrayList<>(format == ResultTable.Format.TABLE ? policyNotes : List.of());
+        notes.removeAll(limits);
+        notes.addAll(0, answer.isEmpty() ? limits : List.of());
         out.print(
-                format == ResultTable.Format.JSON
-                        ? ResultTable.json(rows, answer.map(AnswerTable::json).orElse(Map.of()))
-                        : ResultTable.of(rows, format, policyNotes));
+                format == ResultTable.Format.JSON && answer.isPresent()
+                        ? ResultTable.json(rows, answer.get().json())
+                        : ResultTable.of(rows, format, notes));
         return true;
     }
 }

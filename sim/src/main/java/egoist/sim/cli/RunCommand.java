@@ -291,7 +291,7 @@ final class RunCommand implements Callable<Integer> {
                     out.print(GroupTable.of(GroupSummary.shown(new ResultFolder(job.directory))));
                     out.print(MeasureTable.of(measures));
                 } else {
-                    notes.forEach(note -> messages.info("note: " + note));
+                    notes.forEach(messages::note);
                 }
                 out.print(ModeTables.of(modes, output.format()));
                 out.flush();

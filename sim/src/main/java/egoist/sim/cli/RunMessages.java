@@ -20,9 +20,11 @@ import egoist.sim.scenario.Unused;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,6 +32,7 @@ import java.util.stream.Stream;
 final class RunMessages {
     private final PrintWriter err;
     private final boolean quiet;
+    private final Set<String> shown = new HashSet<>();
 
     /**
      * Creates the printer.
@@ -46,6 +49,18 @@ final class RunMessages {
         if (!quiet) {
             err.println(line);
             err.flush();
+        }
+    }
+
+    /** Records notes that stand beside the answer, so that {@link #note} does not repeat them. */
+    void shown(List<String> notes) {
+        shown.addAll(notes);
+    }
+
+    /** Prints a note on the results, unless it has been shown or {@code --quiet} was given. */
+    void note(String note) {
+        if (!shown.contains(note)) {
+            info("note: " + note);
         }
     }
 
@@ -121,7 +136,7 @@ final class RunMessages {
                 err.println("warning: " + note);
                 err.flush();
             } else {
-                info("note: " + note);
+                note(note);
             }
         }
     }

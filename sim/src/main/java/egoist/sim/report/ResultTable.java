@@ -1,7 +1,9 @@
 package egoist.sim.report;
 
 import egoist.protocol.annotation.Internal;
+import egoist.sim.report.compare.internal.AnswerTable;
 import egoist.sim.report.compare.internal.Verdict;
+import egoist.sim.report.internal.ResultNotes;
 import egoist.sim.report.internal.Table;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
@@ -44,17 +46,18 @@ public final class ResultTable {
         return of(rows, format, List.of());
     }
 
-    /** Formats the rows with additional notes, which only {@link Format#TABLE} prints. */
+    /** Formats the rows with additional notes, which {@link Format#CSV} has no place for. */
     public static String of(List<Summary.Row> rows, Format format, List<String> notes) {
         return switch (format) {
             case TABLE ->
                 TerminalTable.of(
                         rows,
                         Stream.concat(ResultNotes.of(rows).stream(), notes.stream())
+                                .distinct()
                                 .toList());
             case CSV -> ResultFiles.summary(axes(rows), rows);
-            case JSON -> json(rows, Map.of());
-            case MARKDOWN -> markdown(rows);
+            case JSON -> json(rows, notes.isEmpty() ? Map.of() : Map.of("notes", notes));
+            case MARKDOWN -> markdown(rows) + AnswerTable.belowMarkdown(notes);
         };
     }
 

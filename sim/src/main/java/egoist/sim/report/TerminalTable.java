@@ -3,6 +3,7 @@ package egoist.sim.report;
 import egoist.sim.report.compare.internal.Ranking;
 import egoist.sim.report.compare.internal.Verdict;
 import egoist.sim.report.internal.Paragraphs;
+import egoist.sim.report.internal.ResultNotes;
 import egoist.sim.report.internal.Table;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;

@@ -12,7 +12,7 @@
  *       for assertions.
  *   <li>CSV files: {@code ResultFiles} writes the rows from {@code CellRows}, {@code PathFile}, {@code RewiringFile}
  *       and {@code MeasureFiles}.
- *   <li>Standard output: {@code ResultTable}, {@code TerminalTable}, {@code MeasureTable}, {@code ResultNotes},
+ *   <li>Standard output: {@code ResultTable}, {@code TerminalTable}, {@code MeasureTable},
  *       {@code MarkdownText}.
  *   <li>Number formats: {@code Numbers}, {@code Decimals}.
  *   <li>Subpackages: {@code results} reads the files back for {@code compare}, {@code trace} and {@code figure};

@@ -73,6 +73,7 @@ public final class Manifest {
         sweep.scenarios()
                 .values()
                 .forEach(scenario -> PolicyNotes.relayLimits(scenario).forEach(this::limit));
+        spec.selected(sweep).forEach(each -> PolicyNotes.unequalTerms(each).forEach(this::limitPolicies));
         keys.data().forEach((file, digest) -> digests.put(paths.record(Path.of(file)), digest));
     }
 
@@ -84,6 +85,17 @@ public final class Manifest {
     /** Adds a note that every answer shows. */
     void limit(String sentence) {
         limits.add(new Limit(sentence));
+    }
+
+    /** Adds a note that every answer shows, and that programs find among the notes too. */
+    void limitAndNote(Limit limit) {
+        limits.add(limit);
+        notes.add(limit.note());
+    }
+
+    /** Adds a note that every comparison of policies shows. */
+    void limitPolicies(String sentence) {
+        limits.add(new Limit(sentence, Question.POLICY, List.of()));
     }
 
     /** Records a failed cell, so that its treatment has a row in every answer even if it has no result at all. */

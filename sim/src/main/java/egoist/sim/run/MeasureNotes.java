@@ -12,15 +12,24 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Derives notes for the user from the measures of a finished run. */
 final class MeasureNotes {
     private MeasureNotes() {}
 
+    /** Returns the notes that stand beside every answer. Their order does not depend on that of the policies. */
+    static List<String> limits(List<MeasureSummary.Row> rows) {
+        return Stream.of(ring(rows), withoutRoom(rows), graphSamples(rows))
+                .flatMap(List::stream)
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the notes on single measures. An answer about such a measure has a note of its own. */
     static List<String> of(List<MeasureSummary.Row> rows) {
-        List<String> notes = new ArrayList<>(ring(rows));
-        notes.addAll(withoutRoom(rows));
-        notes.addAll(graphSamples(rows));
+        List<String> notes = new ArrayList<>();
         if (rows.stream()
                 .anyMatch(row -> row.measure().endsWith(DeliveryLog.CUT_OFF)
                         && row.at().matches("messages-(reception-)?p[0-9.]+-ms(:group-.*)?"))) {
@@ -49,7 +58,9 @@ final class MeasureNotes {
                         && row.value().mean() > 1)
                 .toList();
         return overloaded.stream()
-                .max(Comparator.comparingDouble(row -> row.value().mean()))
+                .max(Comparator.comparingDouble(
+                                (MeasureSummary.Row row) -> row.value().mean())
+                        .thenComparing(MeasureSummary.Row::policy))
                 .map(row -> "an uplink cannot keep up in " + overloaded.size()
                         + (overloaded.size() == 1 ? " case" : " cases")
                         + ", so times may grow with 'duration': it is asked for "
@@ -60,7 +71,7 @@ final class MeasureNotes {
 
     /** Returns a note on the policies under which links stayed unopened because of link limits. */
     private static List<String> withoutRoom(List<MeasureSummary.Row> rows) {
-        Map<String, Double> most = new LinkedHashMap<>();
+        Map<String, Double> most = new TreeMap<>();
         rows.stream()
                 .filter(row -> row.measure().equals(Measured.WITHOUT_ROOM))
                 .forEach(row -> most.merge(row.policy(), row.value().mean(), Math::max));

@@ -12,12 +12,14 @@ import egoist.sim.report.Summary;
 import egoist.sim.report.html.HtmlReport;
 import egoist.sim.report.internal.GroupFiles;
 import egoist.sim.report.internal.ModeTables;
+import egoist.sim.report.internal.ResultNotes;
 import egoist.sim.report.results.InvalidResultsException;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.internal.FolderModes;
 import egoist.sim.report.results.internal.GroupSummary;
 import egoist.sim.report.results.internal.ModeSummary;
 import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.Limit;
 import egoist.sim.run.internal.LiveNotes;
 import egoist.sim.run.internal.RecordedRun;
 import egoist.sim.scenario.Sweep;
@@ -65,6 +67,7 @@ public final class RunFolder implements AutoCloseable {
     private final Manifest manifest;
     private final List<Replication> finished = new ArrayList<>();
     private final List<Failure> failures = new ArrayList<>();
+    private final CellNotes cellNotes = new CellNotes();
     private ResultFiles files;
 
     /**
@@ -215,8 +218,7 @@ public final class RunFolder implements AutoCloseable {
 
     /** Adds a sentence to the {@link #notes} and to every answer. */
     void note(String sentence) {
-        manifest.limit(sentence);
-        manifest.note(List.of(sentence));
+        manifest.limitAndNote(new Limit(sentence));
     }
 
     public Path directory() {
@@ -266,6 +268,7 @@ public final class RunFolder implements AutoCloseable {
         deliveries.delete();
         finished.clear();
         failures.clear();
+        cellNotes.clear();
         Set<World> placed = new HashSet<>();
         return new ExperimentRunner.Listener() {
             @Override
@@ -300,8 +303,8 @@ public final class RunFolder implements AutoCloseable {
         Point point = cell.point();
         if (placed.add(new World(point, cell.peers(), cell.seed()))) {
             files.writePeers(point, cell.seed(), record.places());
-            manifest.note(record.notes());
         }
+        cellNotes.add(cell, record.notes());
         files.write(cell, record.rows());
         if (DeliveryFiles.wantedBy(sweep.scenarios().get(point))) {
             deliveries.append(cell, store.deliveries(keys.key(cell)));
@@ -319,6 +322,9 @@ public final class RunFolder implements AutoCloseable {
         files.writeSummary(rows);
         List<MeasureSummary.Row> measures = measures(reference);
         files.writeMeasures(measures);
+        cellNotes.limits().forEach(manifest::limitAndNote);
+        MeasureNotes.limits(measures).forEach(this::note);
+        ResultNotes.unequalTerms(rows).forEach(manifest::limitPolicies);
         manifest.note(MeasureNotes.of(measures));
         MeasureNotes.overload(measures).ifPresent(manifest::limit);
         manifest.note(LiveNotes.of(finished));

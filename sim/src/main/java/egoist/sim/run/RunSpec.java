@@ -107,8 +107,13 @@ public record RunSpec(
 
     /** Returns the notes on the policies that {@code --only} selects, for all points of the sweep that it selects. */
     public List<String> policyNotes(Sweep sweep) {
+        return PolicyNotes.of(selected(sweep));
+    }
+
+    /** Returns the scenarios that {@code --only} selects, each with only its selected policies. */
+    List<Scenario> selected(Sweep sweep) {
         if (only.isEmpty()) {
-            return PolicyNotes.of(sweep.scenarios().values());
+            return List.copyOf(sweep.scenarios().values());
         }
         Grid grid = Grid.of(sweep);
         Map<Point, Set<Integer>> selected = new HashMap<>();
@@ -123,7 +128,7 @@ public record RunSpec(
                         .toList()));
             }
         });
-        return PolicyNotes.of(scenarios);
+        return scenarios;
     }
 
     private Condition condition() {

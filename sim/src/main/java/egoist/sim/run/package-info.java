@@ -10,7 +10,7 @@
  *       estimates the cost.
  *   <li>Execution: {@code SweepRun}, {@code Engine}, {@code ThreadPoolEngine}, {@code Interruption}; {@code RunWatch}
  *       schedules checkpoints.
- *   <li>Output: {@code RunFolder}, {@code Manifest}, {@code ProgramCopies}, {@code MeasureNotes}.
+ *   <li>Output: {@code RunFolder}, {@code Manifest}, {@code ProgramCopies}, {@code CellNotes}, {@code MeasureNotes}.
  *   <li>Progress display: {@code Progress}, {@code Underway}, {@code TimeLeft}, {@code Speed}, {@code Stopwatch}.
  *   <li>{@code PolicyTrial} tests a user's policy for {@code egoist sim check}.
  * </ul>

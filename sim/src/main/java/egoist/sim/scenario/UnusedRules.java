@@ -145,6 +145,14 @@ final class UnusedRules {
                 "only the trees of the block messages read it");
         if (scenario.publishes()) {
             controlFaults("the block messages");
+            if (scenario.messages().published().values().stream()
+                    .map(load -> load.rule().pieces())
+                    .allMatch(pieces -> pieces != null && pieces.direct())) {
+                partly(
+                        "the block messages",
+                        "groups\\.[^.]+\\.(policy|k)",
+                        "its rule sends to all members without links");
+            }
         }
         if (scenario.publishes()
                 && scenario.simulated()

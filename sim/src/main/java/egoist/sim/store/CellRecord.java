@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param figures the numeric results, without the time series and other detail
  * @param places the rows of {@code peers.csv} for the cell's network
- * @param notes notes for the user about the cell's network
+ * @param notes notes for the user, which stand beside every answer
  * @hidden
  */
 @Internal

@@ -38,14 +38,14 @@ class GraphMeasuresInRunTest {
     void graphMeasuresAreOrdinaryResults() throws IOException {
         Path scenario = Files.writeString(folder.resolve("scenario.yaml"), SCENARIO);
         Path run = folder.resolve("run");
-        String err = Run.egoist("run", scenario.toString(), "--out", run.toString())
-                .expect(SimExitCodes.FAILED)
-                .err();
+        Run first =
+                Run.egoist("run", scenario.toString(), "--out", run.toString()).expect(SimExitCodes.FAILED);
+        String err = first.err();
         assertTrue(err.contains("✓ measure(diameter).k-regular"), err);
         assertTrue(err.contains("✓ measure(connected-share-random:50).full-mesh >= 1 (in all 2 settings)"), err);
         assertTrue(err.contains("did you mean measure(diameter)?"), err);
         String note = "estimated from the paths of 4 sampled peers, and the diameter is a lower bound";
-        assertTrue(err.contains(note), err);
+        assertTrue(first.out().replaceAll("\\s+", " ").contains(note), first.out());
         assertTrue(Files.readString(run.resolve("report.html")).contains(note));
 
         Run compared = Run.egoist("compare", run.toString(), "--against", "k-regular", "--measure", "hops");

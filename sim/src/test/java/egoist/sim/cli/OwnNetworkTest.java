@@ -145,7 +145,7 @@ class OwnNetworkTest {
         assertTrue(refused.err().contains("room for 39 peers, not for 40; " + why), refused.err());
         Run all =
                 Run.egoist(command(file, folder.resolve("out"), "--set", "k=2")).expect(ExitCodes.OK);
-        assertTrue(all.err().contains(why), all.err());
+        assertTrue(all.out().replaceAll("\\s+", " ").contains(why), all.out());
     }
 
     @Test

@@ -103,7 +103,7 @@ class RunCommandTest {
     void setOverridesUnderTheSameChecks() throws IOException {
         Run fine = run(folder.resolve("a"), "--set", "peers=20", "--set", "k=4", "--format", "csv", "--quiet");
         assertEquals(ExitCodes.OK, fine.code(), fine.err());
-        assertEquals("", fine.err());
+        assertTrue(fine.err().matches("note: The policies differ in what a peer knows.*\n(  .*\n)*"), fine.err());
         assertTrue(fine.out().lines().skip(1).allMatch(line -> line.contains(",4,20,delay,3,")), fine.out());
         Run wrong = run(folder.resolve("b"), "--set", "peers=ten", "--set", "polices=k-random");
         assertEquals(ExitCodes.USAGE, wrong.code());
@@ -118,7 +118,8 @@ class RunCommandTest {
         assertTrue(json.out().contains("\"version\" : 1"), json.out());
         assertEquals(10, json.out().split("\"ratio_to_br\"", -1).length - 1);
         Run markdown = run(folder.resolve("a"), "--format", "markdown", "--quiet");
-        assertEquals(12, markdown.out().lines().count());
+        assertEquals(
+                12, markdown.out().lines().filter(line -> line.startsWith("|")).count());
     }
 
     @Test

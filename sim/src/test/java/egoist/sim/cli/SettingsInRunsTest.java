@@ -93,7 +93,7 @@ class SettingsInRunsTest {
     }
 
     private static void assertContains(String text, String part) {
-        assertTrue(text.contains(part), text);
+        assertTrue(text.contains(part) || text.replaceAll("\\s+", " ").contains(part), text);
     }
 
     @Test
@@ -185,7 +185,7 @@ class SettingsInRunsTest {
                     return problem.best_response(among=[peer for peer in problem.costs if peer < 9])
                 """;
         own.write("python-links-never-chosen.py", script);
-        String said = run("python-links-never-chosen", "game.epochs=4").err();
+        String said = run("python-links-never-chosen", "game.epochs=4").out();
         long donated = results.finalLinks().stream()
                 .filter(link -> link.link().donated())
                 .count();
@@ -194,7 +194,7 @@ class SettingsInRunsTest {
         assertContains(said, "'ring = False'");
         assertTrue(PolicyStyle.all(results).get("python-links-never-chosen.py").prominent());
         own.write("python-links-never-chosen.py", "ring = False\n" + script);
-        assertFalse(run("python-links-never-chosen", "game.epochs=4").err().contains("a ring"));
+        assertFalse(run("python-links-never-chosen", "game.epochs=4").out().contains("a ring"));
         assertTrue(results.finalLinks().stream().allMatch(link -> link.link().neighbour() < 9));
     }
 
@@ -203,7 +203,7 @@ class SettingsInRunsTest {
         Programs.assumeInstalled("python3");
         own.write("python-best-response-gets-a-ring.py", "def choose(problem):\n    return problem.best_response()\n");
         String said = run("python-best-response-gets-a-ring", "seeds=1", "peers=12", "duration=6m")
-                .err();
+                .out();
         assertContains(said, "the links of mine left some peers unreachable");
         assertFalse(PolicyStyle.all(results).get("best-response").prominent());
     }

@@ -215,7 +215,7 @@ class SweepTest {
         assertSameCsv(folder.resolve("until"), folder.resolve("again"));
         Run given = run("few", "--only", "k=2,eps=0,game.epochs=3", "--until-ci", "0.1%", "--max-seeds", "3");
         assertTrue(
-                given.expect(ExitCodes.OK).err().contains("wider interval than requested after 3 seeds"), given.err());
+                given.expect(ExitCodes.OK).out().contains("wider interval than requested after 3 seeds"), given.out());
         run("no", "--until-ci", "2%", "--shard", "1/2").expect(ExitCodes.USAGE);
     }
 

@@ -247,8 +247,6 @@ class SettingPropertiesTest {
             if (!run.refused()
                     && !noted
                     && concerns(key, prefix)
-                    // A direct rule uses no links.
-                    && !(change.workload.name.endsWith("raptorcast") && key.matches("groups.g.(policy|k)"))
                     && change.workload.baseline().changedIn(run, prefix).isEmpty()) {
                 silent.add(prefix);
             }

@@ -87,7 +87,7 @@ public final class ComparisonTable {
             case TABLE -> text(tests, names, format, answer.cutOffSides()) + whole.notes(false);
             case MARKDOWN ->
                 text(tests, names, format, answer.cutOffSides())
-                        + whole.notes(true).replaceFirst("(?s)(.+)\n$", "\n$1");
+                        + AnswerTable.belowMarkdown(new AnswerText(answer).notes());
             case CSV -> csv.csv();
             case JSON -> json(tests, answer.hasWorse(), whole.json());
         };

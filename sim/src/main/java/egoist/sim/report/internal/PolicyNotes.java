@@ -37,8 +37,12 @@ public final class PolicyNotes {
                 .toList();
     }
 
-    private static List<String> of(Scenario scenario) {
+    /** Returns the notes on how a scenario's policies differ in their terms. They stand beside every comparison of policies. */
+    public static List<String> unequalTerms(Scenario scenario) {
         List<String> notes = new ArrayList<>();
+        if (scenario.floods()) {
+            return notes;
+        }
         String bothWays = labels(scenario, policy -> policy.made().linkUse() == WiringPolicy.LinkUse.BOTH_WAYS);
         if (!bothWays.isEmpty()
                 && !labels(scenario, PolicyNotes::competesOneWay).isEmpty()) {
@@ -49,6 +53,11 @@ public final class PolicyNotes {
         if (!scenario.partialViews()) {
             addKnowledge(scenario, notes);
         }
+        return notes;
+    }
+
+    private static List<String> of(Scenario scenario) {
+        List<String> notes = new ArrayList<>(unequalTerms(scenario));
         for (Scenario.Chosen<WiringPolicy> policy : scenario.everyPolicy()) {
             String note = profile(policy).note().apply(policy.selection().values());
             if (!note.isEmpty()) {
@@ -136,7 +145,7 @@ public final class PolicyNotes {
         }
         if (groups.size() > 1) {
             notes.add(groups.entrySet().stream()
-                    .map(group -> "\n  " + group.getValue() + ": " + group.getKey())
+                    .map(group -> " " + group.getValue() + ": " + group.getKey())
                     .collect(Collectors.joining(";", "The policies differ in what a peer knows.", ".")));
         }
     }
@@ -201,6 +210,7 @@ public final class PolicyNotes {
                 .filter(which)
                 .map(Scenario.Chosen::label)
                 .distinct()
+                .sorted()
                 .collect(Collectors.joining(", "));
     }
 }

@@ -78,7 +78,7 @@ public final class LatexTable {
         return "% " + folder.name().replaceAll("\\s+", " ")
                 + ": means and half their 95 % confidence intervals over the seeds.\n"
                 + "% Bold: significantly best of its setting. Dagger: significantly worse than the best. Circle: some runs were still re-wiring.\n"
-                + tabular(head, names, lines, List.of());
+                + tabular(head, names, lines, Answer.limitsOfCosts(folder));
     }
 
     /** Returns the table of an answer, with the cells of the terminal and its notes as the last rows. */

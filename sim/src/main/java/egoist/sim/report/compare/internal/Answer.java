@@ -174,6 +174,11 @@ public record Answer(
         return Outcomes.column(question.by(), question.moreIsBetter());
     }
 
+    /** Returns what limits the table of costs, which is the answer of a run without a question. */
+    public static List<String> limitsOfCosts(ResultFolder folder) {
+        return limits(ObservationTable.of(folder, false), Question.POLICY);
+    }
+
     private static List<String> limits(ObservationTable observations, String among) {
         Set<String> points = observations.treatments().stream()
                 .map(each -> each.point().toString())
@@ -183,6 +188,7 @@ public record Answer(
                 .filter(limit ->
                         limit.points().isEmpty() || limit.points().stream().anyMatch(points::contains))
                 .map(Limit::note)
+                .distinct()
                 .toList();
     }
 

@@ -200,8 +200,18 @@ public final class AnswerTable {
 
     /** Returns the notes as lines of text. */
     public String notes(boolean markdown) {
-        List<String> notes = text.notes().stream().map(note -> "note: " + note).toList();
+        return notes(text.notes(), markdown);
+    }
+
+    /** Returns any notes as lines of text. */
+    public static String notes(List<String> sentences, boolean markdown) {
+        List<String> notes = sentences.stream().map(note -> "note: " + note).toList();
         return markdown ? paragraphs(notes) : Paragraphs.wrapped(notes);
+    }
+
+    /** Returns notes as the last paragraphs of a Markdown text. */
+    public static String belowMarkdown(List<String> notes) {
+        return notes.isEmpty() ? "" : "\n" + notes(notes, true).stripTrailing() + "\n";
     }
 
     private List<Answer.Entry> leadingRows() {

@@ -1,5 +1,8 @@
-package egoist.sim.report;
+package egoist.sim.report.internal;
 
+import egoist.sim.report.Interval;
+import egoist.sim.report.Numbers;
+import egoist.sim.report.Summary;
 import egoist.sim.report.compare.internal.Verdict;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
@@ -16,7 +19,7 @@ import java.util.stream.Collectors;
  * Writes notes on what the summary's means hide: penalties for missing paths, unequal numbers of links, and games that
  * did not converge.
  */
-final class ResultNotes {
+public final class ResultNotes {
     /**
      * Two policies count as having equally many links if the smaller count divided by the larger exceeds this ratio.
      * Counts vary slightly, because two peers that choose each other share one link.
@@ -25,11 +28,18 @@ final class ResultNotes {
 
     private ResultNotes() {}
 
-    static List<String> of(List<Summary.Row> rows) {
+    public static List<String> of(List<Summary.Row> rows) {
         List<String> notes = new ArrayList<>();
         addPenalty(rows, notes);
-        addUnequalLinks(rows, notes);
+        notes.addAll(unequalTerms(rows));
         addSettling(rows, notes);
+        return notes;
+    }
+
+    /** Returns the notes on how the policies' results differ in their terms. They stand beside every comparison of policies. */
+    public static List<String> unequalTerms(List<Summary.Row> rows) {
+        List<String> notes = new ArrayList<>();
+        addUnequalLinks(rows, notes);
         return notes;
     }
 
@@ -37,11 +47,11 @@ final class ResultNotes {
      * Returns whether the row's cost includes a penalty for pairs without a path. Older results record such pairs only
      * at the end of the run.
      */
-    static boolean isPenalised(Summary.Row row) {
+    public static boolean isPenalised(Summary.Row row) {
         return !Treatment.widerIsBetter(row.metric()) && isDisconnected(row);
     }
 
-    static boolean isDisconnected(Summary.Row row) {
+    public static boolean isDisconnected(Summary.Row row) {
         return row.value(ResultColumn.UNREACHABLE_SHARE) > 0 || row.value(ResultColumn.UNREACHABLE) > 0;
     }
 
@@ -82,6 +92,7 @@ final class ResultNotes {
                                 * maxLinks.getOrDefault(Verdict.treatment(row).setting(), 0.0))
                 .map(Summary.Row::policy)
                 .distinct()
+                .sorted()
                 .collect(Collectors.joining(", "));
         if (!fewer.isEmpty()) {
             notes.add("The policies differ in links. These have over 5 % fewer than another at the same k: " + fewer
