@@ -19,7 +19,6 @@ final class BatchPace {
     private static final long SHARED_MICROS = 1_100_000 / CHECKS_PER_SECOND;
 
     private static final long MAX_WAIT_MICROS = 5_000;
-    private static final long MAX_UNHURRIED_MICROS = 25_000;
     private static final long BUSY_GAP_MICROS = 2 * MAX_WAIT_MICROS;
     private static final long BUSY_MICROS = 3_000_000;
     private static final long CONGESTED_MICROS = 1_000_000;
@@ -38,10 +37,6 @@ final class BatchPace {
         return CHUNK_BYTES * (int) Math.max(1, Math.min(MAX_CHUNKS, bytes / CHUNK_BYTES));
     }
 
-    /** Returns how long a batch that nobody waits for may collect messages, after one with a number of them. */
-    static long unhurriedMicros(int messages) {
-        return Math.min(MAX_UNHURRIED_MICROS, SHARED_MICROS * messages);
-    }
 
     /** Notes a header that another source has signed. */
     void heard(Batch batch, long nowMicros) {

@@ -321,21 +321,6 @@ final class Deliveries {
         });
     }
 
-    /** Delivers a batch that the core has not seen yet, if it directly follows the last one of its source. */
-    void deliverIfNext(GlobalId id, long incarnation, long first, Body body, long ageMillis, Runnable before) {
-        change(() -> {
-            SourceRun source = sources.get(id);
-            if (source != null
-                    && source.origin.incarnation() == incarnation
-                    && first >= 0
-                    && first == source.next
-                    && !unreported.contains(source)) {
-                before.run();
-                source.next += body.count();
-                deliver(source(id, incarnation), body, clock.nanos() - 1_000_000 * ageMillis);
-            }
-        });
-    }
 
     private void deliver(SourceRun source, Body body, long signedNanos) {
         GlobalId id = source.origin.member();

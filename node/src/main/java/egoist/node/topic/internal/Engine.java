@@ -87,7 +87,7 @@ final class Engine implements Lanes.Owner {
     // Guarded by signing.
     private Signer.@Nullable Cut unsigned;
     private long batchMicros;
-    private long unhurriedMicros;
+    
     private volatile long signedMicros;
 
     // Used only by the engine's thread.
@@ -132,7 +132,6 @@ final class Engine implements Lanes.Owner {
                 new Pacer(() -> settings.totalBitsPerSecond() / Byte.SIZE, BURST_NANOS, links.clock()::nanos),
                 new Pacer(() -> BatchPace.CHECKS_PER_SECOND, BURST_NANOS, links.clock()::nanos),
                 this::receive,
-                outcomes,
                 source -> call(ready -> ready.ignored(source)));
     }
 
@@ -163,7 +162,7 @@ final class Engine implements Lanes.Owner {
     /** Returns the confirmation of a range of messages, and asks the partners for it. */
     CompletableFuture<Boolean> confirmation(long since, long count) {
         requireCustody(Math.min(since, count - 1), count);
-        queue.hurry();
+        
         CompletableFuture<Boolean> confirmation = receipts().confirmation(since, count);
         call(Core::updateReceipts);
         return confirmation;
@@ -344,7 +343,7 @@ final class Engine implements Lanes.Owner {
     }
 
     private void cutNext(long now) {
-        if (unsigned == null && (now >= nextBatchMicros() || queue.fillsBatch())) {
+        if (unsigned == null && (now >= batchMicros || queue.fillsBatch())) {
             Body body = queue.poll(BatchPace.maxBytes(settings.sourceBitsPerSecond()));
             unsigned = body == null ? null : Signer.cut(body); // hashes up to 4 MB, so not under the lock
         }
@@ -462,15 +461,12 @@ final class Engine implements Lanes.Owner {
             unsigned = null;
             signedMicros = now;
             batchMicros = pace.signed(cut.count(), now);
-            unhurriedMicros = now + BatchPace.unhurriedMicros(cut.count());
+            
             ready.publish(cut);
         }
-        return queue.fillsBatch() ? now : queue.isEmpty() ? NEVER : nextBatchMicros();
+        return queue.fillsBatch() ? now : queue.isEmpty() ? NEVER : batchMicros;
     }
 
-    private long nextBatchMicros() {
-        return queue.isUnhurried() ? Math.max(batchMicros, unhurriedMicros) : batchMicros;
-    }
 
     void close() {
         closed = true;

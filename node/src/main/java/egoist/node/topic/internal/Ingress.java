@@ -24,8 +24,6 @@ final class Ingress implements Channel.Receiver, FrameDecoder.Sources {
     /** The least that a frame counts for in the limit on all input, which thereby also bounds the number of frames. */
     private static final int MIN_FRAME_BYTES = 256;
 
-    /** In a faster stream, decoding each batch twice would cost more than an early delivery saves. */
-    private static final long QUIET_NANOS = 5_000_000;
 
     private final GlobalId partner;
     private final String partnerText;
@@ -34,7 +32,6 @@ final class Ingress implements Channel.Receiver, FrameDecoder.Sources {
     /** When the partner was last asked for each unknown source's record. */
     private final Map<GlobalId, Long> asked = new HashMap<>();
 
-    private long chunkNanos;
 
     /**
      * What the connections share.
@@ -50,7 +47,7 @@ final class Ingress implements Channel.Receiver, FrameDecoder.Sources {
             Pacer bytes,
             Pacer checks,
             BiConsumer<GlobalId, Packet> core,
-            Outcomes outcomes,
+            
             Consumer<GlobalId> unknown) {}
 
     Ingress(GlobalId partner, Shared shared) {
@@ -69,20 +66,6 @@ final class Ingress implements Channel.Receiver, FrameDecoder.Sources {
         }
     }
 
-    /** The connection proves who sent a partner's own batch, so only its forwarding must wait for the signature's check. */
-    @Override
-    public void preview(BatchHeader header, ChunkFrame frame) {
-        long before = chunkNanos;
-        chunkNanos = links.clock().nanos();
-        if (chunkNanos - before >= QUIET_NANOS
-                && !frame.getRequested()
-                && frame.getData().size() == header.getBytes()
-                && header.getSource().equals(Items.bytes(partner))
-                && links.mayConnect(partner)
-                && links.minAgeMillis(header.getClockMillis()) == 0) {
-            shared.outcomes.deliverEarly(partner, header, frame.getData(), Math.max(0, frame.getAgeMicros()) / 1000);
-        }
-    }
 
     @Override
     public String partner() {

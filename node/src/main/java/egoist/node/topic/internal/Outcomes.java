@@ -25,10 +25,7 @@ final class Outcomes {
     private final List<PacketObserver> observers;
     private final List<Consumer<MessageEvent>> listeners = new CopyOnWriteArrayList<>();
 
-    /** Each source's batch that was delivered before the core had it. */
-    private final Map<GlobalId, Place> early = new ConcurrentHashMap<>();
 
-    private record Place(long incarnation, long first) {}
 
     Outcomes(MessageLinks links, Deliveries deliveries, MessageCounters counters, List<PacketObserver> observers) {
         this.observers = observers;
@@ -51,14 +48,14 @@ final class Outcomes {
             }
             return;
         }
-        boolean delivered = Objects.equals(early.remove(source), new Place(batch.incarnation(), batch.first()));
-        if (!from.isEmpty() && !delivered) {
+        
+        if (!from.isEmpty() ) {
             counters.received.add(batch.count());
             counters.receivedBytes.add(batch.bytes());
         }
         report(from.isEmpty() ? MessageEvent.Kind.PUBLISHED : MessageEvent.Kind.RECEIVED, batch, from, batch.bytes());
         if (from.isEmpty()
-                || delivered
+                
                 || deliveries.isIdle()) { // own messages were delivered when they were published
             return;
         }
@@ -76,19 +73,6 @@ final class Outcomes {
         }
     }
 
-    /** Delivers and counts a batch if it is the next of its source. The core brings it again. */
-    void deliverEarly(GlobalId source, BatchHeader header, ByteString encoded, long ageMillis) {
-        try {
-            Body body = Body.decode(encoded, header.getCount());
-            deliveries.deliverIfNext(source, header.getIncarnation(), header.getFirst(), body, ageMillis, () -> {
-                early.put(source, new Place(header.getIncarnation(), header.getFirst()));
-                counters.received.add(body.entries().size());
-                counters.receivedBytes.add(encoded.size());
-            });
-        } catch (IOException e) {
-            // It is reported when the core brings it.
-        }
-    }
 
     void missed(GlobalId source, long incarnation, long first, long end) {
         counters.missed.add(end - first);

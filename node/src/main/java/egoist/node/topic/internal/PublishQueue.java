@@ -29,8 +29,6 @@ final class PublishQueue {
     /** The limit for what cannot wait: wills, pages and requests. */
     private static final int HARD_BYTES = 8 << 20;
 
-    /** The size of a batch that nobody waits for; see {@link #isUnhurried}. */
-    private static final int UNHURRIED_BYTES = MAX_BYTES / 2;
 
     private static final long STALLED_MILLIS = 1000;
 
@@ -86,8 +84,6 @@ final class PublishQueue {
     @GuardedBy("this")
     private boolean leftOut;
 
-    @GuardedBy("this")
-    private boolean unhurried;
 
     /** Whether something that members may want was left out, so that they must ask for it. */
     @GuardedBy("this")
@@ -258,13 +254,12 @@ final class PublishQueue {
 
     private synchronized void append(Body.Entry entry) {
         boolean filled = fillsBatch();
-        boolean waited = unhurried;
-        unhurried = (waited || queue.isEmpty()) && entry.isDurable() && !audiences.isWanted(entry.topic());
+        
         queue.add(entry);
         bytes += size(entry);
         slots += entry.slots();
         restatedBytes += restatedSize(entry);
-        if (queue.size() == 1 || fillsBatch() != filled || unhurried != waited) {
+        if (queue.size() == 1 || fillsBatch() != filled ) {
             ready.run();
         }
     }
@@ -343,24 +338,10 @@ final class PublishQueue {
 
     /** Returns whether the next batch is large enough to be signed whatever the {@link BatchPace}. */
     synchronized boolean fillsBatch() {
-        return bytes >= (unhurried ? UNHURRIED_BYTES : CHUNK_BYTES) - Body.FRAMING || queue.size() >= Body.MAX_MESSAGES;
+        return bytes >= CHUNK_BYTES - Body.FRAMING || queue.size() >= Body.MAX_MESSAGES;
     }
 
-    /**
-     * Returns whether the queue has only durable messages that no member is known to want, and that need no confirmation so
-     * far. They are signed only for a member that has just begun to want them, so they can wait for a large batch.
-     */
-    synchronized boolean isUnhurried() {
-        return unhurried;
-    }
 
-    /** Notes that a publisher waits for the confirmation of the queued messages. */
-    synchronized void hurry() {
-        if (unhurried) {
-            unhurried = false;
-            ready.run();
-        }
-    }
 
     /** Returns the position in the stream after the last message of an application. */
     synchronized long added() {
@@ -406,17 +387,17 @@ final class PublishQueue {
         List<Body.Entry> entries = new ArrayList<>();
         int taken = 0;
         int count = 0;
-        int limit = unhurried ? Math.max(maxBytes, UNHURRIED_BYTES) : maxBytes;
+        
         do {
             taken += size(queue.element());
             count += queue.element().slots();
             entries.add(outgoing(queue.remove()));
         } while (!queue.isEmpty()
                 && count + queue.element().slots() <= Body.MAX_MESSAGES
-                && Body.FRAMING + taken + size(queue.element()) <= limit
+                && Body.FRAMING + taken + size(queue.element()) <= maxBytes
                 && !audiences.cuts(entries.get(entries.size() - 1), queue.element()));
         bytes -= taken;
-        unhurried &= !queue.isEmpty();
+        
         for (Body.Entry entry : entries) {
             restatedBytes -= restatedSize(entry);
         }

@@ -38,35 +38,6 @@ class AudienceCutsTest {
         assertEquals(List.of(60, 1, 39), batches(100, i -> i == 60 ? "alarm" : "sensors/" + i));
     }
 
-    @Test
-    void onlyDurableMessagesThatNobodyAwaitsWaitForALargeBatch() {
-        PublishQueue queue = new Sender(1, 1, 1 << 20).queue;
-        queue.audiences.follow(new Profiles(Stream.of("#", "alarm")
-                .map(filter -> MemberProfile.of(0, true, Interest.of(List.of(filter))))
-                .toList()));
-        AtomicInteger wakes = new AtomicInteger();
-        queue.onReady(wakes::incrementAndGet);
-        Body.Entry plain = new Body.Entry("local", 1, ByteString.EMPTY);
-        Body.Entry durable =
-                plain.with(DurableWire.Mark.newBuilder().setSequence(1).build());
-        List<Runnable> hurries = List.of(
-                () -> queue.add(durable.on("alarm"), true),
-                () -> queue.add(plain, true),
-                queue::addReset,
-                queue::hurry);
-        for (Runnable hurry : hurries) {
-            IntStream.range(0, 200).forEach(i -> queue.add(durable, true));
-            assertTrue(queue.isUnhurried() && !queue.fillsBatch());
-            assertEquals(200, queue.poll(16_384).entries().size());
-            queue.add(durable, true);
-            wakes.set(0);
-            hurry.run();
-            queue.add(durable, true);
-            assertFalse(queue.isUnhurried());
-            assertEquals(1, wakes.get());
-            while (queue.poll(16_384) != null) {}
-        }
-    }
 
     @Test
     void alternatingAudiencesStillShareSignatures() throws Exception {
