@@ -48,6 +48,9 @@ class DependencyRulesTest {
             "state",
             "driver",
             "stream",
+            "topic.internal.message",
+            "topic.internal.forwarding",
+            "topic.internal.store",
             "topic.internal",
             "mqtt",
             "Node",
@@ -168,6 +171,16 @@ class DependencyRulesTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.netty.."));
+    }
+
+    @Test
+    void theStoreKnowsNoConnections() {
+        check(noClasses()
+                .that()
+                .resideInAPackage("..topic.internal.store")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("..topic.internal.forwarding"));
     }
 
     @Test

@@ -13,7 +13,7 @@ import egoist.node.identity.GlobalId;
 import egoist.node.identity.IssuedIdentity;
 import egoist.node.mqtt.internal.FuzzedMqtt;
 import egoist.node.stream.flow.internal.FuzzedFlows;
-import egoist.node.topic.internal.FuzzedMessages;
+import egoist.node.topic.internal.forwarding.FuzzedMessages;
 import egoist.node.transport.FuzzedParsers.Parser;
 import egoist.node.transport.internal.frame.Frames;
 import egoist.node.transport.internal.frame.LinkFrames;

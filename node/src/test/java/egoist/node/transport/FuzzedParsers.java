@@ -10,7 +10,7 @@ import egoist.node.identity.Identity;
 import egoist.node.identity.OverlayKeys;
 import egoist.node.mqtt.internal.FuzzedMqtt;
 import egoist.node.stream.flow.internal.FuzzedFlows;
-import egoist.node.topic.internal.FuzzedMessages;
+import egoist.node.topic.internal.forwarding.FuzzedMessages;
 import egoist.node.transport.internal.frame.Frames;
 import egoist.node.transport.internal.frame.LinkFrames;
 import egoist.node.transport.internal.frame.ProbeRecord;

@@ -1,5 +1,6 @@
 package egoist.node.topic.internal;
 
+import egoist.node.topic.internal.message.Body;
 import egoist.protocol.forwarding.internal.Profiles;
 import java.util.function.LongSupplier;
 

@@ -1,12 +1,15 @@
 package egoist.node.topic.internal;
 
-import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.CatchUp;
-import egoist.node.topic.internal.DurableWire.Ask;
-import egoist.node.topic.internal.DurableWire.Item;
-import egoist.node.topic.internal.DurableWire.Page;
+import egoist.node.topic.internal.forwarding.Inbox;
+import egoist.node.topic.internal.message.Body;
+import egoist.node.topic.internal.message.DurableWire;
+import egoist.node.topic.internal.message.DurableWire.Ask;
+import egoist.node.topic.internal.message.DurableWire.Item;
+import egoist.node.topic.internal.message.DurableWire.Page;
+import egoist.node.topic.internal.store.Database;
 import egoist.protocol.forwarding.internal.Interest;
 import java.io.IOException;
 import java.sql.ResultSet;
@@ -24,7 +27,7 @@ import java.util.function.Consumer;
  * The receiving half of a node. It takes the batches that the core has put in order, and this node's own messages, follows
  * each source's stream, and finds its gaps. Its lock guards its parts. Thread-safe.
  */
-final class Deliveries {
+final class Deliveries implements Inbox {
     /** How long a gap waits for its source to show that only durable messages were lost. */
     private static final int DOUBT_SECONDS = 10;
 
@@ -51,29 +54,6 @@ final class Deliveries {
     private List<Consumer<Publisher>> calls = new ArrayList<>();
 
     private long seconds;
-
-    /** The publishing half of the node. */
-    interface Publisher {
-        /** Returns whether members may ask this node for something. */
-        boolean isAnnounced();
-
-        /** Asks sources to restate their retained messages. */
-        void request(List<GlobalId> sources);
-
-        /** Takes the payload of a {@link Body.Kind#REQUEST}. */
-        void requested(ByteString sources);
-
-        /** Takes an accepted retained message, which may replace one of this node's. */
-        void yieldTo(Delivery message);
-
-        /** Learns that a retained message has ended to which this node may have yielded. */
-        void exposed();
-
-        /** Asks for a page. Without a position, it starts at {@code sinceMillis}. */
-        void ask(Ask ask, long sinceMillis);
-
-        void asked(GlobalId asker, Ask ask, long sinceMillis);
-    }
 
     Deliveries(
             StoredSessions sessions,
@@ -235,8 +215,8 @@ final class Deliveries {
         checkpoints.writeUrgent();
     }
 
-    /** Returns whether bodies need not be decoded. */
-    boolean isIdle() {
+    @Override
+    public boolean isIdle() {
         return rules().all().isEmpty() && !publisher.isAnnounced();
     }
 
@@ -304,14 +284,8 @@ final class Deliveries {
         });
     }
 
-    /**
-     * Delivers another member's batch, unless that has happened before. The core can repeat one, because it forgets a source
-     * whose membership is interrupted.
-     *
-     * @param first the number of the source's earlier messages on all topics
-     * @param ageMillis the time since the batch was signed
-     */
-    void deliver(GlobalId id, long incarnation, long first, Body body, long ageMillis) {
+    @Override
+    public void deliver(GlobalId id, long incarnation, long first, Body body, long ageMillis) {
         change(() -> {
             SourceRun source = source(id, incarnation);
             if (source.origin.incarnation() == incarnation && first >= source.next) {
@@ -320,7 +294,6 @@ final class Deliveries {
             }
         });
     }
-
 
     private void deliver(SourceRun source, Body body, long signedNanos) {
         GlobalId id = source.origin.member();
@@ -361,8 +334,8 @@ final class Deliveries {
         }
     }
 
-    /** Notes that a range of a source's messages has none for this node. */
-    void skipped(GlobalId id, long incarnation, long first, long end) {
+    @Override
+    public void skipped(GlobalId id, long incarnation, long first, long end) {
         change(() -> {
             SourceRun source = isIdle() ? null : source(id, incarnation);
             if (source == null || source.origin.incarnation() != incarnation || end <= source.next) {
@@ -413,8 +386,8 @@ final class Deliveries {
         source.doubtedFrom = -1;
     }
 
-    /** Notes that messages of a source are lost. The next batch may show how many of them each topic had. */
-    void missed(GlobalId id, long incarnation, long first, long end) {
+    @Override
+    public void missed(GlobalId id, long incarnation, long first, long end) {
         change(() -> {
             SourceRun source = isIdle() ? null : source(id, incarnation);
             if (source != null && source.origin.incarnation() != incarnation) {
@@ -427,8 +400,8 @@ final class Deliveries {
         });
     }
 
-    /** Takes a source's report that its previous run may have lost messages. */
-    void lossReported(GlobalId id, long incarnation, long end) {
+    @Override
+    public void lossReported(GlobalId id, long incarnation, long end) {
         change(() -> {
             SourceRun source = isIdle() ? null : source(id, incarnation);
             if (source != null && (source.origin.incarnation() != incarnation || end > source.next)) {
@@ -438,8 +411,8 @@ final class Deliveries {
         });
     }
 
-    /** Reports the lost messages that no batch has followed. Call it after each input to the core. */
-    void settle() {
+    @Override
+    public void settle() {
         change(this::reportLost);
     }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import egoist.node.topic.TopicGap;
 import egoist.node.topic.TopicItem;
 import egoist.node.topic.TopicMessage;
+import egoist.node.topic.internal.message.Body;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 

@@ -2,10 +2,11 @@ package egoist.node.topic.internal;
 
 import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
-import egoist.node.topic.internal.DurableWire.Ask;
-import egoist.node.topic.internal.DurableWire.Item;
-import egoist.node.topic.internal.DurableWire.Page;
-import egoist.node.topic.internal.DurableWire.Parcel;
+import egoist.node.topic.internal.message.Body;
+import egoist.node.topic.internal.message.DurableWire.Ask;
+import egoist.node.topic.internal.message.DurableWire.Item;
+import egoist.node.topic.internal.message.DurableWire.Page;
+import egoist.node.topic.internal.message.DurableWire.Parcel;
 import egoist.protocol.forwarding.internal.Interest;
 import java.util.List;
 import java.util.Set;
@@ -15,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Sends this node's requests for the retained messages and the logs of other members, and answers theirs. Both travel in
  * the sender's own stream. What the node asks itself does not leave it. Thread-safe.
  */
-final class Exchange implements Deliveries.Publisher {
+final class Exchange implements Publisher {
     /** Covers the time that a request spends on links, which nobody measures. */
     static final long TRANSIT_MILLIS = 10_000;
 

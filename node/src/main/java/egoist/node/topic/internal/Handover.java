@@ -1,6 +1,8 @@
 package egoist.node.topic.internal;
 
 import egoist.node.NodeSettings;
+import egoist.node.topic.internal.forwarding.Engine;
+import egoist.node.topic.internal.forwarding.Receipts;
 import egoist.node.transport.MessageLinks;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +14,7 @@ import java.util.concurrent.TimeoutException;
 final class Handover {
 
     private final Engine engine;
+    private final PublishQueue queue;
     private final Publishing publishing;
     private final MessageLinks links;
     private final boolean joins;
@@ -29,7 +32,8 @@ final class Handover {
     /** The position after the report about the previous run, which is not a published message; 0 if there is none. */
     private volatile long reportEnd;
 
-    Handover(NodeSettings settings, MessageLinks links, Engine engine, Publishing publishing) {
+    Handover(NodeSettings settings, MessageLinks links, Engine engine, PublishQueue queue, Publishing publishing) {
+        this.queue = queue;
         this.publishing = publishing;
         this.engine = engine;
         this.links = links;
@@ -44,8 +48,8 @@ final class Handover {
     void start() {
         if (file.open()) {
             engine.receipts().exempt(1);
-            engine.queue().addLossReport();
-            reportEnd = engine.queue().plainEnd();
+            queue.addLossReport();
+            reportEnd = queue.plainEnd();
         }
     }
 
@@ -58,7 +62,7 @@ final class Handover {
         if (local) {
             foreignSince = Long.MAX_VALUE;
         } else if (foreignSince == Long.MAX_VALUE) {
-            foreignSince = Math.max(0, engine.queue().added() - 1);
+            foreignSince = Math.max(0, queue.added() - 1);
         }
         if (plain) {
             file.mark();
@@ -70,19 +74,18 @@ final class Handover {
     }
 
     private boolean isKnownToPartner() {
-        return engine.receipts().known() >= engine.queue().plainEnd();
+        return engine.receipts().known() >= queue.plainEnd();
     }
 
     CompletableFuture<Boolean> confirmation(long since) {
         CompletableFuture<Void> settled = publishing.settled();
         return settled.isDone()
-                ? engine.confirmation(since, engine.queue().added())
-                : settled.thenCompose(
-                        none -> engine.confirmation(since, engine.queue().added()));
+                ? engine.confirmation(since, queue.added())
+                : settled.thenCompose(none -> engine.confirmation(since, queue.added()));
     }
 
     boolean flush(Duration timeout) throws InterruptedException {
-        return flush(timeout, true) && !engine.queue().takeLeftOut();
+        return flush(timeout, true) && !queue.takeLeftOut();
     }
 
     /** @param unwanted whether a partner must also have the messages that no member wants */
@@ -94,7 +97,7 @@ final class Handover {
         } catch (ExecutionException | TimeoutException e) {
             return false;
         }
-        long count = engine.queue().added();
+        long count = queue.added();
         Receipts receipts = engine.receipts();
         long since = receipts.settled();
         return receipts.flush(
@@ -113,7 +116,7 @@ final class Handover {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            if (!confirmed && engine.queue().plainEnd() > reportEnd) {
+            if (!confirmed && queue.plainEnd() > reportEnd) {
                 links.warn(
                         "", "leave", "no partner has confirmed some of the last published messages, which may be lost");
             }

@@ -1,8 +1,12 @@
 package egoist.node.topic.internal;
 
 import egoist.node.identity.GlobalId;
-import egoist.node.topic.internal.DurableWire.Mark;
-import egoist.node.topic.internal.DurableWire.Testament;
+import egoist.node.topic.internal.message.Body;
+import egoist.node.topic.internal.message.DurableWire.Mark;
+import egoist.node.topic.internal.message.DurableWire.Testament;
+import egoist.node.topic.internal.message.RecentTopics;
+import egoist.node.topic.internal.store.Database;
+import egoist.node.topic.internal.store.Store;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,11 +1,10 @@
 package egoist.node.topic.internal;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.UnknownFieldSet;
 import egoist.node.identity.GlobalId;
 import egoist.node.topic.TopicGap;
-import egoist.node.topic.internal.DurableWire.Item;
-import egoist.node.topic.internal.DurableWire.Mark;
+import egoist.node.topic.internal.message.Body;
+import egoist.node.topic.internal.message.DurableWire.Item;
 
 /** Converts messages and gaps to and from the form in which they are stored, and sent in pages and wills. */
 final class Items {
@@ -30,20 +29,6 @@ final class Items {
                 item.getStamp(),
                 item.getAttributes(),
                 item.hasMark() ? item.getMark() : Body.NO_MARK);
-    }
-
-    /** Returns another member's mark without what only this node may set, and without unknown fields, which take memory. */
-    static Mark checked(Mark mark) {
-        boolean usual = !mark.getPresumed()
-                && mark.getOverflow().isEmpty()
-                && mark.getUnknownFields().isEmpty();
-        return usual
-                ? mark
-                : mark.toBuilder()
-                        .clearPresumed()
-                        .clearOverflow()
-                        .setUnknownFields(UnknownFieldSet.getDefaultInstance())
-                        .build();
     }
 
     /** Returns a received item with its source. A message gets a mark, which holds the time of its publication. */

@@ -14,6 +14,12 @@ import egoist.node.topic.MessageTraffic;
 import egoist.node.topic.StoreLimits;
 import egoist.node.topic.Subscription;
 import egoist.node.topic.Topics;
+import egoist.node.topic.internal.forwarding.Core;
+import egoist.node.topic.internal.forwarding.Engine;
+import egoist.node.topic.internal.forwarding.HeapShare;
+import egoist.node.topic.internal.forwarding.Outcomes;
+import egoist.node.topic.internal.message.MessageCounters;
+import egoist.node.topic.internal.store.StoreThread;
 import egoist.node.transport.MessageLinks;
 import egoist.node.transport.WallClock;
 import egoist.node.view.Member;
@@ -94,7 +100,7 @@ public final class NodeTopics implements Topics, AutoCloseable {
                 surroundings::finalIncarnation,
                 outcomes,
                 counters);
-        this.handover = new Handover(settings, links, engine, state.publishing);
+        this.handover = new Handover(settings, links, engine, state.queue, state.publishing);
         this.member = settings.role() != NodeSettings.Role.BOOTSTRAP;
         this.connectivity = new ConnectivityWatch(text -> links.warn("", "message-listener", text));
         if (!member) {
@@ -284,7 +290,7 @@ public final class NodeTopics implements Topics, AutoCloseable {
 
     @Override
     public long position() {
-        return engine.queue().added();
+        return state.queue.added();
     }
 
     @Override
@@ -414,7 +420,7 @@ public final class NodeTopics implements Topics, AutoCloseable {
 
     /** Refuses further messages, and waits for the partners to receive the published ones. */
     public void leave(Duration timeout) {
-        engine.queue().stop("the node is leaving");
+        state.queue.stop("the node is leaving");
         state.publishing.saveRetained();
         handover.finish(timeout);
     }

@@ -1,6 +1,8 @@
 package egoist.node.topic.internal;
 
 import com.google.protobuf.ByteString;
+import egoist.node.topic.internal.message.Body;
+import egoist.node.topic.internal.message.RecentTopics;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,7 +1,9 @@
 package egoist.node.topic.internal;
 
-import egoist.node.topic.internal.DurableWire.Parcel;
-import egoist.node.topic.internal.DurableWire.Testament;
+import egoist.node.topic.internal.message.DurableWire.Parcel;
+import egoist.node.topic.internal.message.DurableWire.Testament;
+import egoist.node.topic.internal.store.Database;
+import egoist.node.topic.internal.store.Store;
 import egoist.program.Sha256;
 import egoist.protocol.forwarding.internal.Interest;
 import java.io.IOException;

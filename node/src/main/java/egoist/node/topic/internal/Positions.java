@@ -1,9 +1,9 @@
 package egoist.node.topic.internal;
 
 import egoist.node.identity.GlobalId;
-import egoist.node.topic.internal.DurableWire.Ask;
-import egoist.node.topic.internal.DurableWire.Mark;
-import egoist.node.topic.internal.DurableWire.Page;
+import egoist.node.topic.internal.message.DurableWire.Ask;
+import egoist.node.topic.internal.message.DurableWire.Mark;
+import egoist.node.topic.internal.message.DurableWire.Page;
 import egoist.protocol.forwarding.internal.Interest;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -4,8 +4,12 @@ import static egoist.protocol.forwarding.ForwardingRule.CHUNK_BYTES;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.ByteString;
-import egoist.node.topic.internal.DurableWire.Mark;
-import egoist.node.topic.internal.DurableWire.Parcel;
+import egoist.node.topic.internal.forwarding.Outbox;
+import egoist.node.topic.internal.message.Body;
+import egoist.node.topic.internal.message.DurableWire.Mark;
+import egoist.node.topic.internal.message.DurableWire.Parcel;
+import egoist.node.topic.internal.message.MessageCounters;
+import egoist.protocol.forwarding.internal.Profiles;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * The messages that applications have published and this node has not signed yet. The queue is short, so that a
  * publisher waits when the node cannot send. Thread-safe.
  */
-final class PublishQueue {
+final class PublishQueue implements Outbox {
     private static final int MAX_BYTES = 256 << 10;
 
     /** What one topic with local subscribers may add to a full queue. All of them together may add {@link #MAX_BYTES}. */
@@ -28,7 +32,6 @@ final class PublishQueue {
 
     /** The limit for what cannot wait: wills, pages and requests. */
     private static final int HARD_BYTES = 8 << 20;
-
 
     private static final long STALLED_MILLIS = 1000;
 
@@ -84,7 +87,6 @@ final class PublishQueue {
     @GuardedBy("this")
     private boolean leftOut;
 
-
     /** Whether something that members may want was left out, so that they must ask for it. */
     @GuardedBy("this")
     private boolean owesReset;
@@ -116,13 +118,18 @@ final class PublishQueue {
         this.clock = clock;
     }
 
-    /** Sets what runs when the queue stops being empty, and when it begins to fill a batch. It must not block. */
-    void onReady(Runnable action) {
+    @Override
+    public void onReady(Runnable action) {
         ready = action;
     }
 
-    /** Notes that the queue waits for slow partners, or for the overlay, and not just for the rate limit. */
-    void stalled() {
+    @Override
+    public void follow(Profiles profiles) {
+        audiences.follow(profiles);
+    }
+
+    @Override
+    public void stalled() {
         stalledUntilMillis = clock.steadyMillis() + STALLED_MILLIS;
     }
 
@@ -254,12 +261,12 @@ final class PublishQueue {
 
     private synchronized void append(Body.Entry entry) {
         boolean filled = fillsBatch();
-        
+
         queue.add(entry);
         bytes += size(entry);
         slots += entry.slots();
         restatedBytes += restatedSize(entry);
-        if (queue.size() == 1 || fillsBatch() != filled ) {
+        if (queue.size() == 1 || fillsBatch() != filled) {
             ready.run();
         }
     }
@@ -332,16 +339,15 @@ final class PublishQueue {
         return entry.maxEncodedBytes();
     }
 
-    synchronized boolean isEmpty() {
+    @Override
+    public synchronized boolean isEmpty() {
         return queue.isEmpty() && !reportsLoss;
     }
 
-    /** Returns whether the next batch is large enough to be signed whatever the {@link BatchPace}. */
-    synchronized boolean fillsBatch() {
+    @Override
+    public synchronized boolean fillsBatch() {
         return bytes >= CHUNK_BYTES - Body.FRAMING || queue.size() >= Body.MAX_MESSAGES;
     }
-
-
 
     /** Returns the position in the stream after the last message of an application. */
     synchronized long added() {
@@ -375,8 +381,8 @@ final class PublishQueue {
         return sent;
     }
 
-    /** Removes one large message, or as many as fit in {@code maxBytes}, or returns null if there are none. */
-    synchronized @Nullable Body poll(int maxBytes) {
+    @Override
+    public synchronized @Nullable Body poll(int maxBytes) {
         if (reportsLoss) {
             reportsLoss = false;
             return Body.LOSS_REPORT;
@@ -387,7 +393,7 @@ final class PublishQueue {
         List<Body.Entry> entries = new ArrayList<>();
         int taken = 0;
         int count = 0;
-        
+
         do {
             taken += size(queue.element());
             count += queue.element().slots();
@@ -397,7 +403,7 @@ final class PublishQueue {
                 && Body.FRAMING + taken + size(queue.element()) <= maxBytes
                 && !audiences.cuts(entries.get(entries.size() - 1), queue.element()));
         bytes -= taken;
-        
+
         for (Body.Entry entry : entries) {
             restatedBytes -= restatedSize(entry);
         }

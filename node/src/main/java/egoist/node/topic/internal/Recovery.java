@@ -6,10 +6,11 @@ import egoist.node.stream.rule.Audience;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.TopicGap;
 import egoist.node.topic.Topics;
-import egoist.node.topic.internal.DurableWire.Item;
-import egoist.node.topic.internal.DurableWire.Page;
-import egoist.node.topic.internal.DurableWire.Parcel;
-import egoist.node.topic.internal.DurableWire.Testament;
+import egoist.node.topic.internal.message.Body;
+import egoist.node.topic.internal.message.DurableWire.Item;
+import egoist.node.topic.internal.message.DurableWire.Page;
+import egoist.node.topic.internal.message.DurableWire.Parcel;
+import egoist.node.topic.internal.message.DurableWire.Testament;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -32,7 +33,7 @@ final class Recovery {
     private final StoredSessions sessions;
     private final Subscriptions subscriptions;
     private final Surroundings surroundings;
-    private final Consumer<Consumer<Deliveries.Publisher>> publisher;
+    private final Consumer<Consumer<Publisher>> publisher;
 
     /** Since when the node has had rules. Earlier messages are only for the sessions of an earlier run. */
     private long wantedMillis;
@@ -47,7 +48,7 @@ final class Recovery {
             HeldWills wills,
             StoredSessions sessions,
             Surroundings surroundings,
-            Consumer<Consumer<Deliveries.Publisher>> publisher) {
+            Consumer<Consumer<Publisher>> publisher) {
         this.intake = intake;
         this.positions = positions;
         this.wills = wills;
@@ -166,7 +167,7 @@ final class Recovery {
             long sequence = item.getMark().getSequence();
             if (sequence > position && isValid(item)) {
                 Body.Entry entry =
-                        Items.entry(item).with(Items.checked(item.getMark())).shifted(sentMillis - page.getNowMillis());
+                        Items.entry(item).with(Body.checked(item.getMark())).shifted(sentMillis - page.getNowMillis());
                 Origin origin = new Origin(
                         source.origin.member(), source.origin.id(), source.origin.name(), item.getIncarnation());
                 boolean early = !followed && current.isEmpty() && sentMillis - item.getAgeMillis() < wantedMillis;
@@ -236,8 +237,7 @@ final class Recovery {
         if (mayAsk) {
             recoverOwn();
         }
-        request(intake.retained.poll(
-                holders, surroundings::isRemoved, () -> publisher.accept(Deliveries.Publisher::exposed)));
+        request(intake.retained.poll(holders, surroundings::isRemoved, () -> publisher.accept(Publisher::exposed)));
     }
 
     /** Delivers a will for its source, whose true state this node fetches if it returns. */

@@ -2,6 +2,7 @@ package egoist.node.topic.internal;
 
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.rule.Audience;
+import egoist.node.topic.internal.message.Body;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

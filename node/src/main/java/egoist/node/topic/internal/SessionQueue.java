@@ -1,6 +1,8 @@
 package egoist.node.topic.internal;
 
-import egoist.node.topic.internal.DurableWire.Item;
+import egoist.node.topic.internal.message.DurableWire.Item;
+import egoist.node.topic.internal.store.Database;
+import egoist.node.topic.internal.store.QueueTable;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayDeque;

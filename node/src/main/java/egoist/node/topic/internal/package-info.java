@@ -8,12 +8,23 @@
  *       {@code Body}. {@code OwnTopics}, {@code OwnWills} and {@code DurableLog} hold what {@code Exchange} answers with.
  *   <li>Subscribing: {@code Deliveries} follows each source's stream, {@code Recovery} fetches what it lacks, {@code Intake}
  *       applies the rules, and {@code Subscriptions} and {@code StoredSessions} queue for readers.
- *   <li>Storing: {@code Store} groups the work on the {@code Database}, and {@code Checkpoints} writes what was received.
- *   <li>Forwarding: {@code Engine} runs the protocol's core ({@code Core}) on the links that {@code LinkWatch} sees.
- *       {@code Signer} signs a body and cuts it into chunks, and {@code Ingress} checks all that partners send.
- *   <li>Connections: {@code Lanes} holds a {@code Lane}, the send queue, for each partner. A {@code Channel} is one
- *       connection, and {@code FrameEncoder} and {@code FrameDecoder} translate its frames.
+ *   <li>Storing: {@code Checkpoints} writes what was received. The package {@code store} has the file.
  * </ul>
+ *
+ * <p>The package {@code forwarding} has the connections. A durable message between the MQTT clients of two linked nodes passes
+ * these threads:
+ *
+ * <table>
+ *   <caption>The path of a durable message</caption>
+ *   <tr><th>thread<th>hands over through
+ *   <tr><td>MQTT reader<td>{@code Publishing.held}, {@code Store.writes}
+ *   <tr><td>store<td>a sync, {@code PublishQueue}
+ *   <tr><td>engine<td>{@code Lane}
+ *   <tr><td>channel writer<td>TLS
+ *   <tr><td>channel reader<td>{@code StoredSessions.rows}, {@code Store.writes}
+ *   <tr><td>store<td>a sync, {@code SessionQueue}
+ *   <tr><td>MQTT writer<td>{@code Window}, the socket
+ * </table>
  *
  * <p>Only {@code LinkWatch} and {@code ConnectivityWatch} run on the peer's thread. The engine's thread starts with the first
  * message, the store's with its first work, and the one that polls with the first rule or the first thing to keep.

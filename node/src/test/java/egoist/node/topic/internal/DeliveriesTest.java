@@ -12,6 +12,8 @@ import egoist.node.topic.Subscription;
 import egoist.node.topic.TopicGap;
 import egoist.node.topic.TopicItem;
 import egoist.node.topic.TopicMessage;
+import egoist.node.topic.internal.forwarding.HeapShare;
+import egoist.node.topic.internal.message.Body;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

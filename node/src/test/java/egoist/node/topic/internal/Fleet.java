@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
 import egoist.node.topic.StoreLimits;
+import egoist.node.topic.internal.message.Body;
 import egoist.protocol.forwarding.internal.Interest;
 import egoist.protocol.forwarding.internal.TopicClasses;
 import java.io.IOException;

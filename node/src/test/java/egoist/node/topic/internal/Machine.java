@@ -7,6 +7,8 @@ import egoist.node.topic.CatchUp;
 import egoist.node.topic.MessageSettings;
 import egoist.node.topic.StoreLimits;
 import egoist.node.topic.TopicGap;
+import egoist.node.topic.internal.message.MessageCounters;
+import egoist.node.topic.internal.store.Store;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

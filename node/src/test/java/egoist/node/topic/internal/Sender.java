@@ -2,6 +2,9 @@ package egoist.node.topic.internal;
 
 import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
+import egoist.node.topic.internal.forwarding.BatchPace;
+import egoist.node.topic.internal.message.Body;
+import egoist.node.topic.internal.message.MessageCounters;
 import java.io.IOException;
 
 /** The publishing half of a node, without threads or a network. */

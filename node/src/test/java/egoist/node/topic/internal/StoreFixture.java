@@ -5,6 +5,7 @@ import static egoist.node.topic.internal.Machine.read;
 
 import egoist.node.topic.CatchUp;
 import egoist.node.topic.StoreLimits;
+import egoist.node.topic.internal.store.Database;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

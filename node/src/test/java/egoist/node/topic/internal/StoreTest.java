@@ -12,6 +12,7 @@ import com.google.protobuf.ByteString;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.CatchUp;
 import egoist.node.topic.Topics;
+import egoist.node.topic.internal.store.Database;
 import egoist.protocol.forwarding.internal.Interest;
 import egoist.protocol.forwarding.internal.MemberProfile;
 import egoist.protocol.forwarding.internal.Profiles;

@@ -1,0 +1,29 @@
+package egoist.node.topic.internal;
+
+import com.google.protobuf.ByteString;
+import egoist.node.identity.GlobalId;
+import egoist.node.topic.internal.message.DurableWire.Ask;
+import java.util.List;
+
+/** The publishing half of a node, as its receiving half sees it. */
+interface Publisher {
+    /** Returns whether members may ask this node for something. */
+    boolean isAnnounced();
+
+    /** Asks sources to restate their retained messages. */
+    void request(List<GlobalId> sources);
+
+    /** Takes the payload of a {@link Body.Kind#REQUEST}. */
+    void requested(ByteString sources);
+
+    /** Takes an accepted retained message, which may replace one of this node's. */
+    void yieldTo(Delivery message);
+
+    /** Learns that a retained message has ended to which this node may have yielded. */
+    void exposed();
+
+    /** Asks for a page. Without a position, it starts at {@code sinceMillis}. */
+    void ask(Ask ask, long sinceMillis);
+
+    void asked(GlobalId asker, Ask ask, long sinceMillis);
+}

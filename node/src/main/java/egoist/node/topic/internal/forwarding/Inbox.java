@@ -1,0 +1,30 @@
+package egoist.node.topic.internal.forwarding;
+
+import egoist.node.identity.GlobalId;
+import egoist.node.topic.internal.message.Body;
+
+/** Takes each source's stream in its order. Ranges count the source's messages on all topics. Thread-safe. */
+public interface Inbox {
+    /** Returns whether bodies need not be decoded. */
+    boolean isIdle();
+
+    /**
+     * Delivers another member's batch, unless that has happened before. The core can repeat one, because it forgets a source
+     * whose membership is interrupted.
+     *
+     * @param ageMillis the time since the batch was signed
+     */
+    void deliver(GlobalId id, long incarnation, long first, Body body, long ageMillis);
+
+    /** Notes that a range of a source's messages has none for this node. */
+    void skipped(GlobalId id, long incarnation, long first, long end);
+
+    /** Notes that messages of a source are lost. The next batch may show how many of them each topic had. */
+    void missed(GlobalId id, long incarnation, long first, long end);
+
+    /** Takes a source's report that its previous run may have lost messages. */
+    void lossReported(GlobalId id, long incarnation, long end);
+
+    /** Reports the lost messages that no batch has followed. Must follow each input to the core. */
+    void settle();
+}

@@ -1,0 +1,106 @@
+package egoist.node.topic.internal.forwarding;
+
+import egoist.node.identity.GlobalId;
+import egoist.node.transport.MessageLinks;
+import egoist.protocol.forwarding.internal.Packet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the frames of one connection and passes their packets on. It runs on the connection's reader thread, so that
+ * whatever it waits for slows only this partner, through TCP.
+ */
+final class Ingress implements Channel.Receiver, FrameDecoder.Sources {
+    private static final long RECORD_WAIT_MILLIS = 2000;
+    private static final long POLL_MILLIS = 5;
+    private static final long ASK_AGAIN_NANOS = 30_000_000_000L;
+    private static final int MAX_ASKED = 256;
+
+    /** The least that a frame counts for in the limit on all input, which thereby also bounds the number of frames. */
+    private static final int MIN_FRAME_BYTES = 256;
+
+    private final GlobalId partner;
+    private final String partnerText;
+    private final Shared shared;
+    private final MessageLinks links;
+    /** When the partner was last asked for each unknown source's record. */
+    private final Map<GlobalId, Long> asked = new HashMap<>();
+
+    /**
+     * What the connections share.
+     *
+     * @param bytes limits the input from all partners
+     * @param checks limits the signature checks for all partners
+     * @param core takes each valid packet with its sender
+     * @param unknown takes each source whose input is dropped because it is not a member
+     */
+    record Shared(
+            MessageLinks links,
+            FrameDecoder decoder,
+            Pacer bytes,
+            Pacer checks,
+            BiConsumer<GlobalId, Packet> core,
+
+            Consumer<GlobalId> unknown) {}
+
+    Ingress(GlobalId partner, Shared shared) {
+        this.partner = partner;
+        this.partnerText = partner.toString();
+        this.shared = shared;
+        this.links = shared.links;
+    }
+
+    @Override
+    public void frame(byte[] bytes, int length) throws BadFrame, InterruptedException {
+        shared.bytes.take(Math.max(MIN_FRAME_BYTES, length));
+        Packet packet = shared.decoder.decode(bytes, length, this);
+        if (packet != null) {
+            shared.core.accept(partner, packet);
+        }
+    }
+
+    @Override
+    public String partner() {
+        return partnerText;
+    }
+
+    @Override
+    public byte @Nullable [] key(GlobalId source) throws InterruptedException {
+        byte[] key = links.publicKey(source);
+        if (key == null && mayAsk(source) && links.requestRecord(source, partner)) {
+            // A new member's first message can overtake its record.
+            for (long waited = 0; key == null && waited < RECORD_WAIT_MILLIS; waited += POLL_MILLIS) {
+                Thread.sleep(POLL_MILLIS);
+                key = links.publicKey(source);
+            }
+        }
+        if (key == null) {
+            shared.unknown.accept(source);
+        }
+        return key;
+    }
+
+    private boolean mayAsk(GlobalId source) {
+        long now = links.clock().nanos();
+        asked.values().removeIf(at -> now - at > ASK_AGAIN_NANOS);
+        return asked.size() < MAX_ASKED && asked.putIfAbsent(source, now) == null;
+    }
+
+    @Override
+    public int local(GlobalId source) {
+        return links.local(source);
+    }
+
+    @Override
+    public long minAgeMillis(long clockMillis) {
+        return links.minAgeMillis(clockMillis);
+    }
+
+    @Override
+    public void beforeCheck() throws InterruptedException {
+        shared.checks.take(1);
+    }
+}

@@ -1,0 +1,88 @@
+package egoist.node.topic.internal.forwarding;
+
+import egoist.node.transport.MessageLinks;
+import egoist.protocol.Peer;
+import egoist.protocol.forwarding.Topology;
+import egoist.protocol.forwarding.internal.Interest;
+import egoist.protocol.forwarding.internal.MemberProfile;
+import egoist.protocol.forwarding.internal.PartnerSet;
+import egoist.protocol.forwarding.internal.Profiles;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Takes snapshots of the peer's links for the core. Only the peer's thread may use it. */
+final class LinkWatch {
+    /** The profile of a node that carries no messages. */
+    private static final MemberProfile ABSENT = MemberProfile.of(0, true, Interest.NONE);
+
+    private final MessageLinks links;
+    private final boolean needsTopology;
+    private BitSet carriers = new BitSet();
+    private Profiles profiles = Profiles.UNKNOWN;
+    private long digest;
+    private @Nullable Topology topology;
+    private int[] bridges = {};
+
+    /**
+     * The links between the members that carry messages.
+     *
+     * @param topology null if the forwarding rule does not need it
+     */
+    record View(PartnerSet partners, @Nullable Topology topology, Profiles profiles) {}
+
+    LinkWatch(MessageLinks links, boolean needsTopology) {
+        this.links = links;
+        this.needsTopology = needsTopology;
+    }
+
+    View snapshot(Peer peer) {
+        BitSet now = new BitSet();
+        List<MemberProfile> announced = new ArrayList<>();
+        for (int id = 0; id < links.ids(); id++) {
+            MemberProfile profile =
+                    id == peer.id() || links.admits(links.global(id)) ? links.profile(links.global(id)) : null;
+            now.set(id, profile != null);
+            announced.add(profile == null ? ABSENT : profile);
+        }
+        now.set(peer.id());
+        if (!now.equals(carriers) || peer.linkStateDigest() != digest || !announced.equals(profiles.members())) {
+            carriers = now;
+            profiles = new Profiles(announced);
+            digest = peer.linkStateDigest();
+            topology = needsTopology ? profiles.addTo(peer.topology(now::get)) : null;
+            bridges = bridges(peer);
+        }
+        return new View(withBridges(peer.partnerSet(now::get)), topology, profiles);
+    }
+
+    private int[] bridges(Peer peer) {
+        BitSet alive = new BitSet();
+        Arrays.stream(peer.status().members()).forEach(alive::set);
+        if (alive.stream().noneMatch(id -> links.predatesMessages(links.global(id)))) {
+            return new int[0];
+        }
+        alive.set(peer.id());
+        alive.and(carriers);
+        // Two hidden members may be unable to connect, so open ones come first.
+        Comparator<Integer> order = Comparator.comparing((Integer id) -> links.isHidden(links.global(id)))
+                .thenComparing(links::global);
+        return Bridges.of(peer.id(), peer.countedLinks(), alive, order);
+    }
+
+    private PartnerSet withBridges(PartnerSet linked) {
+        int[] added = Arrays.stream(bridges).filter(id -> !linked.contains(id)).toArray();
+        int from = linked.ids().length;
+        int[] ids = Arrays.copyOf(linked.ids(), from + added.length);
+        long[] keys = Arrays.copyOf(linked.keys(), ids.length);
+        int[] costs = Arrays.copyOf(linked.costs(), ids.length);
+        for (int i = 0; i < added.length; i++) {
+            ids[from + i] = added[i];
+            keys[from + i] = links.global(added[i]).high();
+        }
+        return new PartnerSet(linked.selfKey(), ids, keys, costs, linked.carrying());
+    }
+}

@@ -1,0 +1,124 @@
+package egoist.node.topic.internal.forwarding;
+
+import com.google.protobuf.ByteString;
+import egoist.node.driver.internal.PacketObserver;
+import egoist.node.identity.GlobalId;
+import egoist.node.topic.MessageEvent;
+import egoist.node.topic.internal.message.Body;
+import egoist.node.topic.internal.message.MessageCounters;
+import egoist.node.transport.MessageLinks;
+import egoist.node.wire.MessageFrame;
+import egoist.protocol.forwarding.internal.Batch;
+import egoist.protocol.forwarding.internal.Packet;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+
+/** Passes what the core has received or given up on to the subscribers, the counters and the listeners. */
+public final class Outcomes {
+    private final MessageLinks links;
+    private final Inbox inbox;
+    private final MessageCounters counters;
+    private final List<PacketObserver> observers;
+    private final List<Consumer<MessageEvent>> listeners = new CopyOnWriteArrayList<>();
+
+    public Outcomes(MessageLinks links, Inbox inbox, MessageCounters counters, List<PacketObserver> observers) {
+        this.observers = observers;
+        this.links = links;
+        this.inbox = inbox;
+        this.counters = counters;
+    }
+
+    public Runnable watch(Consumer<MessageEvent> listener) {
+        listeners.add(listener);
+        return () -> listeners.remove(listener);
+    }
+
+    void complete(Batch batch, List<Chunk> chunks, long ageMillis) {
+        GlobalId source = FrameEncoder.seal(batch).source();
+        String from = chunks.get(chunks.size() - 1).from();
+        if (batch.bytes() == 1) { // Body.LOSS_REPORT, which is no news to the source's own subscribers
+            if (!from.isEmpty()) {
+                inbox.lossReported(source, batch.incarnation(), batch.end());
+            }
+            return;
+        }
+
+        if (!from.isEmpty()) {
+            counters.received.add(batch.count());
+            counters.receivedBytes.add(batch.bytes());
+        }
+        report(from.isEmpty() ? MessageEvent.Kind.PUBLISHED : MessageEvent.Kind.RECEIVED, batch, from, batch.bytes());
+        if (from.isEmpty() || inbox.isIdle()) { // own messages were delivered when they were published
+
+            return;
+        }
+        try {
+            ByteString encoded = ByteString.EMPTY;
+            for (Chunk chunk : chunks) {
+                encoded = encoded.concat(chunk.data());
+            }
+            Body body = Body.decode(encoded, batch.count());
+            counters.received.add(body.entries().size() - batch.count()); // some entries take two numbers
+            inbox.deliver(source, batch.incarnation(), batch.first(), body, ageMillis);
+        } catch (IOException e) {
+            counters.dropped("malformed-batch"); // the source's fault, since forwarders do not read bodies
+            missed(source, batch.incarnation(), batch.first(), batch.end());
+        }
+    }
+
+    void missed(GlobalId source, long incarnation, long first, long end) {
+        counters.missed.add(end - first);
+        inbox.missed(source, incarnation, first, end);
+        report(new MessageEvent(MessageEvent.Kind.MISSED, source.toString(), incarnation, first, end - first, "", 0));
+    }
+
+    void skipped(GlobalId source, long incarnation, long first, long end) {
+        inbox.skipped(source, incarnation, first, end);
+    }
+
+    void received(int from, Packet packet) {
+        observers.forEach(observer -> observer.received(from, packet));
+    }
+
+    boolean sends(Packet packet, MessageFrame frame) {
+        return observers.isEmpty()
+                || observers.stream().allMatch(observer -> observer.sends(packet, frame.getSerializedSize()));
+    }
+
+    void arrived(Packet.Piece piece, boolean fresh) {
+        observers.forEach(observer -> observer.arrived(piece, fresh));
+        counters.chunksIn.increment();
+        if (!fresh && piece.content() instanceof Chunk chunk) {
+            counters.duplicates.increment();
+            report(
+                    MessageEvent.Kind.DUPLICATE,
+                    piece.batch(),
+                    chunk.from(),
+                    chunk.data().size());
+        }
+    }
+
+    /** Ends one input to the core. */
+    void settle() {
+        inbox.settle();
+    }
+
+    private void report(MessageEvent.Kind kind, Batch batch, String from, int bytes) {
+        if (!listeners.isEmpty()) {
+            String source = FrameEncoder.seal(batch).source().toString();
+            report(new MessageEvent(kind, source, batch.incarnation(), batch.first(), batch.count(), from, bytes));
+        }
+    }
+
+    private void report(MessageEvent event) {
+        for (Consumer<MessageEvent> listener : listeners) {
+            try {
+                listener.accept(event);
+            } catch (RuntimeException e) {
+                links.warn("", "message-listener", "a listener for messages failed: " + e);
+            }
+        }
+    }
+}
