@@ -12,15 +12,15 @@ import java.util.List;
  *
  * <ul>
  *   <li>A <em>deviation</em> from the base delay, equal in both directions and redrawn after each hold period. Each
- *       pair has its own phase. Half of the deviations multiply the delay by 1 + x and half divide it by 1 + x, where
- *       x has the given median, 90th and 99th percentile.
+ *       pair has its own phase. It multiplies the delay by 1 + x, where x has the given median, 90th and 99th
+ *       percentile. Half of the deviations up to {@link #MAX_SHORTENING} divide it by 1 + x instead.
  *   <li>An occasional <em>route shift</em>, which increases the delay in both directions for a while.
  *   <li>A non-negative <em>queueing delay</em>, drawn for each message and direction.
  * </ul>
  *
  * <p>With the defaults, two samples of a pair more than one hold period apart differ by 0.5 % in the median, 10 % in
- * the 90th and 70 % in the 99th percentile (measured with 600 peers). Between consecutive snapshots of 490 PlanetLab
- * nodes the differences were 0.1 to 0.6 %, 8 to 14 % and 40 to 130 %. The queueing delay is based on the mean
+ * the 90th and 65 % in the 99th percentile. Between consecutive snapshots of 490 PlanetLab nodes the differences were
+ * 0.1 %, 7 % and 58 %, and up to 0.3 %, 12 % and 250 % between single snapshots. The queueing delay is based on the mean
  * deviation of WonderNetwork pings of 2018 (0.6, 7.6 and 49 % of the mean), part of which the first component already
  * covers.
  */
@@ -38,6 +38,13 @@ final class HeavyTailedJitter implements JitterModel {
                     "message-median", 0.003, 0, 10, "median jitter of a single message, relative to the link's delay"),
             Parameter.number("message-p90", 0.02, 0, 10, "90th percentile of the jitter of a single message"),
             Parameter.number("message-p99", 0.2, 0, 10, "99th percentile of the jitter of a single message"));
+
+    /**
+     * The largest deviation that may shorten a delay. Paths seek out the shortest of all links, so a heavy tail in this
+     * direction would make every path of a large overlay almost free. With this limit, the shortest paths among 490
+     * PlanetLab nodes take 0.994 of those on their median delays. In the 18 real snapshots they take 0.989 to 1.006.
+     */
+    private static final double MAX_SHORTENING = 0.045;
 
     private static final double MICROS_PER_DAY = 86_400e6;
 
@@ -58,9 +65,10 @@ final class HeavyTailedJitter implements JitterModel {
         double messageP99 = parameters.number("message-p99");
         ordered("message-median", messageMedian, "message-p90", messageP90, "message-p99", messageP99);
         this.holdMicros = parameters.micros("hold");
-        this.deviations = Quantiles.factorTable(u -> u < 0.5
-                ? 1 / (1 + Quantiles.pieces(median, p90, p99, 1 - 2 * u))
-                : 1 + Quantiles.pieces(median, p90, p99, 2 * u - 1));
+        this.deviations = Quantiles.factorTable(u -> {
+            double deviation = Quantiles.pieces(median, p90, p99, Math.abs(2 * u - 1));
+            return u < 0.5 && deviation <= MAX_SHORTENING ? 1 / (1 + deviation) : 1 + deviation;
+        });
         this.messages = Quantiles.factorTable(u -> 1 + Quantiles.pieces(messageMedian, messageP90, messageP99, u));
         this.shiftMicros = parameters.micros("shift-duration");
         double probability = parameters.number("shift-rate") * shiftMicros / MICROS_PER_DAY;

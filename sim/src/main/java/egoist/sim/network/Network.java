@@ -67,7 +67,7 @@ public record Network(
     public World world(Placement placement, SeedStreams seeds) {
         return new World(
                 placement,
-                jitter.start(seeds),
+                LightLimit.of(jitter.start(seeds), placement),
                 load.start(placement, seeds),
                 bandwidth.start(placement, seeds),
                 lossProbability,

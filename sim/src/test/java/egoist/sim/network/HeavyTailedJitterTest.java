@@ -59,14 +59,16 @@ class HeavyTailedJitterTest {
     }
 
     @Test
-    void bothDirectionsDeviateAlikeAndDeviationsAreAsOftenUpAsDown() {
+    void bothDirectionsDeviateAlikeAndOnlySmallDeviationsShorten() {
         JitterModel.Jitter jitter = jitter(Map.of("shift-rate", 0), 3);
         int up = 0;
         for (int a = 1; a < 5000; a++) {
             assertEquals(jitter.linkMicros(BASE, 0, a, HOUR), jitter.linkMicros(BASE, a, 0, HOUR));
+            assertTrue(jitter.linkMicros(BASE, 0, a, HOUR) > 0.95 * BASE);
             up += jitter.linkMicros(BASE, 0, a, HOUR) > BASE ? 1 : 0;
         }
-        assertEquals(0.5, up / 5000.0, 0.03);
+        // The largest tenth always lengthens, and so does half of the rest.
+        assertEquals(0.55, up / 5000.0, 0.03);
     }
 
     @Test
