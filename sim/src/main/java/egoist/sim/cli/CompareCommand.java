@@ -119,7 +119,9 @@ final class CompareCommand implements Callable<Integer> {
         boolean differences = asksForDifferences(first);
         ResultFolder second = after == null ? null : ResultFolder.open(after);
         Answer answer = second == null
-                ? asked.answer(first, question -> Answer.of(first, question, level, tolerance), differences)
+                ? asked.answer(first, question -> differences && !ranking
+                                ? Answer.ofDifferences(first, question, level, tolerance)
+                                : Answer.of(first, question, level, tolerance), differences)
                 : asked.answer(
                         Answer.storedQuestion(first).isPresent()
                                         || Answer.storedQuestion(second).isEmpty()

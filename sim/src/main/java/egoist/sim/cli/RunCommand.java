@@ -15,7 +15,7 @@ import egoist.sim.report.MeasureTable;
 import egoist.sim.report.ResultTable;
 import egoist.sim.report.Summary;
 import egoist.sim.report.compare.internal.AnswerText;
-import egoist.sim.report.compare.internal.AssertionDoubts;
+import egoist.sim.report.compare.internal.Assertions;
 import egoist.sim.report.internal.GroupTable;
 import egoist.sim.report.internal.ModeTables;
 import egoist.sim.report.results.ResultFolder;
@@ -281,7 +281,6 @@ final class RunCommand implements Callable<Integer> {
             boolean interrupted = interruption.happened();
             List<Summary.Row> rows = run.rows();
             folder.finish(run.reference(), rows, watch.seconds(), interrupted);
-            List<GroupSummary> groups = folder.groups();
             List<MeasureSummary.Row> measures = folder.measures(run.reference());
 
             ModeSummary modes = folder.modes();
@@ -298,10 +297,7 @@ final class RunCommand implements Callable<Integer> {
                 AnswerText.hint(new ResultFolder(job.directory)).ifPresent(hint -> messages.info("note: " + hint));
             }
             messages.close(job.sweep, folder, run, watch.seconds(), failFast, interrupted);
-            // A part lacks seeds by design.
-            Doubts doubts =
-                    job.asked.shard() == null ? new AssertionDoubts(new ResultFolder(job.directory)) : Doubts.NONE;
-            boolean holds = messages.check(Findings.check(job.sweep.base(), rows, groups, measures, modes, doubts));
+            boolean holds = messages.check(Assertions.check(job.sweep.base(), new ResultFolder(job.directory)));
             int outcome = interrupted ? ExitCodes.INTERRUPTED : outcome(folder, run.complete(), messages);
             return outcome == ExitCodes.OK && !holds ? SimExitCodes.FAILED : outcome;
         } finally {

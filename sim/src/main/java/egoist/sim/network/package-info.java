@@ -10,7 +10,7 @@
  *       {@code JitterModel}, {@code LoadModel}, {@code BandwidthModel}.
  *   <li>Generated models: {@code GeographicLatency} (with {@code Cities}, {@code CityMix}, {@code RegionRoutes}),
  *       {@code RouterLatency} (with {@code RouterTopologies}, {@code RouterGraph}), {@code EuclideanLatency},
- *       {@code HeavyTailedJitter}, {@code SyntheticLoad}, {@code SyntheticBandwidth}.
+ *       {@code HeavyTailedJitter} (with {@code LightLimit}), {@code SyntheticLoad}, {@code SyntheticBandwidth}.
  *   <li>Measured models: {@code MatrixLatency} (with {@code RowChoice}), {@code CoordinatesLatency},
  *       {@code MatrixBandwidth}, {@code MeasuredLoad}. They read files through {@code DataSettings},
  *       {@code MatrixFiles}, {@code SnapshotFiles} and {@code Matrix}.

@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks a scenario's assertions against the summary of its run.
+ * Checks assertions against summaries, for programs that have no result folder. Means alone do not show what they leave out, so
+ * {@code egoist sim run} uses the code of its verdicts instead.
  *
  * @hidden
  */

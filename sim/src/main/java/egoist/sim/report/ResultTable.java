@@ -1,5 +1,6 @@
 package egoist.sim.report;
 
+import egoist.sim.report.compare.internal.Answer;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.report.compare.internal.AnswerTable;
 import egoist.sim.report.compare.internal.Verdict;
@@ -48,16 +49,21 @@ public final class ResultTable {
 
     /** Formats the rows with additional notes, which {@link Format#CSV} has no place for. */
     public static String of(List<Summary.Row> rows, Format format, List<String> notes) {
+        return of(rows, format, notes, List.of());
+    }
+
+    /** Formats the rows below an answer, whose verdicts on costs they repeat. */
+    public static String of(List<Summary.Row> rows, Format format, List<String> notes, List<Answer.Setting> answered) {
         return switch (format) {
             case TABLE ->
                 TerminalTable.of(
                         rows,
                         Stream.concat(ResultNotes.of(rows).stream(), notes.stream())
                                 .distinct()
-                                .toList());
+                                .toList(), Verdict.of(rows, answered));
             case CSV -> ResultFiles.summary(axes(rows), rows);
             case JSON -> json(rows, notes.isEmpty() ? Map.of() : Map.of("notes", notes));
-            case MARKDOWN -> markdown(rows) + AnswerTable.belowMarkdown(notes);
+            case MARKDOWN -> markdown(rows, Verdict.of(rows, answered)) + AnswerTable.belowMarkdown(notes);
         };
     }
 
@@ -87,8 +93,7 @@ public final class ResultTable {
         return row.metric() + (unit.isEmpty() ? "" : " (" + unit + ")");
     }
 
-    private static String markdown(List<Summary.Row> rows) {
-        Map<Treatment, Verdict> verdicts = Verdict.of(rows);
+    private static String markdown(List<Summary.Row> rows, Map<Treatment, Verdict> verdicts) {
         Table<Summary.Row> table = new Table<>(rows);
         table.addAxes(axes(rows), Summary.Row::point);
         table.add("metric", ResultTable::metric);
@@ -106,7 +111,7 @@ public final class ResultTable {
         table.add("paths only", row -> Table.text(row.figure(ResultColumn.PATH_COST), 2));
         table.add("no path %", row -> Numbers.fixed(100 * row.value(ResultColumn.UNREACHABLE_SHARE), 3));
         table.add("links", row -> Numbers.fixed(row.value(ResultColumn.DIRECTED_LINKS), 0));
-        table.add("verdict on path cost", row -> Verdict.in(verdicts, row).word());
+        table.add("verdict on cost", row -> Verdict.in(verdicts, row).word());
         return table.markdown();
     }
 

@@ -24,15 +24,15 @@ final class TerminalTable {
     private final List<String> caption = new ArrayList<>();
     private final List<String> legend = new ArrayList<>();
 
-    private TerminalTable(List<Summary.Row> rows) {
+    private TerminalTable(List<Summary.Row> rows, Map<Treatment, Verdict> verdicts) {
         this.rows = rows;
         this.table = new Table<>(rows);
-        this.verdicts = Verdict.of(rows);
+        this.verdicts = verdicts;
     }
 
     /** Returns the table, its legend and the notes, ending in a newline. */
-    static String of(List<Summary.Row> rows, List<String> notes) {
-        TerminalTable table = new TerminalTable(rows);
+    static String of(List<Summary.Row> rows, List<String> notes, Map<Treatment, Verdict> verdicts) {
+        TerminalTable table = new TerminalTable(rows, verdicts);
 
         table.addSettings();
         table.addCosts();
@@ -97,7 +97,7 @@ final class TerminalTable {
         if (!meanings.isEmpty()) {
             table.addLeft("verdict", row -> Verdict.in(verdicts, row).word());
             legend.addAll(0, meanings);
-            legend.add(0, "verdict: on the path cost alone");
+            legend.add(0, "verdict: on the " + ResultTable.costHeader(rows) + " alone");
         }
     }
 

@@ -166,6 +166,7 @@ public final class Manifest {
         document.put("speed_up", scenario.speedUp().factor());
         document.put("protocol_defaults", scenario.setting("protocol.defaults"));
         document.put("warmup_seconds", warmups());
+        document.put(ObservationTable.DEADLINES, deadlines());
         document.put("own_policies", ownPolicies());
         document.put("only", spec.only());
         document.put("shard", spec.shard() == null ? "" : spec.shard().toString());
@@ -209,6 +210,13 @@ public final class Manifest {
             seconds.put(point.toString(), micros / 1e6);
         });
         return seconds;
+    }
+
+    private Map<String, Double> deadlines() {
+        Map<String, Double> millis = new LinkedHashMap<>();
+        sweep.scenarios().forEach((point, scenario) -> scenario.messages().published().values()
+                .forEach(load -> millis.merge(point.toString(), load.deadlineMicros() / 1e3, Math::max)));
+        return millis;
     }
 
     /** Returns the labels of the policies that are the user's own programs. */

@@ -61,6 +61,25 @@ class AnswerLimitsTest {
     }
 
     @Test
+    void onlyTheFullMeshIsABoundAndOnlyForPaths() throws IOException {
+        String out = egoist("run", GAME.replace("random-regular", "k-random, direct, full-mesh")).expect(0).out();
+        assertTrue(out.matches("(?s).*direct [^\\n]*\\| reference.*full-mesh [^\\n]*\\| bound.*"), out);
+        assertFalse(Run.egoist("compare", results(), "--figure=directed-links", "--ranking").out().contains("bound"));
+    }
+
+    /** The last peer accepts no links, so it is reached only where its own links are used both ways. */
+    @Test
+    void aFewMissingPathsBarNoLeadAndRefuteNoAssertion() throws IOException {
+        Run run = egoist("run", """
+                {peers: 40, k: 4, seeds: 3, policies: [best-response, random-regular], groups: {home: {count: 1, accepts-links: false}},
+                 network: {latency: euclidean}, game: {epochs: 3}, compare: {by: path-cost},
+                 assert: path-cost.best-response < 0.9 * path-cost.random-regular}
+                """).expect(0);
+        assertSays(run.out(), "best-response is significantly best", "With best-response, 97.50 % is delivered", "ranked although");
+        assertSays(Run.egoist("compare", results(), "--figure=cost").out(), "the cost with penalty is");
+    }
+
+    @Test
     void skippedMessagesAreNotDelivered() throws IOException {
         String out = egoist("run", PROTOCOL + """
                 messages: {rate: 10, kbytes: 1000, from: 6s, deadline: 2s, uplink-mbps: 400, forwarding: tree, spacing: even}

@@ -1,5 +1,9 @@
 package egoist.sim.cli;
 
+import egoist.sim.result.internal.Question;
+import egoist.sim.report.compare.internal.AnswerText;
+import egoist.sim.report.compare.Comparison;
+import java.util.HashSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
@@ -47,7 +51,7 @@ class AnswerPropertiesTest {
         return switch (verdict) {
             case BEST, NONE -> 2;
             case UNCLEAR, UNTESTED, CANNOT_DIFFER -> 1;
-            case WORSE, CUT_OFF, DELIVERS_LESS, INCOMPLETE, BOUND -> 0;
+            case WORSE, CUT_OFF, DELIVERS_LESS, INCOMPLETE, BOUND, REFERENCE -> 0;
         };
     }
 
@@ -75,6 +79,68 @@ class AnswerPropertiesTest {
             lowered += rank(after) < rank(before) ? 1 : 0;
         }
         assertTrue(lowered > CASES / 10, "cases in which the verdict fell: " + lowered);
+    }
+
+    /** v0 leads by 80 ms. The deadline of 10 s explains that lead from a shortfall of about 0.8 % on. */
+    @Test
+    void moreSeedsBarAValueOnlyIfItsShortfallCanExplainItsLead() throws IOException {
+        int excused = 0;
+        for (int seed = 0; seed < CASES / 4; seed++) {
+            SplitMix64 random = new SplitMix64(seed);
+            boolean harmless = seed % 3 > 0;
+            double shortfall = harmless ? random.nextDouble(0.0002, 0.004) : random.nextDouble(0.012, 0.3);
+            GeneratedResults results = new GeneratedResults(random, 2, false);
+            results.deadline = 10_000;
+            results.values.forEach(List::clear);
+            for (int seeds : new int[] {2, 4, 12, 40}) {
+                while (results.values.get(0).size() < seeds) {
+                    double network = 300 + random.nextInt(200);
+                    double delivered = 1 - shortfall * random.nextDouble(0.9, 1.1);
+                    results.values.get(0).add(new GeneratedResults.Seed(network + random.nextInt(9), delivered, 0, false));
+                    results.values.get(1).add(new GeneratedResults.Seed(network + 80, 1, 0, false));
+                }
+                Answer.Entry own = entry(answer(results.asAxis(folder)), "v0");
+                assertEquals(harmless, own.competes(), "seed " + seed + " with " + seeds + " seeds");
+                assertTrue(!harmless || seeds < 4 || own.verdict() == Verdict.BEST, "seed " + seed);
+                excused += own.excused() ? 1 : 0;
+            }
+        }
+        assertTrue(excused > CASES / 4, "significant shortfalls that were ranked: " + excused);
+    }
+
+    @Test
+    void theOrderOfTheValuesChangesNoVerdictOrNote() throws IOException {
+        for (int seed = 0; seed < CASES; seed++) {
+            GeneratedResults results = new GeneratedResults(new SplitMix64(seed), 3 + seed % 4, true);
+            results.deadline = 600 * (seed % 3);
+            Answer given = answer(results.asAxis(folder));
+            Answer reversed = answer(results.reversed(folder));
+            given.entries().forEach(entry -> assertEquals(entry, entry(reversed, entry.name())));
+            assertEquals(new AnswerText(given).notes(), new AnswerText(reversed).notes(), "seed " + seed);
+            assertEquals(new AnswerText(given).summary(), new AnswerText(reversed).summary(), "seed " + seed);
+        }
+    }
+
+    @Test
+    void aDifferenceHasOneVerdictWhateverTheReference() throws IOException {
+        Set<Boolean> seen = new HashSet<>();
+        for (int seed = 0; seed < CASES; seed++) {
+            GeneratedResults results = new GeneratedResults(new SplitMix64(seed), 6, false);
+            results.values.forEach(seeds -> seeds.replaceAll(each -> new GeneratedResults.Seed(each.time(), 1, 0, false)));
+            ResultFolder written = new ResultFolder(results.asAxis(folder));
+            Question question = answer(folder).question().with("against", "v0");
+            double tolerance = seed % 2 * 0.1;
+            for (Answer answer : List.of(
+                    Answer.of(written, question, 0.05, tolerance), Answer.ofDifferences(written, question, 0.05, tolerance))) {
+                Comparison.Row lead = answer.entries().findFirst().orElseThrow().change();
+                if (lead != null) {
+                    boolean significant = lead.verdict() == Comparison.Verdict.BETTER;
+                    assertEquals(significant, entry(answer, "v0").verdict() == Verdict.WORSE, "seed " + seed);
+                    seen.add(significant);
+                }
+            }
+        }
+        assertEquals(Set.of(true, false), seen);
     }
 
     @Test

@@ -62,7 +62,7 @@ class AnswersTest {
         return compare("--among", RULE, "--measure", measure).expect(0).out().replaceAll("\\s+", " ");
     }
 
-    /** The expected values are from {@code scipy.stats.ttest_rel}, and the factors are Holm's. */
+    /** The expected values are from {@code scipy.stats.ttest_rel}, and the factors are Holm's for three tests against gossip and two more against tree. */
     @Test
     void testsAlongAnAxisAgreeWithSciPy() throws IOException {
         add("lossy", "200 260 190 205", "0.9 0.9 0.9 0.9");
@@ -73,9 +73,9 @@ class AnswersTest {
                 .path("rows");
 
         assertEquals(List.of("better", "no difference", "delivers less"), rows.findValuesAsString("verdict"));
-        assertEquals(2 * 9.416975321248545e-05, rows.path(0).path("p").asDouble(), 1e-11);
+        assertEquals(4 * 9.416975321248545e-05, rows.path(0).path("p").asDouble(), 1e-11);
         assertEquals(0.0966001004824547, rows.path(1).path("p").asDouble(), 1e-9);
-        assertEquals(3 * 2.341240607006024e-05, rows.path(2).path("p").asDouble(), 1e-11);
+        assertEquals(5 * 2.341240607006024e-05, rows.path(2).path("p").asDouble(), 1e-11);
         assertEquals(24.062044, rows.path(0).path("difference_ci95").asDouble(), 1e-5);
     }
 
@@ -105,6 +105,30 @@ class AnswersTest {
         assertTrue(out.matches(".*\\| lossy \\|[^|]*\\| " + verdict + " .*"), out);
         compare("--against=tree", "--measure=messages-p90-ms", "--fail-on=better")
                 .expect(0);
+    }
+
+    @Test
+    void aHeadlineQuotesNoLeadOverAThird() throws IOException {
+        add("lossy", "345 400 320 360", "0.9 0.9 0.9 0.9");
+        String out = ranking("messages-p90-ms");
+
+        assertTrue(out.contains("is 349 ms. With lossy it is 356 ms, but only 90.00 % is delivered."), out);
+    }
+
+    /** The lead is 135.5 ms, and 0.5 % of the results are missing. */
+    @ParameterizedTest
+    @CsvSource({"2000, best", "26000, unclear", "30000, delivers less"})
+    void aLeadMustSurviveTheDeadline(int deadline, String verdict) throws IOException {
+        add("lossy", "200 260 190 205", "0.995 0.996 0.995 0.994");
+        Files.writeString(
+                folder.resolve("manifest.json"),
+                "{'axes': ['%1$s'], 'deadline_ms': {'%1$s = lossy': %2$d, '%1$s = tree': %2$d, '%1$s = gossip': 1000, '%1$s = flood': 1000}}"
+                        .formatted(RULE, deadline)
+                        .replace('\'', '"'));
+        String out = ranking("messages-p90-ms");
+
+        assertTrue(out.matches(".*\\| lossy[ *]*\\|[^|]*\\| " + verdict + " .*"), out);
+        assertTrue(out.contains("99.50 % is delivered"), out);
     }
 
     @Test

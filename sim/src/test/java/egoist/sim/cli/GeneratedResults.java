@@ -1,5 +1,6 @@
 package egoist.sim.cli;
 
+import java.util.stream.Collectors;
 import egoist.protocol.random.SplitMix64;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +18,9 @@ final class GeneratedResults {
     record Seed(double time, double delivered, double skipped, boolean cutOff) {}
 
     final List<List<Seed>> values = new ArrayList<>();
+
+    /** The deadline of the messages in ms; 0 if the results do not record it, like those of 0.6. */
+    double deadline;
 
     /** @param skips whether sources may skip messages, which groups of receivers cannot differ in */
     GeneratedResults(SplitMix64 random, int count, boolean skips) {
@@ -42,6 +46,11 @@ final class GeneratedResults {
 
     Path asAxis(Path folder) throws IOException {
         return write(folder, true, IntStream.range(0, values.size()).boxed().toList());
+    }
+
+    /** Writes the values as an axis in reverse order. */
+    Path reversed(Path folder) throws IOException {
+        return write(folder, true, IntStream.range(0, values.size()).mapToObj(i -> values.size() - 1 - i).toList());
     }
 
     Path asFolder(Path folder, int value) throws IOException {
@@ -70,6 +79,9 @@ final class GeneratedResults {
                 folder.resolve("summary.csv"),
                 "policy,k,n,metric,seed,rule,cost_mean,seeds,cost_ci95,ratio_to_br,ratio_ci95\n" + summary);
         String more = (swept ? ", 'axes': ['rule']" : "") + ", 'status': '" + (partial ? "partial" : "complete") + "'";
+        if (deadline > 0) {
+            more += chosen.stream().map(value -> "'rule = v" + value + "': " + deadline).collect(Collectors.joining(", ", ", 'deadline_ms': {", "}"));
+        }
         return files(folder, runs, measures, "'by': '" + TIME + "', 'among': 'rule'", more);
     }
 

@@ -122,14 +122,14 @@ class GroupResultsTest {
     void assertionsComparisonsAndFiguresAddressGroups() throws IOException {
         Run checked = run(SWEEP + """
             assert: |
-              path-cost.k-random.adopters < path-cost.k-random.home
+              path-cost.k-random.adopters < 0.8 * path-cost.k-random.home
                   path-cost.k-random.adopters < 1000
                   links-in.home <= 0
               links_out.others > 3
             """, "out").expect(SimExitCodes.FAILED);
         List<String> outcomes =
                 checked.err().lines().filter(line -> line.matches("[✓✗].*")).toList();
-        // No path leads to the peers at home, so the adopters reach fewer peers than those do.
+        // No path leads to the peers at home, so the adopters reach fewer peers than those do. That can explain so large a lead.
         assertTrue(
                 outcomes.get(0).matches("✗ path-cost.* covers only the 73.33 % that were delivered.*"), checked.err());
         assertEquals(

@@ -1,5 +1,6 @@
 package egoist.sim.cli;
 
+import egoist.sim.report.compare.internal.Assertions;
 import static egoist.sim.cli.Run.egoist;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -116,7 +117,7 @@ class ModesInRunsTest {
         Scenario scenario = Objects.requireNonNull(new ScenarioReader()
                 .read(folder.resolve("s.yaml"), List.of("assert=\"" + assertions + "\""))
                 .value());
-        return Findings.check(scenario, results.summary(), List.of(), List.of(), ModeSummary.of(results)).stream()
+        return Assertions.check(scenario, results).stream()
                 .map(Assertion.Outcome::toString)
                 .map(text -> text.substring(0, 1))
                 .toList();

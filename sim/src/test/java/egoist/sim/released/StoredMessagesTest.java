@@ -37,7 +37,7 @@ class StoredMessagesTest {
     @CsvSource({
         "results-rules, --among=application, --measure=propagation-p90-ms, time until 90 % have a message is 264 ms",
         "results-partial, --among=policy, --measure=messages-p90-ms, time until 90 % have a message is 121 ms",
-        "results-live, --among=mode, --figure=cost, path cost is 59.7 ms"
+        "results-live, --among=mode, --figure=cost, the cost is 59.7 ms"
     })
     void resultsAnswerNewQuestions(String name, String among, String by, String answer) throws IOException {
         String out = egoist("compare", path(name), among, by);

@@ -1,5 +1,6 @@
 package egoist.sim.report.compare;
 
+import java.util.List;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.Verdict;
@@ -38,8 +39,13 @@ public enum Standing {
 
     /** Ranks the policies within each setting, given each policy's cost in that setting for every seed. */
     public static Map<Treatment, Standing> of(Map<Treatment, Map<Integer, Double>> values) {
+        return in(Answer.ofCosts(values));
+    }
+
+    /** Returns the standings in some settings of an answer. */
+    public static Map<Treatment, Standing> in(List<Answer.Setting> settings) {
         Map<Treatment, Standing> standings = new LinkedHashMap<>();
-        for (Answer.Setting setting : Answer.ofCosts(values)) {
+        for (Answer.Setting setting : settings) {
             Answer.Entry leader = setting.entries().get(0);
             setting.entries().stream()
                     .filter(Answer.Entry::competes)

@@ -43,9 +43,11 @@ final class ReportData {
 
     private ReportData() {}
 
-    static Map<String, Object> of(ResultFolder folder) {
+    /** @param answered the settings whose costs the answer has ranked */
+    static Map<String, Object> of(ResultFolder folder, List<Answer.Setting> answered) {
         List<Summary.Row> summary = folder.summary();
         Map<Treatment, Standing> standings = Standing.of(folder);
+        standings.putAll(Standing.in(answered));
 
         TopologyData topology = TopologyData.of(folder);
         Map<String, Object> data = new LinkedHashMap<>();

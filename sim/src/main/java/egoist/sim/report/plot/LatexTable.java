@@ -35,7 +35,7 @@ public final class LatexTable {
     /** Returns the table, with one row per policy and setting. Settings that do not vary get no column. */
     public static String of(ResultFolder folder) {
         List<Summary.Row> rows = folder.summary();
-        Map<Treatment, Verdict> verdicts = Verdict.of(rows);
+        Map<Treatment, Verdict> verdicts = Verdict.of(rows, List.of());
         List<String> dimensions = SweepMap.dimensions(rows);
         boolean metrics = rows.stream().map(Summary.Row::metric).distinct().count() > 1;
         Map<String, Function<Summary.Row, Interval>> figures = new LinkedHashMap<>();

@@ -30,6 +30,7 @@ public final class Outcomes {
      * @param name with the placeholders of the file
      * @param showsAt whether other values of {@code at} have the same title
      * @param omits {@code 0} if a run omits the measure when it is 0, or the name of the share that the mean leaves out, or empty
+     * @param worst what the results that it leaves out count as; empty if that is unknown
      */
     public record Declared(
             String source,
@@ -39,7 +40,7 @@ public final class Outcomes {
             String better,
             String title,
             boolean showsAt,
-            String omits) {}
+            String omits, String worst) {}
 
     private Outcomes() {}
 
@@ -150,7 +151,7 @@ public final class Outcomes {
                     fields[3],
                     fields[4],
                     showsAt,
-                    fields.length > 5 ? fields[5] : ""));
+                    fields.length > 5 ? fields[5] : "", fields.length > 6 ? fields[6] : ""));
         }
     }
 }

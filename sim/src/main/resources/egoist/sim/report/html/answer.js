@@ -58,7 +58,7 @@ function showAnswer() {
     ...settings.slice(0, OPEN_SETTINGS).map(answerFigure), ...(rest.length ? [more] : []),
     make('ul', { class: 'quiet' }, ...legend.map(line => make('li', {}, typeset(line)))));
   byId('answer').hidden = false;
-  byId('short').textContent = 'Path cost';
+  byId('short').textContent = 'Cost';
   // A long description would push the answer off the first screen of a phone.
   byId('answer').append(byId('description'));
 }

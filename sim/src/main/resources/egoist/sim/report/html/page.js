@@ -5,6 +5,9 @@ const choices = { point: distinct('point'), metric: distinct('metric'), n: disti
 const chosen = { point: choices.point[0], metric: choices.metric[0], n: choices.n[0], k: choices.k.includes(3) ? 3 : choices.k[Math.floor((choices.k.length - 1) / 2)] };
 const slots = [...new Set(data.figures.map(figure => figure.id))].map(id => new Slot(id));
 const sweepMap = new SweepMap();
+const plots = [...(sweepMap.usable ? [sweepMap.slot] : []), ...slots];
+/** The number of figures that precede the tables. */
+const FIRST_PLOTS = 2;
 const topology = new Topology();
 let order = { key: null, down: false };
 
@@ -43,7 +46,7 @@ function sentence(setting) {
   const where = 'With ' + setting.n + ' peers and ' + setting.k + (setting.k === 1 ? ' link' : ' links') + ' each, ';
   if (!rows.length) return where + 'there are no results.';
   const best = rows[0], second = limited[1], cost = row => withHalf(row.cost, row.half) + (unit ? ' ' + unit : '');
-  const quantity = wider(setting.metric) ? 'path bandwidth' : 'path cost';
+  const quantity = wider(setting.metric) ? 'bandwidth' : rows.some(row => row.penalized) ? 'cost with penalty' : 'cost';
   let line = where + best.policy + (!second ? ' gives ' : isWinner(best) ? ' has the best ' + quantity + ', ' : ' has the best mean ' + quantity + ', ') + cost(best);
   if (second) {
     const factor = text(wider(setting.metric) ? best.cost / second.cost : second.cost / best.cost, 3);
@@ -73,7 +76,7 @@ function showHeadline() {
 
 const isPart = column => ['path-cost', 'unreachable-share'].includes(column.name);
 const partsFirst = [...data.columns.filter(isPart), ...data.columns.filter(column => !isPart(column))];
-const shownRows = () => rowsOf({ point: chosen.point, metric: chosen.metric, n: chosen.n });
+const shownRows = () => rowsOf({ point: chosen.point, metric: chosen.metric, n: chosen.n, k: chosen.k });
 const columns = [
   ['policy', () => 'policy'], ['k', () => 'k'],
   ['cost', metric => 'mean ' + (wider(metric) ? 'bandwidth' : 'cost') + (shownRows().some(row => row.penalized) ? ' including penalty' : '')
@@ -85,7 +88,7 @@ const columns = [
 ];
 const halfOf = (row, key) => key === 'cost' ? row.half : row[key + 'Half'];
 const marks = {
-  best: ['★', 'best path cost at this k among the policies limited to k links'],
+  best: ['★', 'best cost at this k among the policies limited to k links'],
   leading: ['☆', 'best mean at this k, but not significantly ahead of all others'],
   worse: ['▼', 'significantly worse than the best at this k (paired t-tests, p < 0.05 with Holm\'s correction)'],
   moving: ['↻', 'some runs were still re-wiring at the end']
@@ -118,7 +121,7 @@ function showSummary() {
   const heads = used.map(([key, name]) => make('th', { scope: 'col', colspan: spread.has(key) ? 2 : false,
     'aria-sort': order.key === key ? (order.down ? 'descending' : 'ascending') : false },
     make('button', { type: 'button', 'data-sort': key, onclick: () => sortBy(key) }, name(chosen.metric) + (order.key === key ? (order.down ? ' ▾' : ' ▴') : ''))));
-  const body = rows.map((row, i) => make('tr', { class: [standingOf(row), !order.key && i && rows[i - 1].k !== row.k ? 'apart' : ''].join(' ') },
+  const body = rows.map(row => make('tr', { class: standingOf(row) },
     ...used.flatMap(([key]) => cellsOf(row, key, spread.has(key)))));
   const mode = data.modes.names.length > 1 && rows.length ? ' of mode ' + rows[0].at.mode : '';
   byId('summary-title').textContent = 'Summary' + mode;
@@ -164,7 +167,7 @@ function showAll() {
     slot.show(data.figures.find(figure => figure.id === slot.id && isChosen(figure)));
   }
   sweepMap.show(chosen);
-  byId('figures').hidden = !slots.concat(sweepMap.slot).some(slot => slot.figure);
+  byId('figures').hidden = !plots.slice(FIRST_PLOTS).some(slot => slot.figure);
   topology.show(chosen.metric, chosen.n, chosen.k, chosen.point);
 }
 
@@ -228,7 +231,8 @@ addEventListener('resize', () => {
 });
 printListeners.push(fit);
 
-byId('plots').append(...(sweepMap.usable ? [sweepMap.slot.element] : []), ...slots.map(slot => slot.element));
+byId('first-plots').append(...plots.slice(0, FIRST_PLOTS).map(slot => slot.element));
+byId('plots').append(...plots.slice(FIRST_PLOTS).map(slot => slot.element));
 showFrame();
 showAnswer();
 showOrigins();

@@ -66,7 +66,7 @@ class SweptReportTest {
 
     private static JsonNode data(Path directory) {
         return new JsonMapper()
-                .readTree(new JsonMapper().writeValueAsString(ReportData.of(ResultFolder.open(directory))));
+                .readTree(new JsonMapper().writeValueAsString(ReportData.of(ResultFolder.open(directory), List.of())));
     }
 
     @Test

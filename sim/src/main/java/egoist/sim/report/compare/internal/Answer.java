@@ -73,15 +73,16 @@ public record Answer(
      *
      * @param mean {@link Interval#NONE} unless every seed has a value
      * @param change its test in {@link Answer#changes}, if both sides are complete
+     * @param excused whether it is ranked although it delivers less than another
      */
     public record Entry(
-            Candidate candidate, String name, Interval mean, Verdict verdict, Comparison.@Nullable Row change) {
+            Candidate candidate, String name, Interval mean, Verdict verdict, Comparison.@Nullable Row change, boolean excused) {
         public Treatment treatment() {
             return candidate.treatment();
         }
 
         public boolean competes() {
-            return verdict != Verdict.BOUND && verdict != Verdict.INCOMPLETE && verdict != Verdict.DELIVERS_LESS;
+            return !verdict.isOfMesh() && verdict != Verdict.INCOMPLETE && verdict != Verdict.DELIVERS_LESS;
         }
     }
 
@@ -129,12 +130,17 @@ public record Answer(
 
     /** @throws Question.InvalidException if the results lack something that the question names */
     public static Answer of(ResultFolder folder, Question question, double level, double tolerance) {
-        return of(read(folder, question), question, level, tolerance);
+        return of(read(folder, question), question, level, tolerance, false);
     }
 
-    static Answer of(ObservationTable observations, Question question, double level, double tolerance) {
+    /** Returns an answer for a table of differences, whose tests are only those against the question's reference. */
+    public static Answer ofDifferences(ResultFolder folder, Question question, double level, double tolerance) {
+        return of(read(folder, question), question, level, tolerance, true);
+    }
+
+    private static Answer of(ObservationTable observations, Question question, double level, double tolerance, boolean differences) {
         Judge judge = new Judge(outcome(question), level, tolerance, (treatment, seeds) -> Judge.Pairing.BY_SEED);
-        return of(selected(observations, question), question, judge, true)
+        return of(selected(observations, question), question, judge, true, differences)
                 .noting(limits(observations, question.among()));
     }
 
@@ -159,7 +165,7 @@ public record Answer(
                         candidates,
                         question.with("among", ComparedAxis.FOLDER.name()).with("against", names.a()),
                         judge,
-                        worldsA.sameSeed(worldsB))
+                        worldsA.sameSeed(worldsB), true)
                 .noting(limits);
     }
 
@@ -167,7 +173,8 @@ public record Answer(
         return ObservationTable.of(
                 folder,
                 question.readsGroups(folder.axes())
-                        || Outcomes.figure(question.by()).isEmpty());
+                        // The worst path is a measure.
+                        || Outcomes.figure(question.by()).filter(figure -> !figure.equals(ResultColumn.PATH_COST)).isEmpty());
     }
 
     private static ResultColumn outcome(Question question) {
@@ -213,7 +220,7 @@ public record Answer(
     }
 
     /** Ranks candidates that have all their axes. */
-    static Answer of(List<Candidate> candidates, Question question, Judge judge, boolean sameSeed) {
+    static Answer of(List<Candidate> candidates, Question question, Judge judge, boolean sameSeed, boolean differences) {
         ComparedAxis axis = new ComparedAxis(question.among());
         Map<Treatment, Candidate> all = treatments(candidates);
         Map<Map<String, String>, List<Candidate>> bySetting = new LinkedHashMap<>();
@@ -221,8 +228,9 @@ public record Answer(
         axis.settings(all.keySet())
                 .forEach((at, treatments) -> bySetting.put(
                         at, aligned(treatments.stream().map(all::get).toList(), judge, limits)));
-        Ranking ranking = Ranking.of(bySetting.values(), axis, judge);
-        Comparison changes = Changes.of(all.keySet(), bySetting.values(), question, judge, ranking, sameSeed);
+        List<Judge.Pair> references = Changes.pairs(all.keySet(), bySetting.values(), question);
+        Ranking ranking = Ranking.of(bySetting.values(), axis, judge, references, differences);
+        Comparison changes = Changes.of(references, bySetting.values(), question, judge, ranking, sameSeed);
         Map<Treatment, Comparison.Row> rows = new HashMap<>();
         changes.rows().forEach(row -> rows.put(row.treatment(), row));
         rows.values()
@@ -252,7 +260,7 @@ public record Answer(
                                 axis.value(each.treatment()),
                                 each.values().result(),
                                 ranking.verdicts().getOrDefault(each.treatment(), Verdict.NONE),
-                                rows.get(each.treatment())))
+                                rows.get(each.treatment()), ranking.excused().contains(each.treatment())))
                         .sorted(Comparator.comparing(entry -> !entry.competes()))
                         .toList())));
         Map<String, String> common = new LinkedHashMap<>(settings.get(0).at);
@@ -297,7 +305,7 @@ public record Answer(
     /** Returns whether a value is significantly worse than the reference, or cannot win although the reference can. */
     public boolean hasWorse() {
         return changes.regressed()
-                || rivalsOf(Entry::competes).anyMatch(entry -> !entry.competes() && entry.verdict != Verdict.BOUND)
+                || rivalsOf(Entry::competes).anyMatch(entry -> !entry.competes() && !entry.verdict.isOfMesh())
                 || rivalsOf(reference -> reference.competes() && !reference.candidate.cutOff())
                         .anyMatch(entry -> entry.verdict == Verdict.CUT_OFF);
     }
@@ -308,7 +316,7 @@ public record Answer(
                         .anyMatch(entry -> entry.competes()
                                 && entry.change != null
                                 && entry.change.verdict() == Comparison.Verdict.BETTER)
-                || rivalsOf(reference -> !reference.competes() && reference.verdict != Verdict.BOUND)
+                || rivalsOf(reference -> !reference.competes() && !reference.verdict.isOfMesh())
                         .anyMatch(Entry::competes);
     }
 
@@ -348,7 +356,16 @@ public record Answer(
         ObservationTable observations = ObservationTable.ofCosts(costs);
         return observations.names().isEmpty()
                 ? List.of()
-                : of(observations, Question.DEFAULT, Ranking.LEVEL, 0).settings;
+                : of(observations, Question.DEFAULT, Ranking.LEVEL, 0, false).settings;
+    }
+
+    /** Returns the settings if this answer ranks policies by their cost. A table of costs beside it must then show the same verdicts. */
+    public List<Setting> rankingOfCosts() {
+        boolean same = ResultColumn.COST.isCalled(question.by())
+                && question.among().equals(Question.POLICY)
+                && question.group().isEmpty()
+                && !question.moreIsBetter();
+        return same ? settings : List.of();
     }
 
     public ResultColumn outcome() {

@@ -166,7 +166,7 @@ public final class AnswerTable {
             lines.add("change: against "
                     + (question.against().isEmpty() ? "the first row of the setting" : question.against())
                     + (columns.containsKey("p")
-                            ? "; p: its " + (paired ? "paired " : "") + "t-test, with Holm's correction"
+                            ? "; p: its " + (paired ? "paired " : "") + "t-test, with Holm's correction for all tests"
                             : ""));
         }
         if (answer.entries().anyMatch(entry -> entry.mean().count() > 1)) {

@@ -1,5 +1,6 @@
 package egoist.sim.report.compare.internal;
 
+import java.util.function.ToDoubleFunction;
 import egoist.sim.application.Applications;
 import egoist.sim.messages.internal.MessageLoad;
 import egoist.sim.report.Numbers;
@@ -43,7 +44,7 @@ public record AnswerText(Answer answer) {
                         .filter(declared -> sources.contains(declared.source().split(" ", 2)[0]))
                         .isPresent())
                 .min(Comparator.comparing(name -> !name.endsWith("-p90-ms")))
-                .map(name -> "the verdict is about path cost; to compare the "
+                .map(name -> "the verdict is about the cost; to compare the "
                         + Outcomes.column(name, false).title() + ", add 'compare: {by: " + name + "}' to the scenario");
     }
 
@@ -64,7 +65,8 @@ public record AnswerText(Answer answer) {
                                         entry.treatment().point().values().containsKey(Question.GROUP))
                 ? answer.outcome().title()
                 : Outcomes.titleForGroups(answer.outcome());
-        return (Treatment.widerIsBetter(metric) ? title.replace("cost", "bandwidth") : title)
+        boolean penalty = answer.entries().anyMatch(entry -> entry.candidate().mean(Beside.NO_PATH) > 0);
+        return (Treatment.widerIsBetter(metric) ? title.replace("cost", "bandwidth") : title + (penalty ? " with penalty" : ""))
                 + (group.isEmpty() ? "" : " (group " + group + ")");
     }
 
@@ -122,6 +124,7 @@ public record AnswerText(Answer answer) {
                 notes,
                 entry -> entry.verdict() == Verdict.DELIVERS_LESS,
                 "not ranked, because another value delivers more: ");
+        note(notes, Answer.Entry::excused, "ranked although another value delivers more, because that explains no lead: ");
         note(
                 notes,
                 entry -> entry.candidate().mean(Beside.SKIPPED) > 0,
@@ -139,7 +142,7 @@ public record AnswerText(Answer answer) {
                 .count();
         if (settings > 0) {
             notes.add(start
-                    + names(answer.entries().filter(applies))
+                    + names(answer.entries().filter(applies).sorted(Comparator.comparing(Answer.Entry::name)))
                     + (answer.settings().size() > 1
                             ? " (in " + settings + " of " + answer.settings().size() + " settings)"
                             : ""));
@@ -161,11 +164,12 @@ public record AnswerText(Answer answer) {
     }
 
     /** Describes the lead of one value in the settings that it leads. */
-    private static String lead(List<Answer.Setting> led) {
+    private String lead(List<Answer.Setting> led) {
         long clear = led.stream()
                 .filter(setting -> setting.entries().get(0).verdict() == Verdict.BEST)
                 .count();
         List<String> margins = led.stream()
+                .filter(setting -> unrankedRunnerUp(setting).isEmpty())
                 .map(Answer.Setting::entries)
                 .filter(entries ->
                         entries.get(1).competes() && !entries.get(1).candidate().cutOff())
@@ -237,7 +241,8 @@ public record AnswerText(Answer answer) {
                         : " leads, but not significantly: ";
         };
         String beaten = names(entries.stream().filter(entry -> entry.verdict() == Verdict.WORSE));
-        return name(leader) + standing + result + ", " + margin(leader, next) + "." + reference(setting)
+        String margin = unrankedRunnerUp(setting).isEmpty() ? ", " + margin(leader, next) : "";
+        return name(leader) + standing + result + margin + "." + reference(setting)
                 + (leader.verdict() == Verdict.UNCLEAR && !beaten.isEmpty()
                         ? " It is significantly better than " + beaten + "."
                         : "")
@@ -251,7 +256,7 @@ public record AnswerText(Answer answer) {
         return test == null || test.difference().mean() == 0
                 ? ""
                 : setting.entries().stream()
-                        .skip(2)
+                        .skip(unrankedRunnerUp(setting).isEmpty() ? 2 : 1)
                         .filter(entry -> entry.name().equals(answer.question().against()))
                         .map(entry -> " That is " + margin(leader, entry)
                                 + switch (test.verdict()) {
@@ -262,27 +267,34 @@ public record AnswerText(Answer answer) {
                         .collect(Collectors.joining());
     }
 
-    /** Names the best value that would lead if delivery did not count, and warns of penalties in a cost. */
+    /** Returns the best value that is not ranked but ahead of the second that is. A lead over that second would then mislead. */
+    private Optional<Answer.Entry> unrankedRunnerUp(Answer.Setting setting) {
+        double sign = Outcomes.moreIsBetter(answer.outcome(), setting.metric()) ? -1 : 1;
+        ToDoubleFunction<Answer.Entry> loss = entry -> sign * entry.candidate().values().average();
+        double second = setting.entries().stream().filter(Answer.Entry::competes).limit(2).mapToDouble(loss).max().orElse(Double.NaN);
+        return setting.entries().stream()
+                .filter(entry -> !entry.competes() && !entry.verdict().isOfMesh() && loss.applyAsDouble(entry) < second)
+                .min(Comparator.comparingDouble(loss));
+    }
+
+    /** States the leader's shortfall, names a runner-up that is not ranked, and warns of penalties in a cost. */
     private String caveats(Answer.Setting setting) {
         Answer.Entry leader = setting.entries().get(0);
-        double sign = Outcomes.moreIsBetter(answer.outcome(), setting.metric()) ? -1 : 1;
         boolean penalty = !Treatment.widerIsBetter(setting.metric())
                 && setting.entries().stream()
                         .anyMatch(entry -> entry.candidate().mean(Beside.NO_PATH) > 0);
-        double delivered = leader.candidate().mean(Beside.DELIVERED);
-        return (delivered < 100 - Judge.LARGE_SHORTFALL
-                        ? " With " + name(leader) + ", " + Numbers.fixed(delivered, 2) + " % is delivered."
-                        : "")
-                + setting.entries().stream()
-                        .filter(entry -> entry.verdict() == Verdict.DELIVERS_LESS
-                                && sign * entry.mean().mean()
-                                        < sign * leader.mean().mean())
-                        .limit(1)
-                        .map(entry -> " With " + name(entry) + " it is " + amount(entry) + ", but only "
-                                + Numbers.fixed(entry.candidate().mean(Beside.DELIVERED), 2)
-                                + " % is delivered.")
-                        .collect(Collectors.joining())
+        boolean shortfall = leader.excused() || leader.candidate().mean(Beside.DELIVERED) < 100 - Judge.LARGE_SHORTFALL;
+        return (shortfall ? " With " + name(leader) + ", " + delivered(leader) + "." : "")
+                + unrankedRunnerUp(setting)
+                        .map(entry -> entry.verdict() == Verdict.INCOMPLETE
+                                ? " With " + name(entry) + " it may be as good, but some seeds have no value."
+                                : " With " + name(entry) + " it is " + amount(entry) + ", but only " + delivered(entry) + ".")
+                        .orElse("")
                 + (penalty ? " The costs include a penalty for pairs without a path." : "");
+    }
+
+    private static String delivered(Answer.Entry entry) {
+        return Numbers.fixed(entry.candidate().mean(Beside.DELIVERED), 2) + " % is delivered";
     }
 
     /** Returns the verdict for a chart, with the share delivered unless that is everything. */

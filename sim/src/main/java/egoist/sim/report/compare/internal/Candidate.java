@@ -13,6 +13,7 @@ import java.util.Set;
  * @param treatment its point also has the application, class, group and result folder, where these are axes
  * @param planned the seeds that its run should have
  * @param beside what must be shown beside the outcome, for the columns that apply
+ * @param missing what the results that it leaves out count as
  * @param cutOff whether a deadline makes the outcome a lower bound
  * @param noEffect why the compared axis has no effect here; empty if it may have one. Values with the same reason cannot differ
  * @param curve the mean time until each percentage of the receivers has a message, as far as it was measured
@@ -22,12 +23,13 @@ public record Candidate(
         SeedValues values,
         Set<Integer> planned,
         Map<Beside, SeedValues> beside,
+        Missing missing,
         boolean cutOff,
         String noEffect,
         Map<Double, Double> curve) {
     /** Returns a candidate of which only the outcome is known. */
     static Candidate of(Treatment treatment, Map<Integer, Double> values) {
-        return new Candidate(treatment, new SeedValues(values), Set.of(), Map.of(), false, "", Map.of());
+        return new Candidate(treatment, new SeedValues(values), Set.of(), Map.of(), Missing.UNKNOWN, false, "", Map.of());
     }
 
     /** Returns the mean of a further column, or NaN if it does not apply. */
@@ -40,13 +42,13 @@ public record Candidate(
     }
 
     Candidate at(Treatment other) {
-        return new Candidate(other, values, planned, beside, cutOff, noEffect, curve);
+        return new Candidate(other, values, planned, beside, missing, cutOff, noEffect, curve);
     }
 
     /** Returns a copy that lacks a value for each seed that a rival has, and that its own run should have too. */
     Candidate among(Set<Integer> seedsOfRivals) {
         SeedValues required = values.requiring(seedsOfRivals.stream().filter(planned::contains));
-        return new Candidate(treatment, required, planned, beside, cutOff, noEffect, curve);
+        return new Candidate(treatment, required, planned, beside, missing, cutOff, noEffect, curve);
     }
 
     /** Returns a copy with only the given seeds. */
@@ -58,6 +60,7 @@ public record Candidate(
                 SeedValues.of(seeds, Integer::intValue, values::at),
                 planned,
                 fewer,
+                missing,
                 cutOff,
                 noEffect,
                 curve);

@@ -18,9 +18,23 @@ import java.util.stream.Collectors;
 public final class Changes {
     private Changes() {}
 
-    /** Returns the tests against the question's reference in the given order, or those against the leaders. */
+    /** Pairs the question's reference with each other value of its setting, in the given order. */
+    static List<Judge.Pair> pairs(Collection<Treatment> order, Collection<List<Candidate>> settings, Question question) {
+        ComparedAxis axis = new ComparedAxis(question.among());
+        Map<Treatment, Judge.Pair> pairs = new HashMap<>();
+        for (List<Candidate> setting : settings) {
+            setting.stream()
+                    .filter(each -> !question.against().isEmpty() && axis.value(each.treatment()).equals(question.against()))
+                    .forEach(reference ->
+                            setting.forEach(each -> pairs.put(each.treatment(), new Judge.Pair(reference, each))));
+        }
+        pairs.values().removeIf(pair -> pair.a().treatment().equals(pair.b().treatment()));
+        return order.stream().filter(pairs::containsKey).map(pairs::get).toList();
+    }
+
+    /** Returns the tests of these pairs, or those against the leaders if the question has no reference. */
     static Comparison of(
-            Collection<Treatment> order,
+            List<Judge.Pair> pairs,
             Collection<List<Candidate>> settings,
             Question question,
             Judge judge,
@@ -30,23 +44,14 @@ public final class Changes {
             return new Comparison(judge.outcome(), ranking.tests(), List.of(), List.of(), sameSeed);
         }
         ComparedAxis axis = new ComparedAxis(question.among());
-        Map<Treatment, Judge.Pair> pairs = new HashMap<>();
-        for (List<Candidate> setting : settings) {
-            setting.stream()
-                    .filter(each -> axis.value(each.treatment()).equals(question.against()))
-                    .forEach(reference ->
-                            setting.forEach(each -> pairs.put(each.treatment(), new Judge.Pair(reference, each))));
-        }
-        pairs.values().removeIf(pair -> pair.a().treatment().equals(pair.b().treatment()));
-        List<Comparison.Row> rows = judge.rows(
-                order.stream().filter(pairs::containsKey).map(pairs::get).toList());
+        List<Comparison.Row> rows = ranking.ofReference();
         Set<Treatment> tested = rows.stream().map(Comparison.Row::treatment).collect(Collectors.toSet());
         if (!axis.equals(ComparedAxis.FOLDER)) {
             return new Comparison(
                     judge.outcome(),
                     rows,
-                    order.stream()
-                            .filter(each -> pairs.containsKey(each) && !tested.contains(each))
+                    pairs.stream().map(pair -> pair.b().treatment())
+                            .filter(each -> !tested.contains(each))
                             .toList(),
                     List.of(),
                     sameSeed);
@@ -75,10 +80,11 @@ public final class Changes {
             double tolerance) {
         Function<Treatment, Candidate> candidate =
                 treatment -> Candidate.of(treatment, values.getOrDefault(treatment, Map.of()));
-        List<Comparison.Row> rows = new Judge(quantity, level, tolerance, (treatment, seeds) -> Judge.Pairing.BY_SEED)
-                .rows(references.entrySet().stream()
-                        .map(pair -> new Judge.Pair(candidate.apply(pair.getValue()), candidate.apply(pair.getKey())))
-                        .toList());
+        Judge judge = new Judge(quantity, level, tolerance, (treatment, seeds) -> Judge.Pairing.BY_SEED);
+        List<Judge.Pair> pairs = references.entrySet().stream()
+                .map(pair -> new Judge.Pair(candidate.apply(pair.getValue()), candidate.apply(pair.getKey())))
+                .toList();
+        List<Comparison.Row> rows = judge.rows(pairs, judge.family(pairs));
         List<Treatment> untested = new ArrayList<>(references.keySet());
         rows.forEach(row -> untested.remove(row.treatment()));
         return new Comparison(quantity, rows, untested, List.of(), true);

@@ -54,8 +54,8 @@ public record ComparedAxis(String name) {
                 treatment.policy(), treatment.degree(), treatment.peers(), treatment.metric(), new Point(point));
     }
 
-    /** Returns whether a treatment is shown only as a bound for the others. */
-    boolean isBound(Treatment treatment) {
+    /** Returns whether a treatment links to all peers, and so is shown but not ranked. */
+    boolean isMesh(Treatment treatment) {
         return equals(POLICY) && Treatment.isMesh(treatment.policy());
     }
 

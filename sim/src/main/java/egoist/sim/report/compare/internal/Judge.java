@@ -1,5 +1,10 @@
 package egoist.sim.report.compare.internal;
 
+import java.util.Objects;
+import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
 import egoist.sim.report.Interval;
 import egoist.sim.report.compare.Comparison;
 import egoist.sim.report.results.Treatment;
@@ -15,7 +20,8 @@ import org.apache.commons.math3.stat.inference.TTest;
 
 /**
  * Gives the verdict on one candidate, B, against another, A. Every verdict of the simulator comes from here. A difference in
- * the outcome decides only if the better side has left out no more than the other.
+ * the outcome decides only if the better side has left out no more than the other, or keeps its lead when what it
+ * has left out counts as the worst.
  *
  * @param level the significance level for the adjusted p-values
  * @param tolerance differences up to this share of A's mean count as no difference
@@ -32,20 +38,48 @@ record Judge(
         static final Pairing BY_SEED = new Pairing(true, true, false);
     }
 
-    record Pair(Candidate a, Candidate b) {}
+    record Pair(Candidate a, Candidate b) {
+        /** Identifies the difference, whichever side is A. */
+        Set<Treatment> key() {
+            return Set.copyOf(List.of(a.treatment(), b.treatment()));
+        }
+    }
 
-    private record Test(double meanA, double meanB, Interval difference, double pValue, boolean sameNetwork) {}
+    private record Test(double meanA, double meanB, Interval difference, double pValue, boolean sameNetwork) {
+        double relative() {
+            return meanA == 0 ? Double.NaN : difference.mean() / Math.abs(meanA);
+        }
+    }
 
-    /** Tests the pairs that have values in common, with Holm's correction for their number. Each row has B's treatment. */
-    List<Comparison.Row> rows(List<Pair> pairs) {
-        List<Test> tests =
-                pairs.stream().map(pair -> test(pair, Candidate::values)).toList();
-        double[] p = holm(IntStream.range(0, pairs.size())
-                .mapToDouble(i -> whyUntested(pairs.get(i)).isEmpty() ? tests.get(i).pValue : Double.NaN)
+    /** @param pValue adjusted for the family of tests */
+    record Significance(double pValue, boolean tolerated) {}
+
+    /**
+     * Tests pairs as one family, with Holm's correction for their number. A difference counts once, and its first pair decides
+     * which mean the tolerance refers to.
+     */
+    Map<Set<Treatment>, Significance> family(List<Pair> pairs) {
+        Map<Set<Treatment>, Pair> distinct = new LinkedHashMap<>();
+        pairs.forEach(pair -> distinct.putIfAbsent(pair.key(), pair));
+        List<Pair> members = List.copyOf(distinct.values());
+        List<Test> tests = members.stream().map(pair -> test(pair, Candidate::values)).toList();
+        double[] p = holm(IntStream.range(0, members.size())
+                .mapToDouble(i -> whyUntested(members.get(i)).isEmpty()
+                        ? Math.max(tests.get(i).pValue, pValueOfShortfall(members.get(i)))
+                        : Double.NaN)
                 .toArray());
-        return IntStream.range(0, p.length)
-                .filter(i -> !Double.isNaN(tests.get(i).difference.mean()))
-                .mapToObj(i -> row(pairs.get(i), tests.get(i), p[i]))
+        Map<Set<Treatment>, Significance> family = new HashMap<>();
+        for (int i = 0; i < p.length; i++) {
+            family.put(members.get(i).key(), new Significance(p[i], Math.abs(tests.get(i).relative()) <= tolerance));
+        }
+        return family;
+    }
+
+    /** Returns a row, with B's treatment, for each of a family's pairs that has values in common. */
+    List<Comparison.Row> rows(List<Pair> pairs, Map<Set<Treatment>, Significance> family) {
+        return pairs.stream()
+                .map(pair -> row(pair, test(pair, Candidate::values), Objects.requireNonNull(family.get(pair.key()))))
+                .filter(row -> !Double.isNaN(row.difference().mean()))
                 .toList();
     }
 
@@ -53,6 +87,48 @@ record Judge(
     boolean deliversLess(Candidate candidate, Candidate other) {
         Test test = test(new Pair(other, candidate), each -> each.of(Beside.DELIVERED));
         return test.difference.mean() < -LARGE_SHORTFALL || (test.difference.mean() < 0 && test.pValue < level);
+    }
+
+    /**
+     * Returns whether a candidate cannot be ranked with another, because it delivers less and that may explain its lead. Without
+     * a lead, only a shortfall that is large or of unknown effect bars it.
+     */
+    boolean isBarredBy(Candidate candidate, Candidate other) {
+        double shortfall = other.mean(Beside.DELIVERED) - candidate.mean(Beside.DELIVERED);
+        if (!(shortfall > 0) || candidate.cannotDifferFrom(other)) {
+            return false;
+        }
+        boolean matters = leads(candidate.values(), other)
+                ? !keepsLead(candidate, other)
+                : shortfall > LARGE_SHORTFALL || !filled(candidate, other).isComplete();
+        return matters && deliversLess(candidate, other);
+    }
+
+    /** Returns the values of a candidate if its missing results beyond those of another count as the worst; NaN if that is unknown. */
+    SeedValues filled(Candidate candidate, Candidate other) {
+        double share = Math.max(0, 1 - candidate.mean(Beside.DELIVERED) / other.mean(Beside.DELIVERED));
+        return candidate.missing().filled(candidate.values(), share, other.missing(), moreIsBetter(other));
+    }
+
+    private boolean keepsLead(Candidate candidate, Candidate other) {
+        return leads(filled(candidate, other), other);
+    }
+
+    private boolean leads(SeedValues values, Candidate other) {
+        return (values.average() - other.values().average()) * (moreIsBetter(other) ? 1 : -1) > 0;
+    }
+
+    boolean moreIsBetter(Candidate candidate) {
+        return Outcomes.moreIsBetter(outcome, candidate.treatment().metric());
+    }
+
+    /** A lead that survives a shortfall is significant only if what is left of it is. Returns 0 if there is no such lead. */
+    private double pValueOfShortfall(Pair pair) {
+        Candidate less = pair.a.mean(Beside.DELIVERED) < pair.b.mean(Beside.DELIVERED) ? pair.a : pair.b;
+        Candidate more = less.equals(pair.a) ? pair.b : pair.a;
+        return keepsLead(less, more) && deliversLess(less, more)
+                ? test(pair, each -> each.equals(less) ? filled(less, more) : each.values()).pValue
+                : 0;
     }
 
     private Test test(Pair pair, Function<Candidate, SeedValues> column) {
@@ -84,21 +160,19 @@ record Judge(
         return Optional.of(Comparison.Verdict.CANNOT_DIFFER).filter(verdict -> pair.b.cannotDifferFrom(pair.a));
     }
 
-    private Comparison.Row row(Pair pair, Test test, double p) {
+    private Comparison.Row row(Pair pair, Test test, Significance significance) {
         double difference = test.difference.mean();
-        double relative = test.meanA == 0 ? Double.NaN : difference / Math.abs(test.meanA);
+        double p = significance.pValue;
         Comparison.Verdict byOutcome = Comparison.Verdict.SAME;
         if (difference != 0 && Double.isNaN(p)) {
             byOutcome = Comparison.Verdict.TOO_FEW;
-        } else if (difference != 0 && p < level && !(Math.abs(relative) <= tolerance)) {
-            boolean moreIsBetter =
-                    Outcomes.moreIsBetter(outcome, pair.b.treatment().metric());
-            byOutcome = (difference > 0) == moreIsBetter ? Comparison.Verdict.BETTER : Comparison.Verdict.WORSE;
+        } else if (difference != 0 && p < level && !significance.tolerated) {
+            byOutcome = (difference > 0) == moreIsBetter(pair.b) ? Comparison.Verdict.BETTER : Comparison.Verdict.WORSE;
         }
         Comparison.Verdict verdict = test.sameNetwork
                 ? whyUntested(pair).orElse(verdict(pair, byOutcome))
                 : Comparison.Verdict.OTHER_NETWORK;
-        return new Comparison.Row(pair.b.treatment(), test.meanA, test.meanB, test.difference, relative, p, verdict);
+        return new Comparison.Row(pair.b.treatment(), test.meanA, test.meanB, test.difference, test.relative(), p, verdict);
     }
 
     private Comparison.Verdict verdict(Pair pair, Comparison.Verdict byMeans) {
@@ -106,6 +180,10 @@ record Judge(
         boolean open = (pair.b.cutOff() && byMeans != Comparison.Verdict.WORSE)
                 || (pair.a.cutOff() && byMeans != Comparison.Verdict.BETTER);
         Comparison.Verdict verdict = open ? Comparison.Verdict.CUT_OFF : byMeans;
+        if ((verdict == Comparison.Verdict.BETTER && keepsLead(pair.b, pair.a))
+                || (verdict == Comparison.Verdict.WORSE && keepsLead(pair.a, pair.b))) {
+            return verdict;
+        }
         if (verdict != Comparison.Verdict.WORSE && deliversLess(pair.b, pair.a)) {
             return Comparison.Verdict.DELIVERS_LESS;
         }

@@ -1,5 +1,7 @@
 package egoist.sim.report.compare.internal;
 
+import egoist.sim.result.internal.Outcomes;
+import java.util.Optional;
 import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.messages.internal.DeliveryLog;
 import egoist.sim.report.results.Treatment;
@@ -17,6 +19,13 @@ import java.util.regex.Pattern;
 final class OutcomeValues {
     /** A time until a percentage of all receivers has a message. */
     private static final Pattern TIME = Pattern.compile("messages-(?:p|delivery-p|time-ms:)([0-9.]+)(?:-ms|-ms:all)?");
+
+    /** A percentile of the results that exist. A time until a percentage has a message is a mean over messages. */
+    private static final Pattern PERCENTILE = Pattern.compile("(?::|delivery-)p([0-9.]+)");
+
+    /** The share of the results beyond the other values of {@code at} that are no means. */
+    private static final Map<String, Double> TAILS =
+            Map.of("median", 0.5, "median-source", 0.5, "slowest-tenth", 0.1, "worst-target", 0.0);
 
     private static final String SKIPPED = "messages-throttled-share";
 
@@ -78,10 +87,43 @@ final class OutcomeValues {
             beside.put(Beside.CONTROL, values(ResultColumn.BITS.name()).map(bits -> bits / 1e3));
         }
         beside.values().removeIf(values -> values.seeds().isEmpty());
+        return new Candidate(
+                at, values(), observations.planned(treatment), beside, missing(), isCutOff(plain), noEffect, curve());
+    }
+
+    /** Returns the outcome of each finished seed. */
+    SeedValues values() {
         SeedValues measured =
                 plain.matches("messages-(delivered|complete)-share.*") ? ofScheduled(plain) : values(plain);
-        SeedValues values = exists() ? measured : measured.map(absent -> Double.NaN);
-        return new Candidate(at, values, observations.planned(treatment), beside, isCutOff(plain), noEffect, curve());
+        return exists() ? measured : measured.map(absent -> Double.NaN);
+    }
+
+    private Missing missing() {
+        Optional<Outcomes.Declared> declared =
+                Outcomes.find(plain).or(() -> Outcomes.find(plain.substring(0, plain.length() - ofGroup.length())));
+        String worst = declared.map(Outcomes.Declared::worst).orElse("");
+        Matcher percentile = PERCENTILE.matcher(plain);
+        double tail = percentile.find()
+                ? 1 - Double.parseDouble(percentile.group(1)) / 100
+                : TAILS.getOrDefault(plain.replaceFirst(".*:", ""), plain.equals(worst) ? 0.0 : 1.0);
+        return switch (worst) {
+            case "" -> Missing.UNKNOWN;
+            case "traffic" -> Missing.TRAFFIC;
+            case "deadline" -> new Missing(observations.deadlineMillis(treatment), tail, false);
+            case "slowest" -> new Missing(slowestArrival(), tail, false);
+            default -> new Missing(values(worst).average(), tail, false);
+        };
+    }
+
+    /** The application propagation has no deadline. */
+    private double slowestArrival() {
+        return observations.names(treatment).stream()
+                .filter(name -> MeasureLabels.label(name).equals(label)
+                        && MeasureLabels.plain(name).matches("(propagation|reception)-.*-ms(:.*)?"))
+                .mapToDouble(name -> observations.values(treatment, name).average())
+                .filter(Double::isFinite)
+                .max()
+                .orElse(Double.NaN);
     }
 
     private void addMessages() {

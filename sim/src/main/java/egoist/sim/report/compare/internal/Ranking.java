@@ -1,5 +1,9 @@
 package egoist.sim.report.compare.internal;
 
+import egoist.sim.policy.internal.PolicyProfile;
+import java.util.stream.Stream;
+import java.util.HashSet;
+import java.util.Arrays;
 import egoist.sim.report.compare.Comparison;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
@@ -19,18 +23,28 @@ import java.util.stream.Collectors;
  * Finds the <em>leader</em> of each setting, which has the best mean of the candidates that may win, and tests all others
  * against it.
  *
- * @param tests the tests against the leaders, adjusted together
+ * @param tests the tests against the leaders
+ * @param ofReference the tests against the question's reference, in the order of their pairs
+ * @param excused the candidates that are ranked although they deliver less than another
  */
-public record Ranking(Set<Treatment> leaders, List<Comparison.Row> tests, Map<Treatment, Verdict> verdicts) {
+public record Ranking(Set<Treatment> leaders, List<Comparison.Row> tests, List<Comparison.Row> ofReference, Map<Treatment, Verdict> verdicts, Set<Treatment> excused) {
     /** The usual level of significance. */
     public static final double LEVEL = 0.05;
 
-    static Ranking of(Collection<List<Candidate>> settings, ComparedAxis axis, Judge judge) {
+    /**
+     * Ranks with one family of tests, so that no difference gets two verdicts.
+     *
+     * @param references the pairs of the question's reference with the other values
+     * @param differences whether the answer shows only the tests of these pairs, which are then a family by themselves
+     */
+    static Ranking of(
+            Collection<List<Candidate>> settings, ComparedAxis axis, Judge judge, List<Judge.Pair> references, boolean differences) {
+        Set<Treatment> excused = new HashSet<>();
         Map<Treatment, Verdict> verdicts = new HashMap<>();
         List<Candidate> leaders = new ArrayList<>();
         List<Judge.Pair> pairs = new ArrayList<>();
         for (List<Candidate> setting : settings) {
-            bar(setting, axis, judge, verdicts);
+            excused.addAll(bar(setting, axis, judge, verdicts));
             setting.stream()
                     .filter(each -> !verdicts.containsKey(each.treatment()))
                     .min(bestFirst(judge.outcome()))
@@ -38,11 +52,14 @@ public record Ranking(Set<Treatment> leaders, List<Comparison.Row> tests, Map<Tr
                         leaders.add(leader);
                         setting.stream()
                                 .filter(each ->
-                                        !each.treatment().equals(leader.treatment()) && !axis.isBound(each.treatment()))
+                                        !each.treatment().equals(leader.treatment()) && !axis.isMesh(each.treatment()))
                                 .forEach(rival -> pairs.add(new Judge.Pair(leader, rival)));
                     });
         }
-        List<Comparison.Row> tests = judge.rows(pairs);
+        Map<Set<Treatment>, Judge.Significance> family =
+                judge.family(Stream.concat(references.stream(), pairs.stream()).toList());
+        family.putAll(judge.family(differences ? references : List.of()));
+        List<Comparison.Row> tests = judge.rows(pairs, family);
         Map<Treatment, Comparison.Verdict> tested =
                 tests.stream().collect(Collectors.toMap(Comparison.Row::treatment, Comparison.Row::verdict));
         for (Judge.Pair pair : pairs) {
@@ -58,27 +75,35 @@ public record Ranking(Set<Treatment> leaders, List<Comparison.Row> tests, Map<Tr
             }
         }
         leaders.stream().filter(Candidate::cutOff).forEach(leader -> verdicts.put(leader.treatment(), Verdict.CUT_OFF));
-        return new Ranking(leaders.stream().map(Candidate::treatment).collect(Collectors.toSet()), tests, verdicts);
+        return new Ranking(leaders.stream().map(Candidate::treatment).collect(Collectors.toSet()), tests, judge.rows(references, family), verdicts, excused);
     }
 
-    /** Gives a verdict to the candidates of a setting that cannot win. */
-    private static void bar(List<Candidate> setting, ComparedAxis axis, Judge judge, Map<Treatment, Verdict> verdicts) {
-        Optional<Candidate> deliversMost = setting.stream()
-                .filter(each -> !axis.isBound(each.treatment())
-                        && each.values().isComplete()
-                        && each.beside().containsKey(Beside.DELIVERED))
-                .max(Comparator.comparingDouble(each -> each.mean(Beside.DELIVERED)));
+    /** Gives a verdict to the candidates of a setting that cannot win, and returns those that can despite a shortfall. */
+    private static List<Treatment> bar(List<Candidate> setting, ComparedAxis axis, Judge judge, Map<Treatment, Verdict> verdicts) {
+        List<Candidate> rivals = setting.stream()
+                .filter(each -> !axis.isMesh(each.treatment()) && each.values().isComplete())
+                .toList();
+        List<Treatment> excused = new ArrayList<>();
         for (Candidate each : setting) {
-            if (axis.isBound(each.treatment())) {
-                verdicts.put(each.treatment(), Verdict.BOUND);
+            if (axis.isMesh(each.treatment())) {
+                verdicts.put(each.treatment(), isBound(each, setting, judge.outcome()) ? Verdict.BOUND : Verdict.REFERENCE);
             } else if (!each.values().isComplete()) {
                 verdicts.put(each.treatment(), Verdict.INCOMPLETE);
-            } else if (deliversMost
-                    .filter(most -> !each.cannotDifferFrom(most) && judge.deliversLess(each, most))
-                    .isPresent()) {
+            } else if (rivals.stream().anyMatch(rival -> judge.isBarredBy(each, rival))) {
                 verdicts.put(each.treatment(), Verdict.DELIVERS_LESS);
+            } else if (rivals.stream()
+                    .anyMatch(rival -> each.mean(Beside.DELIVERED) < rival.mean(Beside.DELIVERED) && judge.deliversLess(each, rival))) {
+                excused.add(each.treatment());
             }
         }
+        return excused;
+    }
+
+    /** Only the full mesh is a bound, and only for its paths. Even there it can lose, if its peers are misled or paths are missing. */
+    private static boolean isBound(Candidate mesh, List<Candidate> setting, ResultColumn outcome) {
+        return PolicyProfile.orOwn(mesh.treatment().policy()).has(PolicyProfile.Trait.BOUND)
+                && outcome.name().matches("(path-)?cost(:.*)?|efficiency")
+                && setting.stream().noneMatch(each -> byMean(outcome).compare(each, mesh) < 0);
     }
 
     private static Verdict verdict(Candidate rival, Comparison.Verdict test) {
@@ -93,8 +118,14 @@ public record Ranking(Set<Treatment> leaders, List<Comparison.Row> tests, Map<Tr
         };
     }
 
-    /** Orders candidates by their means. Those without a result come last. */
+    /** Orders candidates by their means, and equal means by their seeds, so that the leader does not depend on the given order. */
     static Comparator<Candidate> bestFirst(ResultColumn outcome) {
+        return byMean(outcome)
+                .thenComparing(each -> each.values().values(each.values().seeds().stream().sorted().toList()), Arrays::compare);
+    }
+
+    /** Those without a result come last. */
+    private static Comparator<Candidate> byMean(ResultColumn outcome) {
         return Comparator.comparingDouble(each -> !each.values().isComplete()
                 ? Double.NaN
                 : (Outcomes.moreIsBetter(outcome, each.treatment().metric()) ? -1 : 1)

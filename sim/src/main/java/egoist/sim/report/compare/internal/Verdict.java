@@ -1,5 +1,6 @@
 package egoist.sim.report.compare.internal;
 
+import java.util.stream.Stream;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.Summary;
 import egoist.sim.report.results.Treatment;
@@ -19,11 +20,12 @@ public enum Verdict {
     UNTESTED("1 seed", "a test for a winner needs at least two seeds"),
     CUT_OFF("cut off", "the deadline ended some messages first, so the true time is longer and cannot win"),
     CANNOT_DIFFER("cannot differ", "is the same run as another %s; the note gives the reason"),
-    DELIVERS_LESS("delivers less", "significantly or over 1 %% less than another %s, so it cannot win"),
+    DELIVERS_LESS("delivers less", "so much less than another %s that this may explain its result, so it cannot win"),
     INCOMPLETE(
             "incomplete",
             "some seeds have no value, as when a cell failed, a message never got so far or the measure does not apply, so it cannot win"),
-    BOUND("bound", "links to all peers whatever k is, so it does not compete"),
+    BOUND("bound", "links to all peers whatever k is, so it does not compete, and none has better paths"),
+    REFERENCE("reference", "links to all peers whatever k is, so it does not compete, but it can be beaten"),
     /** No test is possible, because the treatment has no value or no rival. */
     NONE("", "");
 
@@ -39,6 +41,11 @@ public enum Verdict {
         return word;
     }
 
+    /** Returns whether this is the verdict on a policy that links to all peers. */
+    boolean isOfMesh() {
+        return this == BOUND || this == REFERENCE;
+    }
+
     /** Explains the verdicts that occur in a table, given a noun for what is compared. */
     public static List<String> legend(Collection<Verdict> verdicts, String noun, double level) {
         return verdicts.stream()
@@ -50,13 +57,13 @@ public enum Verdict {
                 .toList();
     }
 
-    /** Returns the verdict on the cost of each policy of a summary. */
-    public static Map<Treatment, Verdict> of(List<Summary.Row> rows) {
+    /** Returns the verdict on the cost of each policy of a summary, which is that of an answer where one has ranked it. */
+    public static Map<Treatment, Verdict> of(List<Summary.Row> rows, List<Answer.Setting> answered) {
         Map<Treatment, Map<Integer, Double>> costs = new LinkedHashMap<>();
         rows.forEach(row -> costs.put(treatment(row), row.bySeed(ResultColumn.COST)));
-        return Answer.ofCosts(costs).stream()
+        return Stream.concat(Answer.ofCosts(costs).stream(), answered.stream())
                 .flatMap(setting -> setting.entries().stream())
-                .collect(Collectors.toMap(Answer.Entry::treatment, Answer.Entry::verdict));
+                .collect(Collectors.toMap(Answer.Entry::treatment, Answer.Entry::verdict, (own, given) -> given));
     }
 
     public static Verdict in(Map<Treatment, Verdict> verdicts, Summary.Row row) {

@@ -5,7 +5,7 @@
  *   <li>{@code Candidates} selects from an {@code ObservationTable} a {@code Candidate} for each compared value, which
  *       {@code OutcomeValues} reads together with what it leaves out.
  *   <li>{@code Judge} gives the verdict on a pair. {@code Ranking} applies it along a {@code ComparedAxis}, {@code Changes}
- *       against a reference, and {@code AssertionDoubts} to assertions.
+ *       against a reference, and {@code Assertions} to assertions.
  *   <li>{@code AnswerText}, {@code AnswerTable}, {@code TradeOff} and {@code ReachCurves} only present an answer.
  * </ol>
  *

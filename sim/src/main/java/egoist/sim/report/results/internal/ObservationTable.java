@@ -33,6 +33,9 @@ public final class ObservationTable {
     /** The manifest's field for the treatments of which cells failed. */
     public static final String FAILED = "failed";
 
+    /** The manifest's field for the longest deadline of the messages at each point of the sweep. */
+    public static final String DEADLINES = "deadline_ms";
+
     /** What follows the name of an outcome and precedes that of a group. */
     public static final String OF_GROUP = ":group-";
 
@@ -148,6 +151,11 @@ public final class ObservationTable {
                 .map(MeasureLabels::label)
                 .findFirst()
                 .orElse("");
+    }
+
+    /** Returns the longest deadline of a treatment's messages; NaN if the run has not recorded it. */
+    public double deadlineMillis(Treatment treatment) {
+        return manifest.path(DEADLINES).path(treatment.point().toString()).asDouble(Double.NaN);
     }
 
     public Set<Treatment> treatments() {

@@ -1,0 +1,156 @@
+package egoist.sim.report.compare.internal;
+
+import egoist.sim.result.internal.GroupColumns;
+import egoist.sim.report.results.internal.SeedValues;
+import egoist.sim.report.results.internal.ModeSummary;
+import egoist.sim.scenario.Scenario;
+import egoist.sim.scenario.Mode;
+import egoist.sim.check.Assertion.Finding;
+import java.util.OptionalDouble;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.List;
+import egoist.sim.check.Assertion;
+import egoist.sim.check.internal.Doubts;
+import egoist.sim.measure.internal.MeasureLabels;
+import egoist.sim.report.Numbers;
+import egoist.sim.report.results.ResultFolder;
+import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.ObservationTable;
+import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.Outcomes;
+import egoist.sim.result.internal.Question;
+import java.util.Collection;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks assertions on the values that an answer has, and by its rules: a mean proves nothing by missing seeds, by a deadline or by
+ * delivering less.
+ */
+public final class Assertions implements Doubts {
+    private final ObservationTable observations;
+
+    private Assertions(ObservationTable observations) {
+        this.observations = observations;
+    }
+
+    /** Returns the outcome of each of a scenario's assertions on the results of its run. */
+    public static List<Assertion.Outcome> check(Scenario scenario, ResultFolder folder) {
+        if (scenario.assertions().isEmpty()) {
+            return List.of();
+        }
+        Assertions results = new Assertions(ObservationTable.of(folder, true));
+        List<Finding> findings = results.findings(scenario.reference(), ModeSummary.of(folder));
+        // A part lacks seeds by design.
+        Doubts doubts = folder.manifest().path("shard").asString("").isEmpty() ? results : Doubts.NONE;
+        return scenario.assertions().stream()
+                .map(assertion -> assertion.check(findings, scenario.mode().toString(), doubts))
+                .toList();
+    }
+
+    private List<Finding> findings(String reference, ModeSummary modes) {
+        Map<Treatment, Map<String, Double>> ratios = new HashMap<>();
+        modes.rows()
+                .forEach(row -> ratios.computeIfAbsent(
+                                new ComparedAxis(Mode.KEY).with(Mode.LIVE.toString(), row.treatment()),
+                                live -> new HashMap<>())
+                        .put(Assertion.liveRatio(row.figure()), row.ratio().mean()));
+        List<Finding> findings = new ArrayList<>();
+        for (Treatment of : observations.treatments()) {
+            Assertion.Setting at = new Assertion.Setting(of.metric(), of.peers(), of.degree(), of.point());
+            Map<String, Double> figures = new HashMap<>(ratios.getOrDefault(of, Map.of()));
+            for (String name : observations.names()) {
+                OutcomeValues outcome = new OutcomeValues(observations, of, name);
+                if (Outcomes.figure(name).isPresent()) {
+                    figures.put(name, outcome.values().average());
+                } else if (outcome.exists()) {
+                    SeedValues values = outcome.values();
+                    figures.put(Assertion.measure(name, ""), values.isComplete() ? values.average() : Double.NaN);
+                }
+            }
+            Treatment base = new Treatment(reference, of.degree(), of.peers(), of.metric(), of.point());
+            figures.put("ratio", values(of, "cost", "").ratioTo(values(base, "cost", "")).mean());
+            findings.add(new Finding(of.policy(), at, figures));
+            for (String group : observations.groups()) {
+                Map<String, Double> own = new HashMap<>();
+                GroupColumns.ALL.forEach(column -> own.put(column.name(), values(of, column.name(), group).average()));
+                own.values().removeIf(value -> value.isNaN());
+                findings.add(new Finding(of.policy(), at, own, group));
+            }
+        }
+        return findings;
+    }
+
+    private SeedValues values(Treatment treatment, String name, String group) {
+        return outcome(treatment, name, group).values();
+    }
+
+    private OutcomeValues outcome(Treatment treatment, String name, String group) {
+        String label = name.endsWith("-ms") && !group.isEmpty() ? observations.labelOfGroupTimes(treatment) : "";
+        return new OutcomeValues(
+                observations,
+                treatment,
+                group.isEmpty() ? name : MeasureLabels.labelled(label, name) + ObservationTable.OF_GROUP + group);
+    }
+
+    @Override
+    public Optional<Doubt> about(Term term, Collection<Term> others) {
+        if (term.figure().startsWith("live-ratio")) {
+            return Optional.empty();
+        }
+        Candidate own = candidate(term);
+        String subject = term.figure() + " of "
+                + (term.finding().policy() + " " + term.finding().group()).strip() + " ("
+                + term.finding().setting() + ")";
+        if (!term.finding().group().isEmpty()
+                && name(term).endsWith("-ms")
+                && Question.hasOnlyMessages(observations.names())) {
+            return Optional.of(new Doubt(
+                    subject
+                            + " is the time of a message that nobody published; use a term like measure(messages-reception-p90-ms:group-"
+                            + term.finding().group() + ")",
+                    Double.NaN));
+        }
+        if (!own.values().isComplete()) {
+            return Optional.of(new Doubt(subject + " lacks some seeds", Double.NaN));
+        }
+        ResultColumn outcome = Outcomes.column(name(term), false);
+        Judge judge = new Judge(outcome, Ranking.LEVEL, 0, (treatment, seeds) -> Judge.Pairing.BY_SEED);
+        double sign = judge.moreIsBetter(own) ? -1 : 1;
+        OptionalDouble worst = others.stream()
+                .filter(other -> kind(other).equals(kind(term)))
+                .map(this::candidate)
+                .filter(other -> judge.deliversLess(own, other))
+                .mapToDouble(other -> sign * judge.filled(own, other).average())
+                .map(value -> Double.isNaN(value) || own.cutOff() ? Double.POSITIVE_INFINITY : value)
+                .max();
+        if (worst.isPresent()) {
+            return Optional.of(new Doubt(
+                    subject + " covers only the " + Numbers.fixed(own.mean(Beside.DELIVERED), 2)
+                            + " % that were delivered",
+                    sign * worst.getAsDouble()));
+        }
+        return Optional.of(new Doubt(subject + " was cut off by the deadline", Double.POSITIVE_INFINITY))
+                .filter(doubt -> own.cutOff());
+    }
+
+    private static String name(Term term) {
+        return term.figure().replaceFirst("^measure\\((.*)\\)$", "$1").replaceFirst("^ratio$", "cost");
+    }
+
+    /** Terms of one kind differ at most in their application, class or group. */
+    private static String kind(Term term) {
+        return MeasureLabels.plain(name(term)).replaceFirst(ObservationTable.OF_GROUP + ".*", "");
+    }
+
+    private Candidate candidate(Term term) {
+        Assertion.Setting at = term.finding().setting();
+        Treatment treatment = new Treatment(term.finding().policy(), at.degree(), at.peers(), at.metric(), at.point());
+        String omits = Outcomes.find(name(term)).map(Outcomes.Declared::omits).orElse("");
+        return outcome(treatment, name(term), term.finding().group())
+                .candidate(treatment, omits, "")
+                .among(observations.planned(treatment));
+    }
+}
