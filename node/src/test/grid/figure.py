@@ -14,7 +14,7 @@ SERIES = {
 
 
 def label(cell: Cell) -> str:
-    where = {"direct": "direct path", "server-leg": "server's leg", "client-leg": "client's leg"}[cell.stretch]
+    where = {"direct": "direct path", "server-leg": "relay to server", "client-leg": "client to relay"}[cell.stretch]
     return {
         "clean": f"no loss, {'direct path' if cell.stretch == 'direct' else 'relay'} is shorter",
         "down": f"{where}: {cell.loss_percent:g} % loss towards the client",
@@ -56,6 +56,6 @@ def draw(rows: list[dict[str, str]]) -> str:
             for column, (_, shape) in SERIES.items():
                 share = min(MAX_SHARE, float(row[column]) / float(row["best_mbit"]))
                 parts.append(mark(left + PANEL * share / MAX_SHARE, y, shape))
-    parts.append(text(LABELS + PANEL + GAP / 2, bottom + 35, "throughput as a share of the best route's; the dashed lines are the targets"))
+    parts.append(text(LABELS + PANEL + GAP / 2, bottom + 35, "share of the best route's throughput; tests require 0.7 in the first 60 s, and 0.85 later"))
     head = f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {width} {bottom + 44}" font-family="sans-serif" font-size="12">'
     return "\n".join([head, *parts, "</svg>\n"])

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.knowm.xchart.ChartEncoder;
 import org.knowm.xchart.XYChart;
@@ -26,20 +27,24 @@ final class TurnFigure {
      */
     static void write(List<JmhResult> results, Path file) throws IOException {
         Map<String, String> names = new LinkedHashMap<>();
-        names.put("jgrapht", "definition on JGraphT");
-        names.put("allPairs", "all pairs by bucket queue, FastPAM1");
-        names.put("turn", "engine");
+        names.put("jgrapht", "JGraphT and plain swaps");
+        names.put("allPairs", "all-pairs paths and FastPAM1");
+        names.put("turn", "Egoist");
         XYChart chart = new XYChartBuilder()
                 .width(WIDTH)
                 .height(HEIGHT)
-                .title("One exact best response, five links a peer, delay")
-                .xAxisTitle("peers")
-                .yAxisTitle("CPU microseconds")
+                .title("The time of one decision with k = 5")
+                .xAxisTitle("peers (logarithmic)")
+                .yAxisTitle("CPU time (microseconds, logarithmic)")
                 .build();
         chart.getStyler()
                 .setXAxisLogarithmic(true)
                 .setYAxisLogarithmic(true)
                 .setLegendPosition(LegendPosition.InsideNW);
+        chart.getStyler()
+                .setXAxisDecimalPattern("#,###")
+                .setYAxisDecimalPattern("#,###")
+                .setLocale(Locale.ROOT);
         boolean any = false;
         for (Map.Entry<String, String> curve : names.entrySet()) {
             any |= addCurve(chart, results, curve.getKey(), curve.getValue());

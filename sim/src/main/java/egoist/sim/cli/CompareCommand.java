@@ -119,9 +119,12 @@ final class CompareCommand implements Callable<Integer> {
         boolean differences = asksForDifferences(first);
         ResultFolder second = after == null ? null : ResultFolder.open(after);
         Answer answer = second == null
-                ? asked.answer(first, question -> differences && !ranking
+                ? asked.answer(
+                        first,
+                        question -> differences && !ranking
                                 ? Answer.ofDifferences(first, question, level, tolerance)
-                                : Answer.of(first, question, level, tolerance), differences)
+                                : Answer.of(first, question, level, tolerance),
+                        differences)
                 : asked.answer(
                         Answer.storedQuestion(first).isPresent()
                                         || Answer.storedQuestion(second).isEmpty()

@@ -41,8 +41,7 @@ final class DetailsArgument {
             out.print(answer.get().print(markdown, details || markdown) + (details ? "\n" : ""));
             out.flush();
             if (!details) {
-                messages.info(
-                        "--details prints all rows, the costs, the other measures and the notes on the policies");
+                messages.info("--details prints all rows, the costs, the other measures and the notes on the policies");
                 return false;
             }
         } else if (!markdown && format != ResultTable.Format.TABLE) {
@@ -54,7 +53,11 @@ final class DetailsArgument {
         out.print(
                 format == ResultTable.Format.JSON && answer.isPresent()
                         ? ResultTable.json(rows, answer.get().json())
-                        : ResultTable.of(rows, format, notes, stored.map(Answer::rankingOfCosts).orElse(List.of())));
+                        : ResultTable.of(
+                                rows,
+                                format,
+                                notes,
+                                stored.map(Answer::rankingOfCosts).orElse(List.of())));
         return true;
     }
 }

@@ -4,7 +4,6 @@ import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.AnswerTable;
-import egoist.sim.report.compare.internal.AnswerText;
 import egoist.sim.report.plot.LatexTable;
 import egoist.sim.report.plot.PlotFiles;
 import egoist.sim.report.plot.Size;
@@ -122,9 +121,10 @@ final class PlotCommand implements Callable<Integer> {
                 throw new IllegalArgumentException("no point of the run has " + condition);
             }
             Optional<Answer> answer = asked.answer(folder, spec.commandLine().getErr());
-            List<String> notes =
-                    answer.map(given -> new AnswerText(given).notes()).orElseGet(() -> Answer.limitsOfCosts(folder));
-            spec.commandLine().getErr().append(AnswerTable.notes(notes, false)).flush();
+            answer.ifPresent(given -> spec.commandLine()
+                    .getErr()
+                    .append(new AnswerTable(given).notes(false))
+                    .flush());
             for (Path file : PlotFiles.write(folder, target, format, choice(condition), answer)) {
                 spec.commandLine().getOut().println(file);
             }

@@ -1,7 +1,7 @@
 package egoist.sim.report;
 
-import egoist.sim.report.compare.internal.Answer;
 import egoist.protocol.annotation.Internal;
+import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.AnswerTable;
 import egoist.sim.report.compare.internal.Verdict;
 import egoist.sim.report.internal.ResultNotes;
@@ -60,7 +60,8 @@ public final class ResultTable {
                         rows,
                         Stream.concat(ResultNotes.of(rows).stream(), notes.stream())
                                 .distinct()
-                                .toList(), Verdict.of(rows, answered));
+                                .toList(),
+                        Verdict.of(rows, answered));
             case CSV -> ResultFiles.summary(axes(rows), rows);
             case JSON -> json(rows, notes.isEmpty() ? Map.of() : Map.of("notes", notes));
             case MARKDOWN -> markdown(rows, Verdict.of(rows, answered)) + AnswerTable.belowMarkdown(notes);

@@ -4,6 +4,7 @@ import egoist.cli.UserError;
 import egoist.cli.Version;
 import egoist.program.internal.ScriptProgram;
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.parameter.Durations;
 import egoist.sim.data.FileSummary;
 import egoist.sim.data.Understood;
 import egoist.sim.experiment.Cell;
@@ -34,6 +35,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -167,6 +169,7 @@ public final class Manifest {
         document.put("protocol_defaults", scenario.setting("protocol.defaults"));
         document.put("warmup_seconds", warmups());
         document.put(ObservationTable.DEADLINES, deadlines());
+        document.put("fault_seconds", faults());
         document.put("own_policies", ownPolicies());
         document.put("only", spec.only());
         document.put("shard", spec.shard() == null ? "" : spec.shard().toString());
@@ -212,10 +215,31 @@ public final class Manifest {
         return seconds;
     }
 
+    private Map<String, List<Map<String, Object>>> faults() {
+        Map<String, List<Map<String, Object>>> faults = new LinkedHashMap<>();
+        sweep.scenarios().forEach((point, scenario) -> {
+            double unit = 1e6 * scenario.speedUp().factor();
+            for (int i = 0; i < scenario.faults().size(); i++) {
+                String key = "faults[" + i + "].";
+                if (!scenario.setting(key + "from").isEmpty()) {
+                    faults.computeIfAbsent(point.toString(), absent -> new ArrayList<>())
+                            .add(new TreeMap<>(Map.of(
+                                    "fault", scenario.setting(key + "fault"),
+                                    "from", Durations.micros(scenario.setting(key + "from")) / unit,
+                                    "until", Durations.micros(scenario.setting(key + "until")) / unit)));
+                }
+            }
+        });
+        return faults;
+    }
+
     private Map<String, Double> deadlines() {
         Map<String, Double> millis = new LinkedHashMap<>();
-        sweep.scenarios().forEach((point, scenario) -> scenario.messages().published().values()
-                .forEach(load -> millis.merge(point.toString(), load.deadlineMicros() / 1e3, Math::max)));
+        sweep.scenarios()
+                .forEach((point, scenario) -> scenario.messages()
+                        .published()
+                        .values()
+                        .forEach(load -> millis.merge(point.toString(), load.deadlineMicros() / 1e3, Math::max)));
         return millis;
     }
 

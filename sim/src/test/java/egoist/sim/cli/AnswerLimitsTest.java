@@ -62,9 +62,13 @@ class AnswerLimitsTest {
 
     @Test
     void onlyTheFullMeshIsABoundAndOnlyForPaths() throws IOException {
-        String out = egoist("run", GAME.replace("random-regular", "k-random, direct, full-mesh")).expect(0).out();
+        String out = egoist("run", GAME.replace("random-regular", "k-random, direct, full-mesh"))
+                .expect(0)
+                .out();
         assertTrue(out.matches("(?s).*direct [^\\n]*\\| reference.*full-mesh [^\\n]*\\| bound.*"), out);
-        assertFalse(Run.egoist("compare", results(), "--figure=directed-links", "--ranking").out().contains("bound"));
+        assertFalse(Run.egoist("compare", results(), "--figure=directed-links", "--ranking")
+                .out()
+                .contains("bound"));
     }
 
     /** The last peer accepts no links, so it is reached only where its own links are used both ways. */
@@ -75,7 +79,11 @@ class AnswerLimitsTest {
                  network: {latency: euclidean}, game: {epochs: 3}, compare: {by: path-cost},
                  assert: path-cost.best-response < 0.9 * path-cost.random-regular}
                 """).expect(0);
-        assertSays(run.out(), "best-response is significantly best", "With best-response, 97.50 % is delivered", "ranked although");
+        assertSays(
+                run.out(),
+                "best-response is significantly best",
+                "With best-response, 97.50 % is delivered",
+                "ranked although");
         assertSays(Run.egoist("compare", results(), "--figure=cost").out(), "the cost with penalty is");
     }
 

@@ -1,9 +1,5 @@
 package egoist.sim.cli;
 
-import egoist.sim.result.internal.Question;
-import egoist.sim.report.compare.internal.AnswerText;
-import egoist.sim.report.compare.Comparison;
-import java.util.HashSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
@@ -11,14 +7,18 @@ import static org.junit.jupiter.api.Assertions.fail;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.Effort;
 import egoist.sim.report.Numbers;
+import egoist.sim.report.compare.Comparison;
 import egoist.sim.report.compare.internal.Answer;
+import egoist.sim.report.compare.internal.AnswerText;
 import egoist.sim.report.compare.internal.Verdict;
 import egoist.sim.report.html.HtmlReport;
 import egoist.sim.report.plot.LatexTable;
 import egoist.sim.report.results.ResultFolder;
+import egoist.sim.result.internal.Question;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -96,7 +96,9 @@ class AnswerPropertiesTest {
                 while (results.values.get(0).size() < seeds) {
                     double network = 300 + random.nextInt(200);
                     double delivered = 1 - shortfall * random.nextDouble(0.9, 1.1);
-                    results.values.get(0).add(new GeneratedResults.Seed(network + random.nextInt(9), delivered, 0, false));
+                    results.values
+                            .get(0)
+                            .add(new GeneratedResults.Seed(network + random.nextInt(9), delivered, 0, false));
                     results.values.get(1).add(new GeneratedResults.Seed(network + 80, 1, 0, false));
                 }
                 Answer.Entry own = entry(answer(results.asAxis(folder)), "v0");
@@ -126,12 +128,14 @@ class AnswerPropertiesTest {
         Set<Boolean> seen = new HashSet<>();
         for (int seed = 0; seed < CASES; seed++) {
             GeneratedResults results = new GeneratedResults(new SplitMix64(seed), 6, false);
-            results.values.forEach(seeds -> seeds.replaceAll(each -> new GeneratedResults.Seed(each.time(), 1, 0, false)));
+            results.values.forEach(
+                    seeds -> seeds.replaceAll(each -> new GeneratedResults.Seed(each.time(), 1, 0, false)));
             ResultFolder written = new ResultFolder(results.asAxis(folder));
             Question question = answer(folder).question().with("against", "v0");
             double tolerance = seed % 2 * 0.1;
             for (Answer answer : List.of(
-                    Answer.of(written, question, 0.05, tolerance), Answer.ofDifferences(written, question, 0.05, tolerance))) {
+                    Answer.of(written, question, 0.05, tolerance),
+                    Answer.ofDifferences(written, question, 0.05, tolerance))) {
                 Comparison.Row lead = answer.entries().findFirst().orElseThrow().change();
                 if (lead != null) {
                     boolean significant = lead.verdict() == Comparison.Verdict.BETTER;

@@ -1,12 +1,12 @@
 package egoist.sim.cli;
 
-import java.util.stream.Collectors;
 import egoist.protocol.random.SplitMix64;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Random observations of a few values, which can be written as one swept axis, as a folder for each value, or as groups. */
@@ -50,7 +50,12 @@ final class GeneratedResults {
 
     /** Writes the values as an axis in reverse order. */
     Path reversed(Path folder) throws IOException {
-        return write(folder, true, IntStream.range(0, values.size()).mapToObj(i -> values.size() - 1 - i).toList());
+        return write(
+                folder,
+                true,
+                IntStream.range(0, values.size())
+                        .mapToObj(i -> values.size() - 1 - i)
+                        .toList());
     }
 
     Path asFolder(Path folder, int value) throws IOException {
@@ -80,7 +85,9 @@ final class GeneratedResults {
                 "policy,k,n,metric,seed,rule,cost_mean,seeds,cost_ci95,ratio_to_br,ratio_ci95\n" + summary);
         String more = (swept ? ", 'axes': ['rule']" : "") + ", 'status': '" + (partial ? "partial" : "complete") + "'";
         if (deadline > 0) {
-            more += chosen.stream().map(value -> "'rule = v" + value + "': " + deadline).collect(Collectors.joining(", ", ", 'deadline_ms': {", "}"));
+            more += chosen.stream()
+                    .map(value -> "'rule = v" + value + "': " + deadline)
+                    .collect(Collectors.joining(", ", ", 'deadline_ms': {", "}"));
         }
         return files(folder, runs, measures, "'by': '" + TIME + "', 'among': 'rule'", more);
     }

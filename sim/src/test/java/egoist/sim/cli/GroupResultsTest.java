@@ -129,7 +129,8 @@ class GroupResultsTest {
             """, "out").expect(SimExitCodes.FAILED);
         List<String> outcomes =
                 checked.err().lines().filter(line -> line.matches("[✓✗].*")).toList();
-        // No path leads to the peers at home, so the adopters reach fewer peers than those do. That can explain so large a lead.
+        // No path leads to the peers at home, so the adopters reach fewer peers than those do. That can explain so
+        // large a lead.
         assertTrue(
                 outcomes.get(0).matches("✗ path-cost.* covers only the 73.33 % that were delivered.*"), checked.err());
         assertEquals(
@@ -189,9 +190,9 @@ class GroupResultsTest {
         assertEquals("share of adopters (%)", first.words().xLabel());
         assertEquals(
                 List.of(
-                        "adopters (k-random) [25.0, 75.0]",
-                        "home (k-random) [0.0, 25.0, 75.0]",
-                        "others (k-random) [0.0, 25.0]"),
+                        "adopters among k-random [25.0, 75.0]",
+                        "home among k-random [0.0, 25.0, 75.0]",
+                        "others among k-random [0.0, 25.0]"),
                 first.series().stream()
                         .limit(3)
                         .map(curve -> curve.name() + " " + Arrays.toString(curve.x()))

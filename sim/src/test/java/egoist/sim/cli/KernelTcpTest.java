@@ -46,5 +46,11 @@ class KernelTcpTest {
         assertTrue(kernel.size() > 20, kernel.toString());
         kernel.forEach(
                 (name, millis) -> assertEquals(millis, model.get(name + "/propagation-p90-ms"), 0.15 * millis, name));
+        List<String> drawn = Files.readAllLines(Path.of("../scenarios/figures/validation.csv"));
+        kernel.forEach((name, millis) -> {
+            String row = "tcp," + name + "," + Math.round(millis) + ","
+                    + Math.round(model.get(name + "/propagation-p90-ms"));
+            assertTrue(drawn.contains(row), "validation.csv lacks " + row);
+        });
     }
 }

@@ -1,6 +1,5 @@
 package egoist.sim.cli;
 
-import egoist.sim.report.compare.internal.Assertions;
 import static egoist.sim.cli.Run.egoist;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -8,9 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.sim.check.Assertion;
 import egoist.sim.experiment.ExperimentRunner;
-import egoist.sim.report.Findings;
+import egoist.sim.report.compare.internal.Assertions;
 import egoist.sim.report.results.ResultFolder;
-import egoist.sim.report.results.internal.ModeSummary;
 import egoist.sim.run.Engine;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.ScenarioReader;

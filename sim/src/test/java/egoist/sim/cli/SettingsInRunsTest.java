@@ -246,10 +246,11 @@ class SettingsInRunsTest {
                 own.folder.resolve("samples.yaml"),
                 "{peers: 8, k: 2, seeds: 1, policies: [best-response], duration: 3m, warmup: 1m, sample: 30s}");
         run("samples", "mode=protocol");
-        assertEquals(List.of("sample (every 30 s)"), timeAxes());
+        assertEquals(List.of("time (s)"), timeAxes());
+        assertEquals(30, figure("rewired-time").series().get(0).x()[0]);
         assertContains(figure("rewired-time").words().caption(), "since the previous sample");
         run("samples", "mode=game,protocol");
-        assertEquals(List.of("epoch (of 60 s)", "sample (every 30 s)"), timeAxes());
+        assertEquals(List.of("epoch (of 60 s)", "time (s)"), timeAxes());
         run("samples", "mode=game");
         assertEquals(List.of("epoch (of 60 s)"), timeAxes());
     }

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code group}: a group in {@code groups-summary.csv}
  *   <li>{@code of}: the column with the value
  *   <li>{@code times}: a factor, such as 100 for a percentage
+ *   <li>{@code per}: a policy by whose value to divide
  *   <li>any other key: a column and the value that selects the row
  * </ul>
  */
@@ -62,11 +63,18 @@ record ResultSource(Map<String, String> keys) {
         Map<String, String> selection = new HashMap<>(keys);
         Path folder = folders.apply(Objects.requireNonNull(selection.remove("run"), () -> "no run in " + keys));
         String column = Objects.requireNonNull(selection.remove("of"), () -> "no 'of' in " + keys);
-        double factor = Double.parseDouble(Objects.requireNonNullElse(selection.remove("times"), "1"));
+        double times = Double.parseDouble(Objects.requireNonNullElse(selection.remove("times"), "1"));
+        String per = selection.remove("per");
         if (folder == null) {
             return Optional.empty();
         }
         NamedCsvRecord row = row(folder, selection);
+        if (per != null) {
+            selection.put("policy", per);
+        }
+        double factor = per == null
+                ? times
+                : times / Double.parseDouble(row(folder, selection).getField(column));
         int decimals = printed.contains(".") ? printed.length() - printed.indexOf('.') - 1 : 0;
         Function<String, String> field =
                 name -> Numbers.fixed(factor * Double.parseDouble(row.getField(name)), decimals);

@@ -114,7 +114,9 @@ public record Comparison(
     /** Compares each policy in the other modes of a run (B) with the same policy in one mode (A). */
     public static Comparison ofModes(
             ResultFolder run, String against, ResultColumn quantity, double level, double tolerance) {
-        return of(quantity, () -> Answer.ofDifferences(run, question(run, quantity, Mode.KEY, against), level, tolerance));
+        return of(
+                quantity,
+                () -> Answer.ofDifferences(run, question(run, quantity, Mode.KEY, against), level, tolerance));
     }
 
     /**
@@ -124,7 +126,9 @@ public record Comparison(
      */
     public static Comparison ofGroups(
             ResultFolder a, ResultFolder b, ResultColumn quantity, double level, double tolerance) {
-        return of(quantity, () -> Answer.ofDifferences(b, question(b, quantity, Question.GROUP, a.group()), level, tolerance));
+        return of(
+                quantity,
+                () -> Answer.ofDifferences(b, question(b, quantity, Question.GROUP, a.group()), level, tolerance));
     }
 
     /**
@@ -135,7 +139,9 @@ public record Comparison(
      */
     public static Comparison within(
             ResultFolder run, String against, ResultColumn quantity, double level, double tolerance) {
-        return of(quantity, () -> Answer.ofDifferences(run, question(run, quantity, Question.POLICY, against), level, tolerance));
+        return of(
+                quantity,
+                () -> Answer.ofDifferences(run, question(run, quantity, Question.POLICY, against), level, tolerance));
     }
 
     /**

@@ -1,6 +1,5 @@
 package egoist.sim.report.compare;
 
-import java.util.List;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.Verdict;
@@ -8,6 +7,7 @@ import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**

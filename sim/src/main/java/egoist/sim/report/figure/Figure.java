@@ -89,6 +89,11 @@ public record Figure(
                 || PropagationFigures.isCurve(MeasureLabels.plain(id));
     }
 
+    /** Returns the seconds in one unit of the x axis; NaN if that axis is not a time. */
+    public double secondsPerUnit() {
+        return TimeFigures.SECONDS.getOrDefault(words.xLabel, Double.NaN);
+    }
+
     /** Returns whether intervals are drawn as error bars, because x is not a number or bands would cover each other. */
     public boolean hasErrorBars() {
         return !categories.isEmpty() || BandOverlap.isHeavy(this);

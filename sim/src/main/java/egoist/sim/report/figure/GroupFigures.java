@@ -111,7 +111,7 @@ final class GroupFigures {
     }
 
     private String name(String group, String policy) {
-        return policies.size() > 1 ? group + " (" + policy + ")" : group;
+        return policies.size() > 1 ? group + " among " + policy : group;
     }
 
     /**

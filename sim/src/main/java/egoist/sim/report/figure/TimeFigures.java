@@ -15,6 +15,12 @@ import java.util.function.ToDoubleFunction;
 final class TimeFigures {
     static final int MAX_POINTS = 300;
 
+    /** The labels of the axes of time, with the seconds in their units. */
+    static final Map<String, Double> SECONDS = Map.of("time (s)", 1.0, "time (min)", 60.0);
+
+    /** The length in seconds from which a run's axis is in minutes. */
+    private static final double LONG_RUN = 300;
+
     private record Quantity(String id, String title, String caption, String label, ToDoubleFunction<Sample> value) {}
 
     private TimeFigures() {}
@@ -84,9 +90,11 @@ final class TimeFigures {
         List<Figure.Series> series = new ArrayList<>();
         boolean any = false;
         int epochs = samples.stream().mapToInt(Sample::epoch).max().orElse(0);
+        String xLabel = xLabel(samples, epochs, game);
+        double step = SECONDS.containsKey(xLabel) ? epochSeconds(samples) / SECONDS.getOrDefault(xLabel, 1.0) : 1;
         for (Map.Entry<String, List<Sample>> policy :
                 Figures.groups(samples, sample -> sample.treatment().policy()).entrySet()) {
-            Figure.Series curve = curve(subject, policy.getKey(), policy.getValue(), epochs);
+            Figure.Series curve = curve(subject, policy.getKey(), policy.getValue(), epochs, step);
             for (double y : curve.y()) {
                 any |= y != 0 && !Double.isNaN(y);
             }
@@ -99,26 +107,27 @@ final class TimeFigures {
         return List.of(new Figure(
                 subject.id,
                 Figure.Kind.LINES,
-                new Figure.Words(subject.title, subject.caption, xLabel(samples, game), subject.label),
+                new Figure.Words(subject.title, subject.caption, xLabel, subject.label),
                 setting,
                 List.of(),
                 series,
-                warmupEpochs >= 1 ? warmupEpochs : Double.NaN));
+                warmupEpochs >= 1 ? warmupEpochs * step : Double.NaN));
     }
 
     private static double epochSeconds(List<Sample> samples) {
         return samples.get(0).timeSeconds() / samples.get(0).epoch();
     }
 
-    private static String xLabel(List<Sample> samples, boolean game) {
+    private static String xLabel(List<Sample> samples, int count, boolean game) {
         double seconds = epochSeconds(samples);
         if (!game) {
-            return seconds > 0 ? "sample (every " + Span.text(seconds) + ")" : "sample";
+            return seconds * count >= LONG_RUN ? "time (min)" : seconds > 0 ? "time (s)" : "sample";
         }
         return seconds > 0 ? "epoch (of " + Span.text(seconds) + ")" : "epoch";
     }
 
-    private static Figure.Series curve(Quantity subject, String policy, List<Sample> samples, int epochs) {
+    /** @param step the distance between two samples on the x axis */
+    private static Figure.Series curve(Quantity subject, String policy, List<Sample> samples, int epochs, double step) {
         List<List<Sample>> seeds =
                 new ArrayList<>(Figures.groups(samples, Sample::seed).values());
         int width = (epochs + MAX_POINTS - 1) / MAX_POINTS;
@@ -141,7 +150,7 @@ final class TimeFigures {
                 values[i] = count == 0 ? Double.NaN : sum / count;
             }
             Interval interval = Interval.of(values);
-            x[point] = width == 1 ? first + 1 : (first + 1 + end) / 2.0;
+            x[point] = step * (first + 1 + end) / 2;
             y[point] = interval.mean();
             half[point] = interval.halfWidth();
         }

@@ -82,7 +82,8 @@ public final class HtmlReport {
     }
 
     private static String of(ResultFolder folder, Optional<Answer> answer) {
-        Map<String, Object> data = ReportData.of(folder, answer.map(Answer::rankingOfCosts).orElse(List.of()));
+        Map<String, Object> data =
+                ReportData.of(folder, answer.map(Answer::rankingOfCosts).orElse(List.of()));
         answer.ifPresentOrElse(
                 given -> data.put("answer", AnswerData.of(given)),
                 () -> AnswerText.hint(folder).ifPresent(hint -> data.put("hint", hint)));

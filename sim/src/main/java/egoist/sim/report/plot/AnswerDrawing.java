@@ -2,6 +2,7 @@ package egoist.sim.report.plot;
 
 import egoist.sim.report.Interval;
 import egoist.sim.report.Numbers;
+import egoist.sim.report.compare.Comparison;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.AnswerTable;
 import egoist.sim.report.compare.internal.AnswerText;
@@ -10,6 +11,7 @@ import egoist.sim.report.compare.internal.TradeOff;
 import egoist.sim.report.compare.internal.Verdict;
 import egoist.sim.report.figure.PolicyStyle;
 import egoist.sim.report.figure.Ruler;
+import egoist.sim.report.internal.Paragraphs;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.sweep.Point;
 import java.awt.BasicStroke;
@@ -17,6 +19,7 @@ import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.geom.Line2D;
 import java.awt.geom.Rectangle2D;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,8 +28,13 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Draws the answer for one setting: a horizontal bar with its confidence interval and verdict for each value. */
-record AnswerDrawing(Answer answer, Answer.Setting setting) implements Drawing {
+/**
+ * Draws the answer for one setting: a horizontal bar with its confidence interval and verdict for each value.
+ *
+ * @param change whether a bar is the change against the question's reference. Its interval is that of the test, whereas the
+ *     intervals of two means can overlap although they differ significantly
+ */
+record AnswerDrawing(Answer answer, Answer.Setting setting, boolean change) implements Drawing {
     private static final Color BEST = new Color(0xd55e00);
     private static final Color COMPETITOR = new Color(0x6fabdb);
     private static final Color GREY = new Color(0xd5dae0);
@@ -40,8 +48,11 @@ record AnswerDrawing(Answer answer, Answer.Setting setting) implements Drawing {
                 .filter(setting -> setting.entries().stream()
                         .anyMatch(entry -> at.test(entry.treatment().point())))
                 .flatMap(setting -> Stream.<Optional<Drawing>>of(
-                        Optional.of(new AnswerDrawing(answer, setting)),
-                        ReachCurves.of(setting).map(curves -> new CurveDrawing(curves, styles, "")),
+                        Optional.of(new AnswerDrawing(answer, setting, false)),
+                        Optional.<Drawing>of(new AnswerDrawing(answer, setting, true))
+                                .filter(drawing -> !answer.question().against().isEmpty()
+                                        && setting.entries().stream().anyMatch(entry -> entry.change() != null)),
+                        ReachCurves.of(setting).map(curves -> new CurveDrawing(curves, styles, "", List.of())),
                         TradeOff.of(answer, setting)
                                 .map(tradeOff -> new TradeOffDrawing(tradeOff, setting.at(), styles))))
                 .flatMap(Optional::stream)
@@ -50,7 +61,7 @@ record AnswerDrawing(Answer answer, Answer.Setting setting) implements Drawing {
 
     @Override
     public String id() {
-        return "answer";
+        return change ? "change" : "answer";
     }
 
     @Override
@@ -65,19 +76,50 @@ record AnswerDrawing(Answer answer, Answer.Setting setting) implements Drawing {
 
     @Override
     public Scale scale() {
-        return Scale.NONE.with(Double.NaN, 0).with(Double.NaN, setting.axisEnd());
+        Scale scale = Scale.NONE.with(Double.NaN, origin()).with(Double.NaN, change ? 0 : setting.axisEnd());
+        for (Answer.Entry entry : change || origin() > 0 ? setting.entries() : List.<Answer.Entry>of()) {
+            Interval bar = bar(entry);
+            double half = Double.isNaN(bar.halfWidth()) ? 0 : bar.halfWidth();
+            scale = scale.with(Double.NaN, bar.mean() - half).with(Double.NaN, bar.mean() + half);
+        }
+        return scale;
+    }
+
+    /** Returns where the bars start, which is 1 for a ratio. */
+    private double origin() {
+        return !change && answer.outcome().title().contains("relative to") ? 1 : 0;
+    }
+
+    private Interval bar(Answer.Entry entry) {
+        Comparison.Row test = entry.change();
+        if (!change) {
+            return entry.mean();
+        }
+        return test == null || test.meanA() == 0
+                ? Interval.NONE
+                : new Interval(
+                        entry.mean().count(),
+                        100 * test.relative(),
+                        100 * test.difference().halfWidth() / Math.abs(test.meanA()));
     }
 
     @Override
     public void paintPanel(Graphics2D graphics, int width, int height, Scale shared) {
         List<Answer.Entry> entries = setting.entries();
-        // A picture travels without the terminal's output, so it carries the notes.
-        List<String> notes = new AnswerTable(answer).notes(false).lines().toList();
+        // A picture travels without the terminal's output, so it carries the notes and explains its verdicts.
+        List<String> remarks = new ArrayList<>(new AnswerTable(answer).verdicts());
+        remarks.replaceAll(verdict -> verdict.replace("* best", "best"));
+        new AnswerText(answer).notes().forEach(note -> remarks.add("note: " + note));
+        List<String> notes =
+                Paragraphs.wrapped(remarks, Math.max(100, width / 5)).lines().toList();
         double noteHeight = Math.min(FONT_SIZE + 1, 0.3 * height / notes.size());
         graphics.setColor(Legend.MUTED);
+        double noteWidth = notes.stream()
+                .mapToDouble(note -> Fonts.width(note, FONT_SIZE))
+                .max()
+                .orElse(1);
         for (int i = 0; i < notes.size(); i++) {
-            int noteSize = (int) Math.max(
-                    1, Math.min(noteHeight - 2, FONT_SIZE * (width - 16) / Fonts.width("n".repeat(100), FONT_SIZE)));
+            int noteSize = (int) Math.max(1, Math.min(noteHeight - 2, FONT_SIZE * (width - 16) / noteWidth));
             Fonts.write(graphics, notes.get(i), noteSize, 8, height - 3 - (notes.size() - 1 - i) * noteHeight);
         }
         double foot = height - 44.0 - notes.size() * noteHeight;
@@ -85,17 +127,24 @@ record AnswerDrawing(Answer answer, Answer.Setting setting) implements Drawing {
         int size = (int) Math.max(1, Math.min(FONT_SIZE, row));
         double left = 16 + Math.min(0.35 * width, widest(Answer.Entry::name, size));
         double right = width - 24 - widest(AnswerText::remark, size);
-        Ruler ruler = Ruler.between(0, shared.yMax());
-        DoubleUnaryOperator x = value -> left + (right - left) * Math.max(0, Math.min(1, value / ruler.to()));
+        Ruler ruler = Ruler.between(shared.yMin(), shared.yMax());
+        DoubleUnaryOperator x = value ->
+                left + (right - left) * Math.max(0, Math.min(1, (value - ruler.from()) / (ruler.to() - ruler.from())));
         graphics.setStroke(new BasicStroke(1f));
-        for (int tick = 0; tick <= Math.round(ruler.to() / ruler.step()); tick++) {
+        for (long tick = Math.round(ruler.from() / ruler.step());
+                tick <= Math.round(ruler.to() / ruler.step());
+                tick++) {
             double at = x.applyAsDouble(tick * ruler.step());
             graphics.setColor(GREY);
             graphics.draw(new Line2D.Double(at, 0, at, foot));
             graphics.setColor(Legend.INK);
             Fonts.center(graphics, Numbers.text(tick * ruler.step()), FONT_SIZE, at, foot + 16, width);
         }
-        String unit = Outcomes.unit(answer.outcome(), setting.metric());
+        double start = x.applyAsDouble(origin());
+        graphics.draw(new Line2D.Double(start, 0, start, foot));
+        String unit = change
+                ? "% more than with " + answer.question().against()
+                : Outcomes.unit(answer.outcome(), setting.metric());
         Fonts.center(
                 graphics,
                 new AnswerText(answer).title(setting.metric()) + (unit.isEmpty() ? "" : " (" + unit + ")"),
@@ -119,13 +168,13 @@ record AnswerDrawing(Answer answer, Answer.Setting setting) implements Drawing {
                 .orElse(0);
     }
 
-    private static void paintBar(
-            Graphics2D graphics, Answer.Entry entry, DoubleUnaryOperator x, double y, double height) {
-        Interval value = entry.mean();
+    private void paintBar(Graphics2D graphics, Answer.Entry entry, DoubleUnaryOperator x, double y, double height) {
+        Interval value = bar(entry);
         if (value.count() > 0) {
-            double start = x.applyAsDouble(0);
+            double start = x.applyAsDouble(origin());
+            double end = x.applyAsDouble(value.mean());
             graphics.setColor(entry.verdict() == Verdict.BEST ? BEST : entry.competes() ? COMPETITOR : GREY);
-            graphics.fill(new Rectangle2D.Double(start, y - height / 2, x.applyAsDouble(value.mean()) - start, height));
+            graphics.fill(new Rectangle2D.Double(Math.min(start, end), y - height / 2, Math.abs(end - start), height));
         }
         graphics.setColor(Legend.INK);
         if (value.count() > 1 && !entry.candidate().cutOff()) {

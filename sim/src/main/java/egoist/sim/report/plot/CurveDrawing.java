@@ -21,10 +21,12 @@ import java.util.Map;
  * @param styles style of each policy of the run
  * @param focus the policy to highlight, with the others in grey; empty to draw all in colour
  */
-record CurveDrawing(Figure figure, Map<String, PolicyStyle> styles, String focus) implements Drawing {
+record CurveDrawing(Figure figure, Map<String, PolicyStyle> styles, String focus, List<Period> faults)
+        implements Drawing {
     private static final int MAX_MARKERS = 15;
     private static final Color OTHERS = new Color(0xc9cfd6);
     private static final Color WARMUP = new Color(0xeef0f3);
+    private static final Color FAULT = new Color(213, 94, 0, 28);
     private static final int BAND = 56;
     private static final int FOOT = 4;
 
@@ -49,7 +51,7 @@ record CurveDrawing(Figure figure, Map<String, PolicyStyle> styles, String focus
         figure.series().stream()
                 .map(Figure.Series::policy)
                 .distinct()
-                .forEach(policy -> panels.add(new CurveDrawing(figure, styles, policy)));
+                .forEach(policy -> panels.add(new CurveDrawing(figure, styles, policy, faults)));
         return panels;
     }
 
@@ -76,7 +78,12 @@ record CurveDrawing(Figure figure, Map<String, PolicyStyle> styles, String focus
     public void paintPanel(Graphics2D graphics, int width, int height, Scale shared) {
         Ruler up = figure.isDistribution() ? figure.ruler() : Ruler.between(shared.yMin(), shared.yMax());
         Axes axes = new Axes(XAxis.of(figure, shared.xMin(), shared.xMax()), up, 6, width, height);
-        paintWarmup(graphics, axes);
+        if (!Double.isNaN(figure.warmup())) {
+            paintPeriod(graphics, axes, new Period("warm-up", 0, figure.warmup()), WARMUP, 0);
+        }
+        for (int i = 0; i < faults.size(); i++) {
+            paintPeriod(graphics, axes, faults.get(i), FAULT, i);
+        }
         axes.paint(graphics, figure.words());
         Shape clip = graphics.getClip();
         List<Figure.Series> all = figure.series().stream()
@@ -102,16 +109,17 @@ record CurveDrawing(Figure figure, Map<String, PolicyStyle> styles, String focus
         return focus.isEmpty() || series.policy().equals(focus);
     }
 
-    private void paintWarmup(Graphics2D graphics, Axes axes) {
-        if (Double.isNaN(figure.warmup())) {
-            return;
-        }
+    /** @param line the line of its name, which keeps the names of overlapping periods apart */
+    private void paintPeriod(Graphics2D graphics, Axes axes, Period period, Color color, int line) {
         Rectangle2D area = axes.area();
-        double width = Math.min(axes.x(figure.warmup()), area.getMaxX()) - area.getX();
-        graphics.setColor(WARMUP);
-        graphics.fill(new Rectangle2D.Double(area.getX(), area.getY(), width, area.getHeight()));
-        graphics.setColor(Legend.MUTED);
-        Fonts.write(graphics, "warm-up", 11, area.getX() + 8, area.getY() + 13);
+        double from = period.from() == 0 ? area.getX() : Math.max(area.getX(), axes.x(period.from()));
+        double width = Math.min(axes.x(period.until()), area.getMaxX()) - from;
+        if (width > 0) {
+            graphics.setColor(color);
+            graphics.fill(new Rectangle2D.Double(from, area.getY(), width, area.getHeight()));
+            graphics.setColor(Legend.MUTED);
+            Fonts.write(graphics, period.name(), 11, from + 8, area.getY() + 13 * (line + 1));
+        }
     }
 
     private PolicyStyle style(Figure.Series series) {

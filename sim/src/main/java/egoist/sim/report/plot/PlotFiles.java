@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Writes each chart of a run to its own file, such as {@code cost-k.delay.n50.png}.
@@ -132,9 +133,7 @@ public final class PlotFiles {
     }
 
     private static void single(List<Map.Entry<String, Picture>> pictures, Drawing drawing, Size size) {
-        pictures.add(Map.entry(
-                Settings.fileName(drawing.id(), drawing.at()),
-                new SinglePicture(drawing.title() + " (" + Settings.describe(drawing.at()) + ")", drawing, size)));
+        pictures.add(Map.entry(Settings.fileName(drawing.id(), drawing.at()), new SinglePicture(drawing, size)));
     }
 
     /** Combines drawings that differ only in the selected dimension into images with several panels. */
@@ -182,11 +181,12 @@ public final class PlotFiles {
                 .map(Figure.Series::name)
                 .distinct()
                 .toList();
+        JsonNode manifest = folder.manifest();
         for (Figure figure : figures) {
             drawings.add(
                     figure.kind() == Figure.Kind.BARS
                             ? new BarDrawing(figure, layers)
-                            : new CurveDrawing(figure, styles, ""));
+                            : new CurveDrawing(figure, styles, "", Period.ofFaults(figure, manifest)));
         }
         for (SweepMap map : maps(folder, choice)) {
             map.layers().forEach(layer -> drawings.add(new HeatDrawing(map, layer)));

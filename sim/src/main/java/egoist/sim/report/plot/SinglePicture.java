@@ -3,8 +3,8 @@ package egoist.sim.report.plot;
 import java.awt.Color;
 import java.awt.Graphics2D;
 
-/** An image that contains a single drawing. */
-record SinglePicture(String title, Drawing drawing, Size size) implements Picture {
+/** An image that contains a single drawing. On a screen, it has a title above it and its setting below. */
+record SinglePicture(Drawing drawing, Size size) implements Picture {
     @Override
     public int width() {
         return size.width();
@@ -19,6 +19,12 @@ record SinglePicture(String title, Drawing drawing, Size size) implements Pictur
     public void paint(Graphics2D graphics) {
         graphics.setColor(Color.WHITE);
         graphics.fillRect(0, 0, width(), height());
-        drawing.paint(graphics, size == Size.SCREEN ? title : "", width(), height());
+        if (size != Size.SCREEN) {
+            drawing.paint(graphics, "", width(), height());
+            return;
+        }
+        drawing.paint(graphics, drawing.title(), width(), height() - Legend.ROW);
+        graphics.setColor(Legend.MUTED);
+        Fonts.center(graphics, Settings.describe(drawing.at()), 11, width() / 2.0, height() - 6, width() - 10);
     }
 }

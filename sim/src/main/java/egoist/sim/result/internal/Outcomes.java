@@ -40,7 +40,8 @@ public final class Outcomes {
             String better,
             String title,
             boolean showsAt,
-            String omits, String worst) {}
+            String omits,
+            String worst) {}
 
     private Outcomes() {}
 
@@ -151,7 +152,8 @@ public final class Outcomes {
                     fields[3],
                     fields[4],
                     showsAt,
-                    fields.length > 5 ? fields[5] : "", fields.length > 6 ? fields[6] : ""));
+                    fields.length > 5 ? fields[5] : "",
+                    fields.length > 6 ? fields[6] : ""));
         }
     }
 }

@@ -167,7 +167,7 @@ class PlotFilesTest {
         }
         Figure cost = Figures.of(run, point -> true).get(0);
         Set<Scale> scales = policies.stream()
-                .map(policy -> new CurveDrawing(cost, Map.of(), policy).scale())
+                .map(policy -> new CurveDrawing(cost, Map.of(), policy, List.of()).scale())
                 .collect(Collectors.toSet());
         assertEquals(1, scales.size(), "every panel makes room for the curves of all policies");
         assertTrue(Files.exists(panels.resolve("topology.delay.n8.k2.by-policy.png")));

@@ -76,7 +76,12 @@ public record Answer(
      * @param excused whether it is ranked although it delivers less than another
      */
     public record Entry(
-            Candidate candidate, String name, Interval mean, Verdict verdict, Comparison.@Nullable Row change, boolean excused) {
+            Candidate candidate,
+            String name,
+            Interval mean,
+            Verdict verdict,
+            Comparison.@Nullable Row change,
+            boolean excused) {
         public Treatment treatment() {
             return candidate.treatment();
         }
@@ -138,7 +143,8 @@ public record Answer(
         return of(read(folder, question), question, level, tolerance, true);
     }
 
-    private static Answer of(ObservationTable observations, Question question, double level, double tolerance, boolean differences) {
+    private static Answer of(
+            ObservationTable observations, Question question, double level, double tolerance, boolean differences) {
         Judge judge = new Judge(outcome(question), level, tolerance, (treatment, seeds) -> Judge.Pairing.BY_SEED);
         return of(selected(observations, question), question, judge, true, differences)
                 .noting(limits(observations, question.among()));
@@ -165,7 +171,8 @@ public record Answer(
                         candidates,
                         question.with("among", ComparedAxis.FOLDER.name()).with("against", names.a()),
                         judge,
-                        worldsA.sameSeed(worldsB), true)
+                        worldsA.sameSeed(worldsB),
+                        true)
                 .noting(limits);
     }
 
@@ -174,7 +181,9 @@ public record Answer(
                 folder,
                 question.readsGroups(folder.axes())
                         // The worst path is a measure.
-                        || Outcomes.figure(question.by()).filter(figure -> !figure.equals(ResultColumn.PATH_COST)).isEmpty());
+                        || Outcomes.figure(question.by())
+                                .filter(figure -> !figure.equals(ResultColumn.PATH_COST))
+                                .isEmpty());
     }
 
     private static ResultColumn outcome(Question question) {
@@ -220,7 +229,8 @@ public record Answer(
     }
 
     /** Ranks candidates that have all their axes. */
-    static Answer of(List<Candidate> candidates, Question question, Judge judge, boolean sameSeed, boolean differences) {
+    static Answer of(
+            List<Candidate> candidates, Question question, Judge judge, boolean sameSeed, boolean differences) {
         ComparedAxis axis = new ComparedAxis(question.among());
         Map<Treatment, Candidate> all = treatments(candidates);
         Map<Map<String, String>, List<Candidate>> bySetting = new LinkedHashMap<>();
@@ -260,7 +270,8 @@ public record Answer(
                                 axis.value(each.treatment()),
                                 each.values().result(),
                                 ranking.verdicts().getOrDefault(each.treatment(), Verdict.NONE),
-                                rows.get(each.treatment()), ranking.excused().contains(each.treatment())))
+                                rows.get(each.treatment()),
+                                ranking.excused().contains(each.treatment())))
                         .sorted(Comparator.comparing(entry -> !entry.competes()))
                         .toList())));
         Map<String, String> common = new LinkedHashMap<>(settings.get(0).at);

@@ -153,13 +153,18 @@ public final class AnswerTable {
                         data().objects())));
     }
 
+    /** Explains the verdicts. */
+    public List<String> verdicts() {
+        return Verdict.legend(
+                answer.entries().map(Answer.Entry::verdict).toList(),
+                answer.question().among().equals(Question.POLICY) ? Question.POLICY : "value",
+                answer.level());
+    }
+
     /** Explains the verdicts and the columns. */
     public List<String> legend() {
         Question question = answer.question();
-        List<String> lines = new ArrayList<>(Verdict.legend(
-                answer.entries().map(Answer.Entry::verdict).toList(),
-                question.among().equals(Question.POLICY) ? Question.POLICY : "value",
-                answer.level()));
+        List<String> lines = new ArrayList<>(verdicts());
         beside.forEach(column -> lines.add(column.heading + ": " + column.meaning));
         if (columns.containsKey("change %")) {
             boolean paired = answer.changes().rows().stream().allMatch(Comparison.Row::paired);

@@ -1,6 +1,5 @@
 package egoist.sim.report.compare.internal;
 
-import java.util.function.ToDoubleFunction;
 import egoist.sim.application.Applications;
 import egoist.sim.messages.internal.MessageLoad;
 import egoist.sim.report.Numbers;
@@ -20,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -66,7 +66,9 @@ public record AnswerText(Answer answer) {
                 ? answer.outcome().title()
                 : Outcomes.titleForGroups(answer.outcome());
         boolean penalty = answer.entries().anyMatch(entry -> entry.candidate().mean(Beside.NO_PATH) > 0);
-        return (Treatment.widerIsBetter(metric) ? title.replace("cost", "bandwidth") : title + (penalty ? " with penalty" : ""))
+        return (Treatment.widerIsBetter(metric)
+                        ? title.replace("cost", "bandwidth")
+                        : title + (penalty ? " with penalty" : ""))
                 + (group.isEmpty() ? "" : " (group " + group + ")");
     }
 
@@ -124,7 +126,10 @@ public record AnswerText(Answer answer) {
                 notes,
                 entry -> entry.verdict() == Verdict.DELIVERS_LESS,
                 "not ranked, because another value delivers more: ");
-        note(notes, Answer.Entry::excused, "ranked although another value delivers more, because that explains no lead: ");
+        note(
+                notes,
+                Answer.Entry::excused,
+                "ranked although another value delivers more, because that explains no lead: ");
         note(
                 notes,
                 entry -> entry.candidate().mean(Beside.SKIPPED) > 0,
@@ -270,8 +275,14 @@ public record AnswerText(Answer answer) {
     /** Returns the best value that is not ranked but ahead of the second that is. A lead over that second would then mislead. */
     private Optional<Answer.Entry> unrankedRunnerUp(Answer.Setting setting) {
         double sign = Outcomes.moreIsBetter(answer.outcome(), setting.metric()) ? -1 : 1;
-        ToDoubleFunction<Answer.Entry> loss = entry -> sign * entry.candidate().values().average();
-        double second = setting.entries().stream().filter(Answer.Entry::competes).limit(2).mapToDouble(loss).max().orElse(Double.NaN);
+        ToDoubleFunction<Answer.Entry> loss =
+                entry -> sign * entry.candidate().values().average();
+        double second = setting.entries().stream()
+                .filter(Answer.Entry::competes)
+                .limit(2)
+                .mapToDouble(loss)
+                .max()
+                .orElse(Double.NaN);
         return setting.entries().stream()
                 .filter(entry -> !entry.competes() && !entry.verdict().isOfMesh() && loss.applyAsDouble(entry) < second)
                 .min(Comparator.comparingDouble(loss));
@@ -288,7 +299,8 @@ public record AnswerText(Answer answer) {
                 + unrankedRunnerUp(setting)
                         .map(entry -> entry.verdict() == Verdict.INCOMPLETE
                                 ? " With " + name(entry) + " it may be as good, but some seeds have no value."
-                                : " With " + name(entry) + " it is " + amount(entry) + ", but only " + delivered(entry) + ".")
+                                : " With " + name(entry) + " it is " + amount(entry) + ", but only " + delivered(entry)
+                                        + ".")
                         .orElse("")
                 + (penalty ? " The costs include a penalty for pairs without a path." : "");
     }

@@ -1,29 +1,28 @@
 package egoist.sim.report.compare.internal;
 
-import egoist.sim.result.internal.GroupColumns;
-import egoist.sim.report.results.internal.SeedValues;
-import egoist.sim.report.results.internal.ModeSummary;
-import egoist.sim.scenario.Scenario;
-import egoist.sim.scenario.Mode;
-import egoist.sim.check.Assertion.Finding;
-import java.util.OptionalDouble;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.List;
 import egoist.sim.check.Assertion;
+import egoist.sim.check.Assertion.Finding;
 import egoist.sim.check.internal.Doubts;
 import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.ModeSummary;
 import egoist.sim.report.results.internal.ObservationTable;
+import egoist.sim.report.results.internal.SeedValues;
 import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.GroupColumns;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.Question;
+import egoist.sim.scenario.Mode;
+import egoist.sim.scenario.Scenario;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.OptionalDouble;
 
 /**
  * Checks assertions on the values that an answer has, and by its rules: a mean proves nothing by missing seeds, by a deadline or by
@@ -71,11 +70,14 @@ public final class Assertions implements Doubts {
                 }
             }
             Treatment base = new Treatment(reference, of.degree(), of.peers(), of.metric(), of.point());
-            figures.put("ratio", values(of, "cost", "").ratioTo(values(base, "cost", "")).mean());
+            figures.put(
+                    "ratio",
+                    values(of, "cost", "").ratioTo(values(base, "cost", "")).mean());
             findings.add(new Finding(of.policy(), at, figures));
             for (String group : observations.groups()) {
                 Map<String, Double> own = new HashMap<>();
-                GroupColumns.ALL.forEach(column -> own.put(column.name(), values(of, column.name(), group).average()));
+                GroupColumns.ALL.forEach(column ->
+                        own.put(column.name(), values(of, column.name(), group).average()));
                 own.values().removeIf(value -> value.isNaN());
                 findings.add(new Finding(of.policy(), at, own, group));
             }

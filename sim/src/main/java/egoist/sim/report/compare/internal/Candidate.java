@@ -29,7 +29,8 @@ public record Candidate(
         Map<Double, Double> curve) {
     /** Returns a candidate of which only the outcome is known. */
     static Candidate of(Treatment treatment, Map<Integer, Double> values) {
-        return new Candidate(treatment, new SeedValues(values), Set.of(), Map.of(), Missing.UNKNOWN, false, "", Map.of());
+        return new Candidate(
+                treatment, new SeedValues(values), Set.of(), Map.of(), Missing.UNKNOWN, false, "", Map.of());
     }
 
     /** Returns the mean of a further column, or NaN if it does not apply. */

@@ -19,12 +19,14 @@ public final class Changes {
     private Changes() {}
 
     /** Pairs the question's reference with each other value of its setting, in the given order. */
-    static List<Judge.Pair> pairs(Collection<Treatment> order, Collection<List<Candidate>> settings, Question question) {
+    static List<Judge.Pair> pairs(
+            Collection<Treatment> order, Collection<List<Candidate>> settings, Question question) {
         ComparedAxis axis = new ComparedAxis(question.among());
         Map<Treatment, Judge.Pair> pairs = new HashMap<>();
         for (List<Candidate> setting : settings) {
             setting.stream()
-                    .filter(each -> !question.against().isEmpty() && axis.value(each.treatment()).equals(question.against()))
+                    .filter(each -> !question.against().isEmpty()
+                            && axis.value(each.treatment()).equals(question.against()))
                     .forEach(reference ->
                             setting.forEach(each -> pairs.put(each.treatment(), new Judge.Pair(reference, each))));
         }
@@ -50,7 +52,8 @@ public final class Changes {
             return new Comparison(
                     judge.outcome(),
                     rows,
-                    pairs.stream().map(pair -> pair.b().treatment())
+                    pairs.stream()
+                            .map(pair -> pair.b().treatment())
                             .filter(each -> !tested.contains(each))
                             .toList(),
                     List.of(),

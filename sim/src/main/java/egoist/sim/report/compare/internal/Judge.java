@@ -1,18 +1,18 @@
 package egoist.sim.report.compare.internal;
 
-import java.util.Objects;
-import java.util.LinkedHashMap;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Set;
 import egoist.sim.report.Interval;
 import egoist.sim.report.compare.Comparison;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.SeedValues;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Outcomes;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -62,7 +62,8 @@ record Judge(
         Map<Set<Treatment>, Pair> distinct = new LinkedHashMap<>();
         pairs.forEach(pair -> distinct.putIfAbsent(pair.key(), pair));
         List<Pair> members = List.copyOf(distinct.values());
-        List<Test> tests = members.stream().map(pair -> test(pair, Candidate::values)).toList();
+        List<Test> tests =
+                members.stream().map(pair -> test(pair, Candidate::values)).toList();
         double[] p = holm(IntStream.range(0, members.size())
                 .mapToDouble(i -> whyUntested(members.get(i)).isEmpty()
                         ? Math.max(tests.get(i).pValue, pValueOfShortfall(members.get(i)))
@@ -70,7 +71,9 @@ record Judge(
                 .toArray());
         Map<Set<Treatment>, Significance> family = new HashMap<>();
         for (int i = 0; i < p.length; i++) {
-            family.put(members.get(i).key(), new Significance(p[i], Math.abs(tests.get(i).relative()) <= tolerance));
+            family.put(
+                    members.get(i).key(),
+                    new Significance(p[i], Math.abs(tests.get(i).relative()) <= tolerance));
         }
         return family;
     }
@@ -172,7 +175,8 @@ record Judge(
         Comparison.Verdict verdict = test.sameNetwork
                 ? whyUntested(pair).orElse(verdict(pair, byOutcome))
                 : Comparison.Verdict.OTHER_NETWORK;
-        return new Comparison.Row(pair.b.treatment(), test.meanA, test.meanB, test.difference, test.relative(), p, verdict);
+        return new Comparison.Row(
+                pair.b.treatment(), test.meanA, test.meanB, test.difference, test.relative(), p, verdict);
     }
 
     private Comparison.Verdict verdict(Pair pair, Comparison.Verdict byMeans) {

@@ -1,15 +1,15 @@
 package egoist.sim.report.compare.internal;
 
-import egoist.sim.result.internal.Outcomes;
-import java.util.Optional;
 import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.messages.internal.DeliveryLog;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.ObservationTable;
 import egoist.sim.report.results.internal.SeedValues;
 import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.Outcomes;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;

@@ -1,23 +1,22 @@
 package egoist.sim.report.compare.internal;
 
 import egoist.sim.policy.internal.PolicyProfile;
-import java.util.stream.Stream;
-import java.util.HashSet;
-import java.util.Arrays;
 import egoist.sim.report.compare.Comparison;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Outcomes;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the <em>leader</em> of each setting, which has the best mean of the candidates that may win, and tests all others
@@ -27,7 +26,12 @@ import java.util.stream.Collectors;
  * @param ofReference the tests against the question's reference, in the order of their pairs
  * @param excused the candidates that are ranked although they deliver less than another
  */
-public record Ranking(Set<Treatment> leaders, List<Comparison.Row> tests, List<Comparison.Row> ofReference, Map<Treatment, Verdict> verdicts, Set<Treatment> excused) {
+public record Ranking(
+        Set<Treatment> leaders,
+        List<Comparison.Row> tests,
+        List<Comparison.Row> ofReference,
+        Map<Treatment, Verdict> verdicts,
+        Set<Treatment> excused) {
     /** The usual level of significance. */
     public static final double LEVEL = 0.05;
 
@@ -38,7 +42,11 @@ public record Ranking(Set<Treatment> leaders, List<Comparison.Row> tests, List<C
      * @param differences whether the answer shows only the tests of these pairs, which are then a family by themselves
      */
     static Ranking of(
-            Collection<List<Candidate>> settings, ComparedAxis axis, Judge judge, List<Judge.Pair> references, boolean differences) {
+            Collection<List<Candidate>> settings,
+            ComparedAxis axis,
+            Judge judge,
+            List<Judge.Pair> references,
+            boolean differences) {
         Set<Treatment> excused = new HashSet<>();
         Map<Treatment, Verdict> verdicts = new HashMap<>();
         List<Candidate> leaders = new ArrayList<>();
@@ -75,24 +83,32 @@ public record Ranking(Set<Treatment> leaders, List<Comparison.Row> tests, List<C
             }
         }
         leaders.stream().filter(Candidate::cutOff).forEach(leader -> verdicts.put(leader.treatment(), Verdict.CUT_OFF));
-        return new Ranking(leaders.stream().map(Candidate::treatment).collect(Collectors.toSet()), tests, judge.rows(references, family), verdicts, excused);
+        return new Ranking(
+                leaders.stream().map(Candidate::treatment).collect(Collectors.toSet()),
+                tests,
+                judge.rows(references, family),
+                verdicts,
+                excused);
     }
 
     /** Gives a verdict to the candidates of a setting that cannot win, and returns those that can despite a shortfall. */
-    private static List<Treatment> bar(List<Candidate> setting, ComparedAxis axis, Judge judge, Map<Treatment, Verdict> verdicts) {
+    private static List<Treatment> bar(
+            List<Candidate> setting, ComparedAxis axis, Judge judge, Map<Treatment, Verdict> verdicts) {
         List<Candidate> rivals = setting.stream()
                 .filter(each -> !axis.isMesh(each.treatment()) && each.values().isComplete())
                 .toList();
         List<Treatment> excused = new ArrayList<>();
         for (Candidate each : setting) {
             if (axis.isMesh(each.treatment())) {
-                verdicts.put(each.treatment(), isBound(each, setting, judge.outcome()) ? Verdict.BOUND : Verdict.REFERENCE);
+                verdicts.put(
+                        each.treatment(), isBound(each, setting, judge.outcome()) ? Verdict.BOUND : Verdict.REFERENCE);
             } else if (!each.values().isComplete()) {
                 verdicts.put(each.treatment(), Verdict.INCOMPLETE);
             } else if (rivals.stream().anyMatch(rival -> judge.isBarredBy(each, rival))) {
                 verdicts.put(each.treatment(), Verdict.DELIVERS_LESS);
             } else if (rivals.stream()
-                    .anyMatch(rival -> each.mean(Beside.DELIVERED) < rival.mean(Beside.DELIVERED) && judge.deliversLess(each, rival))) {
+                    .anyMatch(rival -> each.mean(Beside.DELIVERED) < rival.mean(Beside.DELIVERED)
+                            && judge.deliversLess(each, rival))) {
                 excused.add(each.treatment());
             }
         }
@@ -121,7 +137,10 @@ public record Ranking(Set<Treatment> leaders, List<Comparison.Row> tests, List<C
     /** Orders candidates by their means, and equal means by their seeds, so that the leader does not depend on the given order. */
     static Comparator<Candidate> bestFirst(ResultColumn outcome) {
         return byMean(outcome)
-                .thenComparing(each -> each.values().values(each.values().seeds().stream().sorted().toList()), Arrays::compare);
+                .thenComparing(
+                        each -> each.values()
+                                .values(each.values().seeds().stream().sorted().toList()),
+                        Arrays::compare);
     }
 
     /** Those without a result come last. */

@@ -74,7 +74,7 @@ public record TradeOff(String id, Figure.Words words, List<TradeOff.Point> point
                 : new Figure.Words(
                         "Time against bytes sent",
                         caption,
-                        outcome,
+                        outcome.replaceFirst("\\)$", ", logarithmic)"),
                         column == Beside.KBYTES ? "sent per peer and message (kB)" : "sent per peer (kB/s)");
         return Optional.of(new TradeOff(
                 ofPaths ? OF_PATHS : OF_MESSAGES,

@@ -1,6 +1,5 @@
 package egoist.sim.report.compare.internal;
 
-import java.util.stream.Stream;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.Summary;
 import egoist.sim.report.results.Treatment;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** How a treatment stands among those that differ from it only along the compared axis. A leader gets the last verdict that any rival gives it. */
 public enum Verdict {
