@@ -3,6 +3,14 @@ package egoist.sim.report.compare.internal;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import egoist.sim.report.Interval;
+import egoist.sim.report.compare.Comparison;
+import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.SeedValues;
+import egoist.sim.result.ResultColumn;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.apache.commons.math3.stat.inference.TTest;
 import org.junit.jupiter.api.Test;
 
@@ -27,5 +35,32 @@ class JudgeTest {
         assertEquals(new TTest().tTest(a, b), welch.pValue(), 1e-12);
         assertEquals(2.833, welch.difference().mean(), 0.001);
         assertEquals(0, welch.difference().count());
+    }
+
+    @Test
+    void aRatioKeepsTheSeedsWhoseReferenceIsZero() {
+        SeedValues reference = new SeedValues(Map.of(1, 1.0, 2, 0.0, 3, 2.0));
+        assertEquals(Interval.NONE, new SeedValues(Map.of(1, 2.0, 2, 3.0, 3, 4.0)).ratioTo(reference));
+    }
+
+    @Test
+    void nothingLosesToAReferenceThatWasCutOff() {
+        Candidate slow = Candidate.of(new Treatment("b", 2, 9, "delay"), Map.of(1, 50.0, 2, 61.0, 3, 70.0));
+        Judge judge = new Judge(ResultColumn.COST, 0.05, 0, (treatment, seeds) -> Judge.Pairing.BY_SEED);
+        for (boolean cutOff : new boolean[] {false, true}) {
+            Candidate reference = new Candidate(
+                    new Treatment("a", 2, 9, "delay"),
+                    new SeedValues(Map.of(1, 10.0, 2, 20.0, 3, 30.0)),
+                    Set.of(),
+                    Map.of(),
+                    Missing.UNKNOWN,
+                    cutOff,
+                    "",
+                    Map.of());
+            List<Judge.Pair> pairs = List.of(new Judge.Pair(reference, slow));
+            assertEquals(
+                    cutOff ? Comparison.Verdict.CUT_OFF : Comparison.Verdict.WORSE,
+                    judge.rows(pairs, judge.family(pairs)).get(0).verdict());
+        }
     }
 }
