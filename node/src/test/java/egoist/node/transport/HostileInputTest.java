@@ -26,6 +26,7 @@ import egoist.node.wire.Hello;
 import egoist.node.wire.LinkEnvelope;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.message.Announcement;
+import egoist.protocol.message.Limits;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.DatagramPacket;
@@ -308,14 +309,14 @@ class HostileInputTest {
             awaitRejected("announcement-epoch");
         }
         try (BadPeer liar = attacker(KEY).connect()) {
-            int[] many = new int[65];
-            int[] costs = new int[65];
+            int[] many = new int[Limits.LINKS + 1];
+            int[] costs = new int[many.length];
             for (int i = 0; i < many.length; i++) {
                 many[i] = liar.context.directory().local(new GlobalId(7, i));
                 costs[i] = 1000;
             }
             liar.send(liar.own(1, many, costs));
-            awaitRejected("announcement-links");
+            awaitRejected("malformed");
         }
     }
 

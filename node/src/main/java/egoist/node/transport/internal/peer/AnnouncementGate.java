@@ -30,7 +30,6 @@ public final class AnnouncementGate {
     /** The purpose string that separates announcement signatures from other signatures. */
     public static final String PURPOSE = "announce";
 
-    private static final int MAX_LINKS = 64;
     private static final int MAX_DELAY_MICROS = 10_000_000;
     /**
      * The number of random low bits in an announcement's epoch, the number that identifies one run of the announcing
@@ -291,9 +290,8 @@ public final class AnnouncementGate {
         if (announcement.sequence() < 0 || announcement.sequence() >= Limits.SEQUENCES) {
             return "announcement-sequence";
         }
-        if (announcement.degree() > MAX_LINKS) {
-            return "announcement-links";
-        }
+        // The decoder has limited the number of links. It may exceed any k, because in-links are announced too if they
+        // are used both ways.
         for (int i = 0; i < announcement.degree(); i++) {
             if (announcement.neighbour(i) == announcement.origin()) {
                 return "announcement-self-link";
