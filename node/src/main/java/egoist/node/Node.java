@@ -126,7 +126,8 @@ public final class Node implements NodeView, AutoCloseable {
                             PeerDistances.of(settings, transport, driver, toDriver::connect),
                             announcer,
                             announcer::streamOpened),
-                    rules::excludes);
+                    rules::excludes,
+                    announcer.problems()::rejection);
             this.topics = new NodeTopics(
                     settings,
                     store,

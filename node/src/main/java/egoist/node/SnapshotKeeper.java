@@ -5,7 +5,6 @@ import egoist.node.identity.Credentials;
 import egoist.node.topic.Connectivity;
 import egoist.node.transport.NodeTransport;
 import egoist.node.transport.WallClock;
-import egoist.node.view.NodeProblem;
 import egoist.node.view.NodeStatus;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerStatus;
@@ -77,8 +76,7 @@ final class SnapshotKeeper {
     }
 
     private Connectivity connectivityOf(NodeSnapshot now) {
-        if (announcer.problems().current().stream()
-                .anyMatch(problem -> problem.blocking() && problem.cause() == NodeProblem.Cause.CERTIFICATE)) {
+        if (announcer.problems().rejection().isPresent()) {
             return Connectivity.REMOVED;
         }
         if (now.peer().phase() == PeerStatus.Phase.LEAVING || now.peer().phase() == PeerStatus.Phase.GONE) {

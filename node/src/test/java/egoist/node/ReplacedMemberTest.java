@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.node.identity.DenyList;
 import egoist.node.stream.rule.StreamRules;
+import egoist.node.view.NodeProblem;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,6 +77,26 @@ class ReplacedMemberTest {
 
                 assertTrue(first.forgetName("n2"));
                 Await.until("access", () -> echoes(toFirst) && echoes(toSecond), first.streams()::failures);
+            }
+        }
+    }
+
+    @Test
+    void aNodeThatIsNoLongerAdmittedDoesNotWaitForARoute() throws Exception {
+        try (StreamOverlay streams = new StreamOverlay(directory, 2);
+                TestService echo = new TestService(TestService.Work::echo)) {
+            Node removed = streams.node(1);
+            streams.follow(2, StreamOverlay.rules("80=" + echo.port() + " to all", "", "nobody"));
+            streams.follow(1, StreamOverlay.rules("", toSecond + " -> n2:80", "nobody"));
+            streams.awaitCarried(2);
+            Await.until("a first connection", () -> echoes(toSecond), removed.streams()::failures);
+            try (Socket open = StreamOverlay.connect(toSecond)) {
+                StreamOverlay.echoMillis(open);
+                streams.overlay.cut(streams.overlay.endpoint(1), streams.overlay.endpoint(2));
+                removed.problemList()
+                        .update("test", List.of(NodeProblem.blocking(NodeProblem.Cause.CERTIFICATE, "it was removed")));
+                awaitFailure(removed, "n2:80", "it was removed", () -> echoes(toSecond));
+                assertThrows(SocketException.class, () -> open.getInputStream().read());
             }
         }
     }

@@ -25,11 +25,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Carries the connections of local clients to the services of members. */
 final class OutboundStreams {
-    /** How long a stream waits for a silent member when another live member has the same name. */
+    /** How long a stream waits for a silent member that has been replaced, or that cannot admit this node. */
     private static final long REPLACED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long CATCH_UP_POLL_MILLIS = 100;
@@ -41,6 +42,7 @@ final class OutboundStreams {
     private final CoreLock core;
     private final StreamMemory memory;
     private final EntryStreams entries;
+    private final Supplier<Optional<String>> rejection;
     private final SecureRandom numbers = new SecureRandom();
     private final Set<Client> clients = ConcurrentHashMap.newKeySet();
     /** The number of clients whose member is being resolved. */
@@ -62,7 +64,8 @@ final class OutboundStreams {
             PinnedRelays pins,
             CoreLock core,
             StreamMemory memory,
-            EntryStreams entries) {
+            EntryStreams entries,
+            Supplier<Optional<String>> rejection) {
         this.ground = ground;
         this.registry = registry;
         this.names = names;
@@ -70,6 +73,7 @@ final class OutboundStreams {
         this.core = core;
         this.memory = memory;
         this.entries = entries;
+        this.rejection = rejection;
     }
 
     /**
@@ -277,17 +281,19 @@ final class OutboundStreams {
     }
 
     /**
-     * Ends the streams that wait for a member which seems to have been replaced. Nothing else would end them for
-     * minutes, because a silent member may return.
+     * Ends the streams that wait for a member which seems to have been replaced, and all waiting streams of a node that
+     * is no longer admitted. Nothing else would end them for minutes, because a silent member may return.
      */
-    void failReplaced() {
+    void failHopeless() {
         List<Client> stalled = core.call(() -> clients.stream()
                 .filter(client -> client.stream().isStalled(REPLACED_NANOS))
                 .toList());
         Map<String, Boolean> replaced = new HashMap<>();
         for (Client client : stalled) {
-            if (replaced.computeIfAbsent(
-                    client.attempt.to.member(), word -> names.replacement(word).isPresent())) {
+            if (rejection.get().isPresent()
+                    || replaced.computeIfAbsent(
+                            client.attempt.to.member(),
+                            word -> names.replacement(word).isPresent())) {
                 core.run(client.stream()::giveUp);
             }
         }
@@ -340,7 +346,10 @@ final class OutboundStreams {
             }
             throw new StreamFailure(
                     StreamFailure.Reason.UNREACHABLE,
-                    PinnedRelays.unreachable(ground, request, client.stream().dialFailure()));
+                    rejection
+                            .get()
+                            .orElseGet(() -> PinnedRelays.unreachable(
+                                    ground, request, client.stream().dialFailure())));
         }
         if (outcome == Outcome.LOST || outcome == Outcome.DENIED) {
             String reason = line.route().isDirect() ? "exit-lost" : "relay-lost";

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -84,6 +85,15 @@ public final class Streams implements AutoCloseable {
      * @param excluded tests whether the operator excludes a member as a relay; must not block
      */
     public Streams(StreamGround ground, Predicate<GlobalId> excluded) {
+        this(ground, excluded, Optional::empty);
+    }
+
+    /**
+     * Creates the streams component of a node that may lose its membership.
+     *
+     * @param rejection supplies why the other members do not admit this node, if that is so; must not block
+     */
+    public Streams(StreamGround ground, Predicate<GlobalId> excluded, Supplier<Optional<String>> rejection) {
         this.ground = ground;
         this.writers = new WriterPool(ground.selfName());
         this.registry = new StreamRegistry(ground, memory.capacity());
@@ -96,7 +106,7 @@ public final class Streams implements AutoCloseable {
         this.udp = new UdpForwards(
                 ground, registry, names, pins, new Carriers(ground, registry, core, memory, entries), relay, excluded);
         this.inbound = new InboundCircuits(ground, registry, names, overlay, core, memory, udp::accept);
-        this.outbound = new OutboundStreams(ground, registry, names, pins, core, memory, entries);
+        this.outbound = new OutboundStreams(ground, registry, names, pins, core, memory, entries, rejection);
         this.proxy = new Proxy(outbound, registry, ground.legs()::nanos);
         this.snapshots = new StreamSnapshots(ground, registry, core, entries, relay);
         this.forwards = new Forwards(ground.threads());
@@ -296,7 +306,7 @@ public final class Streams implements AutoCloseable {
         writers.retryPostponed();
         proxy.maintain();
         bindNames();
-        outbound.failReplaced();
+        outbound.failHopeless();
         inbound.enforceRules();
         relay.lookAfter();
     }

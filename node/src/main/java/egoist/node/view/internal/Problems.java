@@ -5,6 +5,7 @@ import egoist.node.view.NodeEvent;
 import egoist.node.view.NodeProblem;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -49,6 +50,14 @@ public final class Problems {
 
     public List<NodeProblem> current() {
         return current;
+    }
+
+    /** Returns why the other members do not admit this node, if that is so. */
+    public Optional<String> rejection() {
+        return current.stream()
+                .filter(problem -> problem.blocking() && problem.cause() == NodeProblem.Cause.CERTIFICATE)
+                .map(NodeProblem::text)
+                .findFirst();
     }
 
     /** Returns the texts of the blocking problems, or an empty string if there is none. */
