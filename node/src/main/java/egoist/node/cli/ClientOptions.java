@@ -12,6 +12,7 @@ import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
 import egoist.node.config.NodeFormat;
 import egoist.node.config.internal.ConfigSource;
+import egoist.node.doctor.internal.SecurityNotes;
 import egoist.node.http.Token;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -139,7 +140,10 @@ final class ClientOptions {
 
     /** Fails with the errors of the configuration file, if it has any. */
     void checkFile() {
-        ConfigSource.valid(new NodeConfigReader(environment).read(source(), List.of()));
+        NodeConfig config = ConfigSource.valid(new NodeConfigReader(environment).read(source(), List.of()));
+        if (!SecurityNotes.isChosen(config)) {
+            throw new UserError(SecurityNotes.choice());
+        }
     }
 
     private LocalNode localNode() {

@@ -9,6 +9,7 @@ import egoist.node.FileTrouble;
 import egoist.node.Node;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeFormat;
+import egoist.node.doctor.internal.StartChecks;
 import egoist.node.http.Orders;
 import egoist.node.log.internal.LogSetup;
 import egoist.node.stream.internal.Outcome;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -36,6 +38,7 @@ public final class Reload implements Orders {
     private final Map<String, Setting> running = new LinkedHashMap<>();
     private List<String> closedPorts = List.of();
     private final Path apiTokenFile;
+    private final NodeConfig.Security security;
     private volatile MqttPort mqtt;
     private boolean detached;
     /** Why the latest reload was refused; empty if it was not. */
@@ -56,6 +59,7 @@ public final class Reload implements Orders {
         this.node = node;
         this.accepted = config;
         this.log = log;
+        this.security = config.security();
         this.apiTokenFile = config.api().tokenFile();
         this.mqtt = new MqttPort(node, apiTokenFile);
         config.settings().forEach(setting -> running.put(setting.path(), setting));
@@ -95,6 +99,7 @@ public final class Reload implements Orders {
         try {
             NodeConfig next = reader.get().value();
             if (next != null && values(next.settings()).equals(values(before))) {
+                checkStart(next);
                 apply(next);
             } else if (next != null) {
                 corrected = next.settings();
@@ -158,11 +163,20 @@ public final class Reload implements Orders {
             Checked<NodeConfig> read = reader.get();
             NodeConfig next = read.value();
             if (next != null) {
+                checkStart(next);
                 return apply(next);
             }
             return postponed(text(read.problems().subList(0, 1)), text(read.problems()));
         } catch (RuntimeException e) {
-            return postponed(String.valueOf(e.getMessage()), String.valueOf(e.getMessage()));
+            String why = String.valueOf(e.getMessage()).replaceAll("\\s+", " ");
+            return postponed(why, why);
+        }
+    }
+
+    /** Refuses changed security settings with which the node could not start. A reload reads unchanged ones anyway. */
+    private void checkStart(NodeConfig next) {
+        if (!next.security().equals(security)) {
+            StartChecks.pass(next);
         }
     }
 
@@ -222,6 +236,20 @@ public final class Reload implements Orders {
                 log.info(lines.get(lines.size() - 1));
             } else {
                 lines.add(setting.path() + " stays '" + was + "': '" + setting.value() + "' needs a restart");
+                postponed.add(lines.get(lines.size() - 1));
+            }
+        }
+        Set<String> present = next.settings().stream().map(Setting::path).collect(Collectors.toSet());
+        for (Setting before : List.copyOf(running.values())) {
+            if (present.contains(before.path())) {
+                continue;
+            }
+            if (NodeFormat.isReloaded(before.path())) {
+                running.remove(before.path());
+                lines.add(before.path() + " is not set, was '" + oneLine(before.value()) + "'");
+                log.info(lines.get(lines.size() - 1));
+            } else {
+                lines.add(before.path() + " stays '" + before.value() + "': removing it needs a restart");
                 postponed.add(lines.get(lines.size() - 1));
             }
         }

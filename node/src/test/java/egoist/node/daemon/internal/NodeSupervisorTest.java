@@ -127,6 +127,27 @@ class NodeSupervisorTest {
     }
 
     @Test
+    void aReloadNoticesDeletedSettingsAndRefusesAFileThatCannotStart() throws Exception {
+        writeKey();
+        Files.writeString(directory.resolve("short"), "x\n");
+        NodeSupervisor supervisor = start("n1");
+        Path file = directory.resolve("n1.yaml");
+        String valid = Files.readString(file);
+        for (String security : List.of("", "security.overlay-key-file: short\n")) {
+            Files.writeString(file, valid.replace("security.overlay-key-file: key\n", security));
+            supervisor.reload();
+            retry(supervisor);
+            assertTrue(status().path("problems").toString().contains("until the file is valid"), security);
+        }
+        Files.writeString(file, valid.replace("overlay-key-file: key", "insecure: true"));
+        supervisor.reload();
+        assertTrue(status().path("problems").toString().contains("removing it needs a restart"), status()::toString);
+        Files.writeString(file, valid);
+        supervisor.reload();
+        assertEquals(List.of(), causes());
+    }
+
+    @Test
     void reloadsOpenChangeAndCloseTheMqttListener() throws Exception {
         writeKey();
         NodeSupervisor supervisor = start("n1");
