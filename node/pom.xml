@@ -152,10 +152,10 @@
             <configuration>
               <finalName>egoist-node</finalName>
               <filters combine.children="append">
-                <filter><!-- Each native library adds 0.6 MB. Those for Linux and macOS stay, except for rare processors. -->
+                <filter><!-- Each native library adds 0.6 MB. Those for Linux, macOS and Windows stay, except for rare processors. -->
                   <artifact>org.xerial:sqlite-jdbc</artifact>
                   <excludes>
-                    <exclude>%regex[org/sqlite/native/(Windows|FreeBSD|[^/]+/(x86|ppc64|arm))/.*]</exclude>
+                    <exclude>%regex[org/sqlite/native/(FreeBSD|Windows/armv7|[^/]+/(x86|ppc64|arm))/.*]</exclude>
                     <exclude>META-INF/native-image/**</exclude>
                     <exclude>META-INF/versions/9/org/sqlite/nativeimage/**</exclude>
                   </excludes>
@@ -179,6 +179,7 @@
                   <manifestEntries>
                     <Implementation-Version>${project.version}</Implementation-Version>
                     <Multi-Release>true</Multi-Release>
+                    <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                   </manifestEntries>
                 </transformer>
               </transformers>

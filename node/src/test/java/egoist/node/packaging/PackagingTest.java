@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import egoist.config.Checked;
 import egoist.config.InvalidConfigException;
+import egoist.node.ClassPath;
 import egoist.node.Endpoint;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
@@ -16,13 +17,20 @@ import egoist.node.http.Token;
 import egoist.node.view.FakeNode;
 import egoist.node.view.Traffic;
 import egoist.protocol.PeerRecipe;
+import java.io.File;
+import java.lang.module.ModuleFinder;
+import java.lang.module.ModuleReader;
+import java.lang.module.ModuleReference;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,6 +39,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +73,39 @@ class PackagingTest {
                 .filter(line -> line.contains("egoist-node.service"))
                 .collect(Collectors.joining("\n"));
         assertEquals("", about, "systemd has nothing to say about the unit");
+    }
+
+    /** Java ignores a pattern that matches nothing, so a renamed package would silently lose its options. */
+    @Test
+    void everyPatternInTheOptionsMatchesAClass() throws Exception {
+        List<String> classes = new ArrayList<>();
+        for (ModuleReference module : ModuleFinder.ofSystem().findAll()) {
+            try (ModuleReader reader = module.open()) {
+                classes.addAll(reader.list().toList());
+            }
+        }
+        List<Path> entries = Stream.of(ClassPath.text().split(File.pathSeparator))
+                .map(Path::of)
+                .filter(entry -> Files.exists(entry) && !entry.endsWith("test-classes"))
+                .toList();
+        for (Path entry : entries) {
+            try (FileSystem jar = Files.isDirectory(entry) ? null : FileSystems.newFileSystem(entry)) {
+                Path root = jar == null ? entry : jar.getPath("/");
+                try (Stream<Path> files = Files.walk(root)) {
+                    files.forEach(file -> classes.add(root.relativize(file).toString()));
+                }
+            }
+        }
+        List<String> options = Files.readAllLines(PACKAGING.resolve("egoist-node.options")).stream()
+                .filter(line -> line.startsWith("-XX:CompileCommand=") && line.contains("::"))
+                .toList();
+        assertFalse(options.isEmpty());
+        for (String option : options) {
+            String type = option.substring(option.indexOf(',') + 1, option.indexOf("::"));
+            Pattern file =
+                    Pattern.compile(type.replace('.', '/').replace("$", "\\$").replace("*", ".*") + "\\.class");
+            assertTrue(classes.stream().anyMatch(file.asMatchPredicate()), option);
+        }
     }
 
     @Test

@@ -1,18 +1,14 @@
 package egoist.node.topic.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.protobuf.ByteString;
 import egoist.protocol.forwarding.internal.Interest;
 import egoist.protocol.forwarding.internal.MemberProfile;
 import egoist.protocol.forwarding.internal.Profiles;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +33,6 @@ class AudienceCutsTest {
     void topicsShareABatchIfTheSameMembersWantThem() throws Exception {
         assertEquals(List.of(60, 1, 39), batches(100, i -> i == 60 ? "alarm" : "sensors/" + i));
     }
-
 
     @Test
     void alternatingAudiencesStillShareSignatures() throws Exception {
