@@ -3,6 +3,7 @@ package egoist.node.cli;
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.node.FileTrouble;
+import egoist.node.files.internal.FileChanges;
 import egoist.node.fleet.internal.KeyFiles;
 import egoist.node.identity.CertificateAuthority;
 import egoist.node.identity.internal.AuthorityFolder;
@@ -73,13 +74,17 @@ public final class CaCreateCommand implements Callable<Integer> {
         }
         Path earlier = directory.resolveSibling("ca");
         boolean mayReplace = Files.exists(new KeyFiles(earlier, "ca").keyStore());
-        try {
+        Path issued = directory.resolve(AuthorityFolder.ISSUED);
+        Path list = directory.resolve(AuthorityFolder.LIST);
+        try (FileChanges changes = new FileChanges(spec.commandLine().getErr()::println)) {
             files.refuseToOverwrite();
+            changes.watch(files.passwordFile(), files.keyStore(), files.certificate(), issued, list);
             CertificateAuthority authority = CertificateAuthority.create(overlay, validity(days));
             authority.store(files.keyStore(), files.password(passwordFile));
             authority.writeCertificate(files.certificate());
-            AuthorityFolder.beginRecord(authority, directory.resolve(AuthorityFolder.ISSUED));
-            AuthorityFolder.beginList(authority, directory.resolve(AuthorityFolder.LIST));
+            AuthorityFolder.beginRecord(authority, issued);
+            AuthorityFolder.beginList(authority, list);
+            changes.keep();
         } catch (IOException e) {
             throw new UserError(ExitCodes.ERROR, FileTrouble.text(e));
         }

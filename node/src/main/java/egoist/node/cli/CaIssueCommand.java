@@ -4,6 +4,7 @@ import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.node.FileTrouble;
 import egoist.node.config.Secrets;
+import egoist.node.files.internal.FileChanges;
 import egoist.node.fleet.internal.KeyFiles;
 import egoist.node.fleet.internal.LocalAuthority;
 import egoist.node.fleet.internal.Replacement;
@@ -85,12 +86,16 @@ public final class CaIssueCommand implements Callable<Integer> {
             CertificateAuthority authority =
                     CertificateAuthority.load(authorityFiles.keyStore(), Secrets.password(passwordFile));
             overlay = authority.overlay();
-            try (AuthorityFolder folder = LocalAuthority.openBesideNode(authority, authorityDirectory, err)) {
+            try (AuthorityFolder folder = LocalAuthority.openBesideNode(authority, authorityDirectory, err);
+                    FileChanges changes = new FileChanges(err::println)) {
+                changes.watch(folder.files());
+                changes.watch(files.passwordFile(), files.keyStore(), directory.resolve("ca.crt"));
                 identity = folder.issue(name, Replacement.term(folder, name, CaCreateCommand.term(days), err));
+                identity.store(files.keyStore(), files.password(null));
+                authority.writeCertificate(directory.resolve("ca.crt"));
+                changes.keep();
             }
             expiry = authority.expiry(identity.certificate());
-            identity.store(files.keyStore(), files.password(null));
-            authority.writeCertificate(directory.resolve("ca.crt"));
         } catch (IOException e) {
             throw new UserError(ExitCodes.ERROR, FileTrouble.text(e));
         }

@@ -6,6 +6,7 @@ import egoist.config.Nearest;
 import egoist.node.FileTrouble;
 import egoist.node.config.Secrets;
 import egoist.node.files.DurableFiles;
+import egoist.node.files.internal.FileChanges;
 import egoist.node.fleet.internal.Invitation;
 import egoist.node.fleet.internal.KeyFiles;
 import egoist.node.fleet.internal.LocalAuthority;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -77,7 +79,7 @@ public final class CaRenewCommand implements Callable<Integer> {
             names = "--days",
             paramLabel = "N",
             description =
-                    "Makes the member a guest for this many days, which is not renewed automatically (default: a year).")
+                    "Makes the member a guest for this many days, which is not renewed automatically (default: a year). It cannot shorten an earlier term.")
     private @Nullable Integer days;
 
     @Option(
@@ -98,14 +100,17 @@ public final class CaRenewCommand implements Callable<Integer> {
             CertificateAuthority authority =
                     CertificateAuthority.load(authorityFiles.keyStore(), Secrets.password(passwordFile));
             try (AuthorityFolder folder = LocalAuthority.openBesideNode(
-                    authority, authorityDirectory, spec.commandLine().getErr())) {
-                folder.publish();
+                            authority, authorityDirectory, spec.commandLine().getErr());
+                    FileChanges changes = new FileChanges(spec.commandLine().getErr()::println)) {
+                folder.publish(); // a repair of the list, which holds whether or not the renewal succeeds
+                changes.watch(folder.files());
                 boolean demotes = days != null && !folder.holders(name).isEmpty() && !folder.isGuest(name);
                 if (directory == null) {
-                    renewPublicKey(authority, folder);
+                    renewPublicKey(authority, folder, changes);
                 } else {
-                    renewKeyStore(authority, folder, directory);
+                    renewKeyStore(authority, folder, directory, changes);
                 }
+                changes.keep();
                 if (demotes) {
                     spec.commandLine()
                             .getErr()
@@ -121,18 +126,23 @@ public final class CaRenewCommand implements Callable<Integer> {
         }
     }
 
-    private void renewKeyStore(CertificateAuthority authority, AuthorityFolder folder, Path out)
+    private void renewKeyStore(CertificateAuthority authority, AuthorityFolder folder, Path out, FileChanges changes)
             throws IOException, GeneralSecurityException {
         KeyFiles files = new KeyFiles(out, name);
         Path trusted = out.resolve("ca.crt");
+        changes.watch(trusted, files.keyStore());
         Identity renewed = folder.renew(
                 CertificateFiles.identity(files.keyStore(), files.passwordFile()), CaCreateCommand.term(days));
         authority.addCertificate(trusted);
         renewed.store(files.keyStore(), Secrets.password(files.passwordFile()));
-        report(authority, renewed.certificate(), files.keyStore() + " and " + trusted + " to the node's directory");
+        report(
+                authority,
+                folder,
+                renewed.certificate(),
+                files.keyStore() + " and " + trusted + " to the node's directory");
     }
 
-    private void renewPublicKey(CertificateAuthority authority, AuthorityFolder folder)
+    private void renewPublicKey(CertificateAuthority authority, AuthorityFolder folder, FileChanges changes)
             throws IOException, GeneralSecurityException {
         if (!name.matches(Invitation.NAME)) {
             throw new UserError("--name must be 1 to 64 letters, digits, dots, hyphens or underscores");
@@ -142,8 +152,9 @@ public final class CaRenewCommand implements Callable<Integer> {
                 : CertificateAuthority.publicKey(HexFormat.of().parseHex(publicKey));
         X509Certificate renewed = folder.renew(name, key, CaCreateCommand.term(days));
         Path file = authorityDirectory.resolveSibling(name + "." + CertificateFiles.RENEWED);
+        changes.watch(file);
         DurableFiles.write(file, CertificateAuthority.pem(List.of(renewed)), DurableFiles.Readers.EVERYONE);
-        report(authority, renewed, file + " into the node's data directory as " + CertificateFiles.RENEWED);
+        report(authority, folder, renewed, file + " into the node's data directory as " + CertificateFiles.RENEWED);
     }
 
     private PublicKey recordedKey(AuthorityFolder folder) {
@@ -170,12 +181,24 @@ public final class CaRenewCommand implements Callable<Integer> {
         return keys.isEmpty() ? known.get(0).getPublicKey() : keys.get(0);
     }
 
-    private void report(CertificateAuthority authority, X509Certificate renewed, String copy) {
+    private void report(CertificateAuthority authority, AuthorityFolder folder, X509Certificate renewed, String copy) {
         CaCreateCommand.noteExpiry(authority, renewed, spec.commandLine().getErr());
+        Instant end = authority.expiry(renewed);
+        // Only the member could put a shorter certificate into effect, so the longest one counts.
+        String term = folder.certificates(name).stream()
+                .filter(one -> one.getPublicKey().equals(renewed.getPublicKey()) && !folder.isRevoked(one))
+                .map(authority::expiry)
+                .filter(end::isBefore)
+                .max(Instant::compareTo)
+                .map(last ->
+                        "admitted until " + last + " by its earlier certificate. A renewal cannot shorten that; to end"
+                                + " its access sooner, run 'egoist node remove " + name
+                                + "'. The new certificate ends at " + end)
+                .orElse("valid until " + end);
         spec.commandLine()
                 .getOut()
                 .println("renewed " + (CertificateAuthority.isRenewable(renewed) ? "node " : "guest ") + name + ", id "
-                        + Identity.idIn(renewed) + ", valid until " + authority.expiry(renewed) + "; copy " + copy
+                        + Identity.idIn(renewed) + ", " + term + "; copy " + copy
                         + ": the node needs no restart. An expired node of version 0.6 or later fetches it by itself from the"
                         + " node that has the authority");
     }

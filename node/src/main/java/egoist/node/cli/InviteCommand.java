@@ -10,7 +10,9 @@ import egoist.node.client.internal.StoredMembers;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.internal.ConfigSource;
 import egoist.node.doctor.internal.AddressNotes;
+import egoist.node.doctor.internal.DegreeNotes;
 import egoist.node.doctor.internal.SecurityNotes;
+import egoist.node.files.internal.FileChanges;
 import egoist.node.fleet.internal.AdvertiseUpdate;
 import egoist.node.fleet.internal.Invitation;
 import egoist.node.fleet.internal.KeyFiles;
@@ -32,7 +34,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -107,6 +108,12 @@ final class InviteCommand implements Callable<Integer> {
     @Option(names = "--yes", description = "With --for: replace a member that is online without asking.")
     private boolean yes;
 
+    @Option(
+            names = "--replace-founder",
+            description =
+                    "When founding again with an existing authority: revoke the member that has this machine's name.")
+    private boolean replaceFounder;
+
     /** The invited member, if the token holds a certificate. */
     private @Nullable Replacement invited;
 
@@ -120,18 +127,30 @@ final class InviteCommand implements Callable<Integer> {
             boolean founds = !configured
                     && !SecurityNotes.isChosen(config)
                     && config.bootstraps().isEmpty();
-            String token = founds ? found(config) : invite(config, configured);
-            err().println("Run 'egoist node join' on the other machine, and paste this token. It is a lasting secret:");
-            err().flush();
-            PrintWriter out = spec.commandLine().getOut();
-            out.println(token);
-            out.flush();
+            if (founds) {
+                found(config);
+            } else {
+                invite(config, configured);
+            }
             if (invited != null) {
                 invited.spread(err());
             }
             return ExitCodes.OK;
         } catch (IOException e) {
             throw new UserError(ExitCodes.ERROR, FileTrouble.text(e));
+        }
+    }
+
+    /** Prints the token. This is the last step whose failure undoes the command. */
+    private void print(String token) {
+        err().println("Run 'egoist node join' on the other machine, and paste this token. It is a lasting secret:");
+        err().flush();
+        PrintWriter out = spec.commandLine().getOut();
+        out.println(token);
+        // The writer does not learn of errors in the stream below it.
+        if (out.checkError() || System.out.checkError()) {
+            throw new UserError(
+                    ExitCodes.ERROR, "cannot write the token to standard output, so all changes were undone");
         }
     }
 
@@ -156,35 +175,45 @@ final class InviteCommand implements Callable<Integer> {
                 authorityDirectory, NodeSetup.file(options).resolveSibling("ca"));
     }
 
-    /** Founds an overlay and returns a token for it. */
-    private String found(NodeConfig given) throws IOException, GeneralSecurityException, InterruptedException {
+    /** Founds an overlay and prints a token for it. */
+    private void found(NodeConfig given) throws IOException, GeneralSecurityException, InterruptedException {
         try (NodeSetup setup = new NodeSetup(options, err(), PackageLayout.SYSTEM)) {
             if (!noStart) {
                 setup.prepareStart(false);
             }
             // Members behind NAT can reach each other only through a relay, and at first this is the only candidate.
             setup.setIfAbsent("relay", "all");
+            setup.useLinksBothWays();
+            AuthorityFolder folder = null;
             if (guest == null) {
                 setup.install(new Invitation.SharedKey(OverlayKeys.generate()));
             } else {
-                installAuthority(setup, given, new KeyFiles(authorityDirectory(), "ca"));
+                folder = installAuthority(setup, given, new KeyFiles(authorityDirectory(), "ca"));
             }
             NodeConfig config = setup.write();
-            String token = token(config, AddressNotes.announced(config), null);
-            if (invited != null) {
-                invited.handOver(); // a founder that is installed again must not admit removed members for a moment
+            List<Endpoint> addresses = addresses(config, AddressNotes.announced(config), null);
+            String token;
+            if (folder == null) {
+                token = token(config, config.overlay(), addresses, sharedKey(config));
+            } else {
+                LocalAuthority local = localAuthority(config);
+                local.inform(folder);
+                token = certifiedToken(local, folder, addresses);
+                // A founder that is installed again must not admit removed members for a moment.
+                Objects.requireNonNull(invited).handOver(setup.changes());
             }
             if (!noStart) {
                 setup.start(config);
             }
             err().println("founded overlay " + config.overlay() + " as " + config.name() + "; other machines must reach"
                     + " its TCP and UDP port " + config.listen().port());
+            setup.report();
+            print(token);
             setup.commit();
-            return token;
         }
     }
 
-    private void installAuthority(NodeSetup setup, NodeConfig given, KeyFiles files)
+    private AuthorityFolder installAuthority(NodeSetup setup, NodeConfig given, KeyFiles files)
             throws IOException, GeneralSecurityException {
         if (!given.name().matches(Invitation.NAME)) {
             throw new UserError("with --for, --name must be 1 to 64 letters, digits, dots, hyphens or underscores");
@@ -203,19 +232,26 @@ final class InviteCommand implements Callable<Integer> {
             setup.create(
                     authorityDirectory().resolve(AuthorityFolder.LIST),
                     file -> AuthorityFolder.beginList(created, file));
+            setup.changes().watch(authorityDirectory().resolve(AuthorityFolder.LOCK));
         }
         CertificateAuthority authority = LocalAuthority.load(authorityDirectory(), authorityPasswordFile);
         if (!setup.isGiven("overlay.name")) {
             setup.set("overlay.name", authority.overlay());
         }
-        Identity own;
-        try (AuthorityFolder folder = AuthorityFolder.open(authority, authorityDirectory(), InstantSource.system())) {
-            folder.holders(given.name())
-                    .forEach(id -> err().println("this machine replaces the earlier " + given.name() + " (" + id
-                            + "), which is no longer admitted"));
-            own = folder.replace(given.name(), null);
+        AuthorityFolder folder = setup.open(authority, authorityDirectory());
+        // Naming the founder beside its restored authority is a clear request. The host name, or --ca, may be a slip.
+        boolean replaces = replaceFounder || (setup.isGiven("name") && authorityDirectory == null);
+        if (!replaces && !folder.unrevoked(given.name()).isEmpty()) {
+            throw new UserError("there is no " + NodeSetup.file(options) + ", so this command would found the overlay"
+                    + " again, and revoke its member " + given.name() + ". To invite a machine, name the founder's"
+                    + " configuration with -c. If " + given.name() + " is lost, add --replace-founder");
         }
+        folder.holders(given.name())
+                .forEach(id -> err().println("this machine replaces the earlier " + given.name() + " (" + id
+                        + "), which is no longer admitted"));
+        Identity own = replaces ? folder.replace(given.name(), null) : folder.issue(given.name(), null);
         setup.install(new Invitation.Certified(new IssuedIdentity(own, List.of(authority.certificate()))));
+        return folder;
     }
 
     /** Asks on a terminal before an invitation disconnects a running member, which may be the only way to reach it. */
@@ -240,13 +276,14 @@ final class InviteCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns a token for an existing overlay.
+     * Prints a token for an existing overlay.
      *
      * @param configured whether there is a configuration file
      */
-    private String invite(NodeConfig config, boolean configured) throws IOException, GeneralSecurityException {
+    private void invite(NodeConfig config, boolean configured) throws IOException, GeneralSecurityException {
         Stream.concat(options.flags().keySet().stream(), options.sets().keySet().stream())
-                .filter(key -> !key.matches(LOCATING))
+                // Without a file, only the command line can tell the token how the overlay uses its links.
+                .filter(key -> !key.matches(LOCATING) && (configured || !key.equals("policy")))
                 .findFirst()
                 .ifPresent(key -> {
                     throw new UserError("--" + key + " applies only when founding an overlay, and this one exists. "
@@ -265,7 +302,18 @@ final class InviteCommand implements Callable<Integer> {
                 ? running.addresses()
                 : hasNode ? AddressNotes.announced(config) : List.of();
         confirmReplacement(running);
-        String token = token(config, own, running);
+        List<Endpoint> addresses = addresses(config, own, running);
+        if (guest == null) {
+            print(token(config, config.overlay(), addresses, sharedKey(config)));
+        } else {
+            LocalAuthority local = localAuthority(config);
+            try (AuthorityFolder folder = local.open();
+                    FileChanges changes = new FileChanges(err()::println)) {
+                changes.watch(folder.files());
+                print(certifiedToken(local, folder, addresses));
+                changes.keep();
+            }
+        }
         if (configured
                 && (options.flags().containsKey("advertise") || options.sets().containsKey("advertise"))) {
             Path file = NodeSetup.file(options);
@@ -276,11 +324,9 @@ final class InviteCommand implements Callable<Integer> {
                     running,
                     err());
         }
-        return token;
     }
 
-    private String token(NodeConfig config, List<Endpoint> own, @Nullable RunningNode running)
-            throws IOException, GeneralSecurityException {
+    private static List<Endpoint> addresses(NodeConfig config, List<Endpoint> own, @Nullable RunningNode running) {
         List<Endpoint> addresses = TokenAddresses.choose(
                 config.bootstraps(),
                 own,
@@ -289,10 +335,12 @@ final class InviteCommand implements Callable<Integer> {
         if (addresses.isEmpty()) {
             throw new UserError("this node has no fixed address that others can dial: give one with --advertise");
         }
+        return addresses;
+    }
+
+    private String token(NodeConfig config, String overlay, List<Endpoint> addresses, Invitation.Secret secret) {
         try {
-            Invitation invitation = guest == null
-                    ? new Invitation(config.overlay(), addresses, sharedKey(config))
-                    : certified(config, addresses);
+            Invitation invitation = new Invitation(overlay, addresses, secret, DegreeNotes.isBothWays(config.recipe()));
             err().println("the token leads to " + AddressNotes.text(addresses));
             if (addresses.stream().allMatch(one -> AddressNotes.isLocal(one.host()))) {
                 err().println("note: that is not a public address; to invite a machine from another network, run"
@@ -316,15 +364,19 @@ final class InviteCommand implements Callable<Integer> {
                         : "there is no secret to put into a token: set security.overlay-key-file, or use --for");
     }
 
-    private Invitation certified(NodeConfig config, List<Endpoint> addresses)
-            throws IOException, GeneralSecurityException {
+    private LocalAuthority localAuthority(NodeConfig config) throws IOException {
         Path trustStore = config.security().authority();
         if (trustStore == null && SecurityNotes.isChosen(config)) {
             throw new UserError("this overlay does not use certificates: omit --for"
                     + (authorityDirectory == null ? "" : " and --ca") + ", and name the new member with 'join --name'");
         }
-        LocalAuthority local = new LocalAuthority(authorityDirectory(), authorityPasswordFile, config);
-        Replacement member = Replacement.issue(local, Objects.requireNonNull(guest), CaCreateCommand.term(days), err());
+        return new LocalAuthority(authorityDirectory(), authorityPasswordFile, config);
+    }
+
+    private String certifiedToken(LocalAuthority local, AuthorityFolder folder, List<Endpoint> addresses)
+            throws IOException, GeneralSecurityException {
+        Replacement member =
+                Replacement.issue(local, folder, Objects.requireNonNull(guest), CaCreateCommand.term(days), err());
         invited = member;
         CaCreateCommand.noteExpiry(local.authority(), member.identity().certificate(), err());
         if (CertificateAuthority.isRenewable(member.identity().certificate())) {
@@ -336,6 +388,6 @@ final class InviteCommand implements Callable<Integer> {
         err().println("the token is the identity of " + guest + " ("
                 + member.identity().id() + "), for one machine; 'egoist node remove " + guest + "' revokes it");
         IssuedIdentity issued = new IssuedIdentity(member.identity(), local.trusted());
-        return new Invitation(local.authority().overlay(), addresses, new Invitation.Certified(issued));
+        return token(local.config(), local.authority().overlay(), addresses, new Invitation.Certified(issued));
     }
 }

@@ -130,6 +130,9 @@ final class JoinCommand implements Callable<Integer> {
             if (invitation.secret() instanceof Invitation.SharedKey) {
                 chooseIdentity(setup, fresh, err);
             }
+            if (invitation.bothWays() && !sameOverlay) {
+                setup.useLinksBothWays();
+            }
             if (!setup.isGiven("overlay.bootstrap")) {
                 List<Endpoint> known = previous.filter(before -> sameOverlay)
                         .map(NodeConfig::bootstraps)
@@ -150,6 +153,7 @@ final class JoinCommand implements Callable<Integer> {
                     keepsIdentity && NameMatching.same(previous.orElseThrow().name(), config.name());
             String result = noStart ? "" : start(setup, config, returns, err);
             setup.commit();
+            setup.report();
             if (!result.isEmpty()) {
                 spec.commandLine().getOut().println(result);
             }

@@ -2,7 +2,9 @@ package egoist.node.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.node.FileTrouble;
 import egoist.node.client.internal.RoundTrips;
+import egoist.node.files.internal.FileChanges;
 import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -67,12 +69,20 @@ public final class MeasurementsCommand implements Callable<Integer> {
                 }
             }
             JsonNode graph = node.client().get("/v1/graph");
-            write(names, trips.labels());
-            write(file, trips.matrix());
-            long pairs = trips.size() * (trips.size() - 1L) / 2;
-            printed.println(trips.size() + " nodes, " + trips.measured() + " of " + pairs + " round trips; wrote "
-                    + file + " and " + names);
-            printed.println(new PresentLinks(members, graph).write(file.resolveSibling(stem + ".links.csv")));
+            Path links = file.resolveSibling(stem + ".links.csv");
+            try (FileChanges changes = new FileChanges(spec.commandLine().getErr()::println)) {
+                changes.watch(names, file, links);
+                write(names, trips.labels());
+                write(file, trips.matrix());
+                String linkReport = new PresentLinks(members, graph).write(links);
+                changes.keep();
+                long pairs = trips.size() * (trips.size() - 1L) / 2;
+                printed.println(trips.size() + " nodes, " + trips.measured() + " of " + pairs + " round trips; wrote "
+                        + file + " and " + names);
+                printed.println(linkReport);
+            } catch (IOException e) {
+                throw new UserError(ExitCodes.ERROR, FileTrouble.text(e));
+            }
         }
         printed.flush();
         return ExitCodes.OK;

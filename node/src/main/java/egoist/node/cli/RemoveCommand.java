@@ -9,6 +9,7 @@ import egoist.node.client.internal.NodeExitCodes;
 import egoist.node.client.internal.RunningNode;
 import egoist.node.config.NodeConfig;
 import egoist.node.doctor.internal.SecurityNotes;
+import egoist.node.files.internal.FileChanges;
 import egoist.node.fleet.internal.Courier;
 import egoist.node.fleet.internal.LocalAuthority;
 import egoist.node.fleet.internal.NodeSetup;
@@ -118,20 +119,29 @@ final class RemoveCommand implements Callable<Integer> {
     private int run(LocalAuthority local) throws IOException, GeneralSecurityException, InterruptedException {
         RevocationList list;
         List<GlobalId> revoked;
-        try (AuthorityFolder folder = local.open()) {
+        try (AuthorityFolder folder = local.open();
+                FileChanges changes = new FileChanges(spec.commandLine().getErr()::println)) {
+            changes.watch(folder.files());
             if (name == null) {
                 folder.publish();
             }
+            List<GlobalId> holders = name == null ? List.of() : folder.holders(name);
             list = name == null ? folder.list() : remove(name, local, folder);
+            if (list != null) {
+                local.handOver(list, changes);
+            }
+            changes.keep();
             revoked = folder.revoked();
+            if (name != null) {
+                String ids = holders.stream().map(GlobalId::toString).collect(Collectors.joining(", "));
+                out().println("removed " + name + " (" + (ids.isEmpty() ? "no valid certificate was on record" : ids)
+                        + ")");
+                local.noteOtherAuthorities(out());
+            }
         }
         if (list == null) {
             out().println("no member has been removed");
             return ExitCodes.OK;
-        }
-        local.handOver(list);
-        if (name != null) {
-            local.noteOtherAuthorities(out());
         }
         out().flush();
         return report(local, list, revoked);
@@ -149,11 +159,7 @@ final class RemoveCommand implements Callable<Integer> {
             throw new UserError(member + " is this machine's own node. Members that know no other open member would be"
                     + " cut off without it. Add --force to remove it; the authority keeps working");
         }
-        List<GlobalId> holders = folder.holders(member);
-        RevocationList list = folder.remove(member);
-        String ids = holders.stream().map(GlobalId::toString).collect(Collectors.joining(", "));
-        out().println("removed " + member + " (" + (ids.isEmpty() ? "no valid certificate was on record" : ids) + ")");
-        return list;
+        return folder.remove(member);
     }
 
     /** Refuses a word that is no known name. Even with --force, an id would revoke nobody and still report success. */

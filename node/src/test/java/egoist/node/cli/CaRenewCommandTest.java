@@ -133,6 +133,17 @@ class CaRenewCommandTest {
     }
 
     @Test
+    void aShorterTermIsNotReportedAsTheEndOfAccess() throws Exception {
+        node("invite", "--for=guest", "--days=30");
+        List<X509Certificate> issued = CertificateAuthority.readCertificates(directory.resolve("ca/issued.crt"));
+        String first = issued.get(issued.size() - 1).getNotAfter().toInstant().toString();
+        String shorter = good(renew("ca", "guest", "--days=1")).out();
+        assertTrue(shorter.contains("admitted until " + first) && shorter.contains("node remove guest"), shorter);
+        String longer = good(renew("ca", "guest", "--days=31")).out();
+        assertTrue(longer.contains("valid until") && !longer.contains("remove"), longer);
+    }
+
+    @Test
     void nothingIsSignedForARemovedMemberOrByARetiredAuthority() throws Exception {
         node("invite", "--for=laptop");
         Path list = directory.resolve("ca/ca.crl");

@@ -15,10 +15,12 @@ import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
 import egoist.node.config.Secrets;
 import egoist.node.daemon.internal.Reload;
+import egoist.node.doctor.internal.DegreeNotes;
 import egoist.node.fleet.internal.Invitation;
 import egoist.node.identity.GlobalId;
 import egoist.node.identity.internal.RenewalIssuer;
 import egoist.node.stream.rule.Audience;
+import egoist.protocol.PeerRecipe;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -130,6 +132,40 @@ class InviteJoinTest {
         assertRefused(run("invite", "d", "", "--days=1"), "need --for NAME");
         invite("d");
         assertRefused(run("invite", "d", "", "--for=e"), "does not use certificates: omit --for");
+    }
+
+    private String links(String machine) {
+        PeerRecipe recipe = config(machine).recipe();
+        return (DegreeNotes.isBothWays(recipe) ? "both ways " : "one way ") + recipe.degree();
+    }
+
+    @Test
+    void aNewOverlayUsesItsLinksBothWaysAndTellsThoseWhoJoin() {
+        join("b", invite("a"));
+        join("c", invite("b"), "--k=8");
+        join("d", invite("c"), "--k=3");
+        join("e", invite("a"), "--policy=best-response");
+        assertEquals(
+                List.of("both ways 6", "both ways 6", "both ways 8", "one way 3", "one way 5"),
+                Stream.of("a", "b", "c", "d", "e").map(this::links).toList());
+    }
+
+    @Test
+    void anOverlayWithOneWayLinksKeepsThemUntilEachMemberIsSwitched() throws IOException {
+        join("b", invite("a", "--policy=best-response"));
+        assertEquals("one way 5", links("b"));
+        join("a", invite("a"), "--policy=" + DegreeNotes.BOTH_WAYS_POLICY, "--k=6");
+        join("b", invite("a"));
+        join("c", invite("a"));
+        assertEquals(List.of("one way 5", "both ways 6"), List.of(links("b"), links("c")));
+    }
+
+    @Test
+    void theValuesOfThePackagesExampleAreNoChoice() throws IOException {
+        Files.createDirectories(directory.resolve("a"));
+        Files.copy(Path.of("packaging/node.yaml"), file("a"));
+        invite("a", "--advertise=a.example");
+        assertEquals("both ways 6", links("a"));
     }
 
     private long days(String machine) throws IOException {

@@ -4,15 +4,40 @@ import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.policy.WiringPolicy;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
-/** Produces a warning if the node's policy cannot use an odd k. */
+/** Advises on a node's k, and on the direction in which it uses its links. */
 public final class DegreeNotes {
+    /** The settings of a new overlay. Version 0.6 reads this form of the policy too. */
+    public static final String BOTH_WAYS_POLICY = "{policy: best-response, links: both-ways}";
+
+    public static final String BOTH_WAYS_DEGREE = "6";
+
     private DegreeNotes() {}
+
+    public static boolean isBothWays(PeerRecipe recipe) {
+        return recipe.config().policy().linkUse() == WiringPolicy.LinkUse.BOTH_WAYS;
+    }
+
+    /** Returns advice if a running node's status shows that the overlay's links do not reach all members. */
+    static List<String> unreached(PeerRecipe recipe, JsonNode status) {
+        int others = status.path("cost").path("unreachable").asInt(0);
+        boolean self = status.path("cost").path("reachable").asInt(0) > 0
+                && status.path("inLinks").asInt(0) == 0;
+        if (others == 0 && !self) {
+            return List.of();
+        }
+        return List.of("no links lead to "
+                + (others == 0 ? "this node" : others == 1 ? "1 member" : others + " members")
+                + ", so messages arrive late there. If that lasts, set 'policy: " + BOTH_WAYS_POLICY + "' and 'k: "
+                + BOTH_WAYS_DEGREE + "' on " + (isBothWays(recipe) ? "the other members" : "all members")
+                + ", the open ones first, and restart them one at a time");
+    }
 
     public static List<String> of(PeerRecipe recipe) {
         PeerConfig config = recipe.config();
         int k = recipe.degree();
-        if (config.policy().linkUse() == WiringPolicy.LinkUse.ONE_WAY || k % 2 == 0) {
+        if (!isBothWays(recipe) || k % 2 == 0) {
             return List.of();
         }
         return List.of("k is " + k + ", but the links of " + recipe.policy()

@@ -265,6 +265,7 @@ public final class Examination {
             found(Verdict.NOTE, "reach", AddressNotes.HIDDEN_RELAY);
         }
         ReachNotes.warnings(node.status()).forEach(warning -> found(Verdict.NOTE, "reach", warning));
+        DegreeNotes.unreached(config.recipe(), node.status()).forEach(note -> found(Verdict.NOTE, "links", note));
     }
 
     private void relaying(RunningNode node) {

@@ -20,8 +20,10 @@ import java.util.List;
  *
  * @param overlay the name of the overlay
  * @param addresses the members to join through
+ * @param bothWays whether the overlay uses its links both ways. This is a flag in the token's header, so that earlier
+ *     versions can still join, with one-way links.
  */
-public record Invitation(String overlay, List<Endpoint> addresses, Secret secret) {
+public record Invitation(String overlay, List<Endpoint> addresses, Secret secret, boolean bothWays) {
     /** The maximum number of addresses. */
     public static final int MAX_ADDRESSES = 8;
 
@@ -31,6 +33,7 @@ public record Invitation(String overlay, List<Endpoint> addresses, Secret secret
     private static final int MIN_KEY_BYTES = 16;
     private static final int SHARED_KEY = 1;
     private static final int CERTIFICATE = 2;
+    private static final int BOTH_WAYS_FLAG = 1;
 
     /** The proof of membership. */
     public sealed interface Secret {}
@@ -70,6 +73,11 @@ public record Invitation(String overlay, List<Endpoint> addresses, Secret secret
         }
     }
 
+    /** Creates an invitation to an overlay with one-way links. */
+    public Invitation(String overlay, List<Endpoint> addresses, Secret secret) {
+        this(overlay, addresses, secret, false);
+    }
+
     /** Returns whether a token can hold an address. */
     public static boolean canHold(Endpoint address) {
         return address.port() > 0 && address.host().matches("[\\p{L}\\p{N}._:%-]+");
@@ -87,7 +95,7 @@ public record Invitation(String overlay, List<Endpoint> addresses, Secret secret
      * @throws IllegalArgumentException if the secret is too large for a token
      */
     public String token() {
-        return TokenText.encode(encode());
+        return TokenText.encode(encode(), bothWays ? BOTH_WAYS_FLAG : 0);
     }
 
     /** Returns the contents of the token. */
@@ -118,7 +126,9 @@ public record Invitation(String overlay, List<Endpoint> addresses, Secret secret
      * @throws IllegalArgumentException if there is no valid token; the message says why, and never quotes the text
      */
     public static Invitation parse(String text) {
-        return decode(TokenText.decode(text));
+        TokenText.Decoded token = TokenText.decode(text);
+        Invitation plain = decode(token.contents());
+        return new Invitation(plain.overlay, plain.addresses, plain.secret, (token.flags() & BOTH_WAYS_FLAG) != 0);
     }
 
     /**

@@ -9,6 +9,7 @@ import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
 import egoist.node.config.Secrets;
 import egoist.node.config.internal.ConfigSource;
+import egoist.node.files.internal.FileChanges;
 import egoist.node.identity.CertificateAuthority;
 import egoist.node.identity.CertificateFiles;
 import egoist.node.identity.Identity;
@@ -112,8 +113,25 @@ public final class LocalAuthority {
         return open(authority, directory, config, trusted);
     }
 
+    /** Adds what the node has stored to a folder that is open already. */
+    public void inform(AuthorityFolder folder) throws IOException {
+        inform(folder, config, trusted);
+    }
+
     private static AuthorityFolder open(
             CertificateAuthority authority, Path directory, NodeConfig config, List<X509Certificate> trusted)
+            throws IOException {
+        AuthorityFolder folder = AuthorityFolder.open(authority, directory, InstantSource.system());
+        try {
+            inform(folder, config, trusted);
+            return folder;
+        } catch (IOException | RuntimeException e) {
+            folder.close();
+            throw e;
+        }
+    }
+
+    private static void inform(AuthorityFolder folder, NodeConfig config, List<X509Certificate> trusted)
             throws IOException {
         List<X509Certificate> certificates = new ArrayList<>();
         List<RevocationList> lists = List.of();
@@ -132,12 +150,10 @@ public final class LocalAuthority {
             certificates.removeIf(one -> trusted.stream().noneMatch(issuer -> isSignedBy(one, issuer)));
             lists = RevocationStore.read(config.dataDirectory(), trusted);
         }
-        AuthorityFolder folder = AuthorityFolder.open(authority, directory, InstantSource.system());
         folder.learn(certificates, lists);
         if (trusted.size() > 1) {
             folder.shareOverlay();
         }
-        return folder;
     }
 
     /**
@@ -238,8 +254,9 @@ public final class LocalAuthority {
     }
 
     /** Stores a list for this machine's node, which spreads it within a second or after its next start. */
-    public void handOver(RevocationList list) throws IOException {
+    public void handOver(RevocationList list, FileChanges changes) throws IOException {
         if (hasNode()) {
+            changes.watch(RevocationStore.file(config.dataDirectory(), list));
             RevocationStore.write(config.dataDirectory(), list);
         }
     }

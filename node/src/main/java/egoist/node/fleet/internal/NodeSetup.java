@@ -14,17 +14,23 @@ import egoist.node.config.internal.ConfigSource;
 import egoist.node.doctor.internal.Examination;
 import egoist.node.doctor.internal.StartChecks;
 import egoist.node.doctor.internal.StreamNotes;
+import egoist.node.files.internal.FileChanges;
+import egoist.node.identity.CertificateAuthority;
 import egoist.node.identity.PrivateFiles;
+import egoist.node.identity.internal.AuthorityFolder;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.GroupPrincipal;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,12 +55,16 @@ public final class NodeSetup implements AutoCloseable {
     private final @Nullable NodeConfig previous;
 
     private final Optional<String> previousName;
-    private final SetupFiles files = new SetupFiles();
+    private final boolean example;
+    private final FileChanges changes;
+    private final SetupFiles files;
     private final SecretSetup secrets;
     private final Thread onInterrupt = new Thread(this::rollBack, "undo setup");
     private volatile @Nullable NodeRunner runner;
     private volatile @Nullable NodeConfig started;
     private volatile boolean stoppedPrevious;
+    private volatile @Nullable Path newData;
+    private @Nullable AuthorityFolder authority;
     private boolean ended;
     private Runnable restoreSignal = () -> {};
 
@@ -70,6 +80,8 @@ public final class NodeSetup implements AutoCloseable {
         this.file = file(options);
         this.existed = Files.exists(file);
         this.text = new ConfigFile(file);
+        this.changes = new FileChanges(err::println);
+        this.files = new SetupFiles(changes);
         this.secrets = new SecretSetup(file, text, files, existed);
         options.warnings().forEach(warning -> err.println("note: " + warning));
         NodeConfig given = options.config(null);
@@ -77,7 +89,7 @@ public final class NodeSetup implements AutoCloseable {
         List<GivenSetting> fixed =
                 data == null ? List.of() : List.of(GivenSetting.flag("--data-dir", "data-dir", data));
         this.previous = existed ? options.reader().read(file, fixed).value() : null;
-        boolean example = PackageLayout.isExample(text);
+        this.example = PackageLayout.isExample(text);
         this.previousName = example
                 ? Optional.empty()
                 : text.get("name").or(() -> previous().map(NodeConfig::name));
@@ -173,6 +185,24 @@ public final class NodeSetup implements AutoCloseable {
         }
     }
 
+    /** Makes the node use its links both ways, unless the operator has chosen how it links. */
+    public void useLinksBothWays() {
+        LinkSetup.useBothWays(text, options.config(null), example, err);
+    }
+
+    /** Returns the changes that are undone if the command fails. */
+    public FileChanges changes() {
+        return changes;
+    }
+
+    /** Opens an authority's folder. It stays locked until closing, so that undoing loses no other command's entry. */
+    public AuthorityFolder open(CertificateAuthority signer, Path directory) throws IOException {
+        AuthorityFolder folder = AuthorityFolder.open(signer, directory, InstantSource.system());
+        authority = folder;
+        changes.watch(folder.files());
+        return folder;
+    }
+
     /** Creates a file that only its owner can read, and fails if the file exists. */
     public void create(Path path, SetupFiles.Contents contents) throws IOException {
         files.create(path, contents);
@@ -234,6 +264,10 @@ public final class NodeSetup implements AutoCloseable {
         }
         share();
         NodeConfig config = options.written(file);
+        if (!layout.owns(file) && Files.notExists(config.dataDirectory(), LinkOption.NOFOLLOW_LINKS)) {
+            changes.watch(config.dataDirectory());
+            newData = config.dataDirectory();
+        }
         StartChecks.pass(config);
         StartChecks.passDates(config);
         boolean examine = runner != null;
@@ -278,11 +312,8 @@ public final class NodeSetup implements AutoCloseable {
         return node;
     }
 
-    /** Keeps the files and the running node, and reports them. */
-    public void commit() throws InterruptedException {
-        synchronized (this) {
-            ended = true;
-        }
+    /** Reports the files and the running node. */
+    public void report() throws InterruptedException {
         err.println("wrote " + list(files.paths()));
         if (!files.backups().isEmpty()) {
             err.println("the replaced secrets are in " + list(files.backups()));
@@ -293,6 +324,11 @@ public final class NodeSetup implements AutoCloseable {
         if (config != null) {
             RunningNode.problems(config).forEach(problem -> err.println("warning: " + problem));
         }
+    }
+
+    /** Keeps the files and the running node. */
+    public synchronized void commit() {
+        ended = true;
     }
 
     private String howToStart() {
@@ -315,13 +351,28 @@ public final class NodeSetup implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
         rollBack();
         restoreSignal.run();
         try {
             Runtime.getRuntime().removeShutdownHook(onInterrupt);
         } catch (IllegalStateException e) {
             // The process is already exiting.
+        }
+        if (authority != null) {
+            authority.close();
+        }
+    }
+
+    /** Deletes what the aborted node has stored in a data directory that did not exist before. */
+    private void emptyNewData() throws IOException {
+        Path data = newData;
+        if (data != null && Files.isDirectory(data) && !NodePresence.isRunning(data)) {
+            try (Stream<Path> stored = Files.list(data)) {
+                for (Path one : stored.filter(Files::isRegularFile).toList()) {
+                    Files.delete(one);
+                }
+            }
         }
     }
 
@@ -336,9 +387,10 @@ public final class NodeSetup implements AutoCloseable {
             try {
                 if (node != null && config != null) {
                     node.abort(config);
+                    emptyNewData();
                 }
             } finally {
-                files.undo(err);
+                files.undo();
             }
             if (node != null
                     && previous != null

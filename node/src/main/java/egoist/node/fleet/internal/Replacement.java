@@ -1,8 +1,10 @@
 package egoist.node.fleet.internal;
 
 import egoist.cli.UserError;
+import egoist.node.FileTrouble;
 import egoist.node.client.internal.Confirmations;
 import egoist.node.client.internal.RunningNode;
+import egoist.node.files.internal.FileChanges;
 import egoist.node.identity.CertificateAuthority;
 import egoist.node.identity.GlobalId;
 import egoist.node.identity.Identity;
@@ -34,22 +36,20 @@ public record Replacement(
     private static final Duration COURIER_WAIT = Duration.ofSeconds(10);
 
     /** Issues an identity for a name, and revokes the name's earlier certificates. */
-    public static Replacement issue(LocalAuthority local, String name, @Nullable Duration term, PrintWriter err)
+    public static Replacement issue(
+            LocalAuthority local, AuthorityFolder folder, String name, @Nullable Duration term, PrintWriter err)
             throws IOException, GeneralSecurityException {
-        try (AuthorityFolder folder = local.open()) {
-            if (local.isOwnName(name, folder)) {
-                throw new UserError(name + " is this machine's own node, which the invited member would replace. To"
-                        + " extend its certificate, use 'egoist node ca renew'; to give its name away, first run"
-                        + " 'egoist node remove --force " + name + "'");
-            }
-            List<GlobalId> former = folder.holders(name);
-            RevocationList before = folder.list();
-            Identity identity = folder.replace(name, term(folder, name, term, err));
-            folder.publish();
-            RevocationList list = folder.list();
-            return new Replacement(
-                    local, identity, former, list, list != null && !list.equals(before), folder.revoked());
+        if (local.isOwnName(name, folder)) {
+            throw new UserError(name + " is this machine's own node, which the invited member would replace. To"
+                    + " extend its certificate, use 'egoist node ca renew'; to give its name away, first run"
+                    + " 'egoist node remove --force " + name + "'");
         }
+        List<GlobalId> former = folder.holders(name);
+        RevocationList before = folder.list();
+        Identity identity = folder.replace(name, term(folder, name, term, err));
+        folder.publish();
+        RevocationList list = folder.list();
+        return new Replacement(local, identity, former, list, list != null && !list.equals(before), folder.revoked());
     }
 
     /** Returns the term of a name's new holder. Unless one is given, a guest stays a guest, for a year. */
@@ -64,18 +64,31 @@ public record Replacement(
     }
 
     /** Stores the list for this machine's node. */
-    public void handOver() throws IOException {
+    public void handOver(FileChanges changes) throws IOException {
         if (list != null) {
-            local.handOver(list);
+            local.handOver(list, changes);
         }
     }
 
     /**
      * Sends the list into the overlay. Call it after printing the token, which may travel over a connection of the
-     * member that is being replaced.
+     * member that is being replaced. The token is valid by then, so a failure is only a warning.
      */
-    public void spread(PrintWriter err) throws IOException, GeneralSecurityException, InterruptedException {
-        handOver();
+    public void spread(PrintWriter err) throws GeneralSecurityException, InterruptedException {
+        try (FileChanges changes = new FileChanges(err::println)) {
+            handOver(changes);
+            changes.keep();
+            confirm(err);
+        } catch (IOException | UserError e) {
+            err.println(
+                    "warning: the token is valid, but members may still admit those whom the authority has revoked ("
+                            + (e instanceof IOException io ? FileTrouble.text(io) : e.getMessage())
+                            + "); 'egoist node remove --check' sends the revocation list again");
+            err.flush();
+        }
+    }
+
+    private void confirm(PrintWriter err) throws IOException, GeneralSecurityException, InterruptedException {
         local.noteOtherAuthorities(err);
         err.flush();
         if (list == null || !listIsNew || (former.isEmpty() && local.hasNode())) {

@@ -2,10 +2,9 @@ package egoist.node.fleet.internal;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
-import egoist.node.FileTrouble;
+import egoist.node.files.internal.FileChanges;
 import egoist.node.identity.PrivateFiles;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -28,10 +27,16 @@ public final class SetupFiles {
     /** The suffix of the copy of a replaced secret, which could not be restored otherwise. */
     private static final String BACKUP = ".old";
 
-    /** The written files, each with its earlier contents. */
-    private final Map<Path, Optional<byte[]>> written = new LinkedHashMap<>();
+    private final FileChanges changes;
+
+    /** The written files, each with whether it is new. */
+    private final Map<Path, Boolean> written = new LinkedHashMap<>();
 
     private final List<Path> backups = new ArrayList<>();
+
+    SetupFiles(FileChanges changes) {
+        this.changes = changes;
+    }
 
     /** Writes the contents of a file that exists. */
     public interface Contents {
@@ -40,6 +45,7 @@ public final class SetupFiles {
 
     /** Creates a file that only its owner can read, and fails if the file exists. */
     synchronized void create(Path path, Contents contents) throws IOException {
+        changes.watch(path);
         Files.createDirectories(Objects.requireNonNull(path.toAbsolutePath().getParent()));
         try {
             Files.createFile(path);
@@ -48,7 +54,7 @@ public final class SetupFiles {
                     ExitCodes.ERROR,
                     path + " exists already and is not overwritten: use another folder, or move that file away");
         }
-        written.put(path, Optional.empty());
+        written.put(path, true);
         restrict(path); // the contents replace the empty file, and may inherit its permissions
         contents.writeTo(path);
         restrict(path); // certificates are written readable by all
@@ -60,9 +66,9 @@ public final class SetupFiles {
             create(path, contents);
             return;
         }
-        byte[] before = Files.readAllBytes(path);
+        changes.watch(path);
         keepingPermissions(path, contents);
-        written.putIfAbsent(path, Optional.of(before));
+        written.putIfAbsent(path, false);
     }
 
     /** Replaces a secret like {@link #replace}, and keeps a copy of the old one. */
@@ -95,8 +101,8 @@ public final class SetupFiles {
             return;
         }
         PosixFileAttributes wanted = Files.readAttributes(model, PosixFileAttributes.class);
-        for (Map.Entry<Path, Optional<byte[]>> entry : written.entrySet()) {
-            if (entry.getValue().isEmpty()) {
+        for (Map.Entry<Path, Boolean> entry : written.entrySet()) {
+            if (entry.getValue()) {
                 PosixFileAttributeView view = Files.getFileAttributeView(entry.getKey(), PosixFileAttributeView.class);
                 try {
                     view.setOwner(wanted.owner());
@@ -150,19 +156,8 @@ public final class SetupFiles {
         return List.copyOf(backups);
     }
 
-    /** Removes the created files and restores the replaced ones. */
-    synchronized void undo(PrintWriter err) {
-        written.forEach((path, before) -> {
-            try {
-                if (before.isPresent()) {
-                    rewrite(path, before.get());
-                } else {
-                    Files.deleteIfExists(path);
-                }
-            } catch (IOException e) {
-                err.println("could not " + (before.isPresent() ? "restore " : "remove ") + FileTrouble.text(e));
-            }
-        });
-        written.clear();
+    /** Undoes the changes, after waiting for a file that another thread is writing. */
+    synchronized void undo() {
+        changes.undo();
     }
 }

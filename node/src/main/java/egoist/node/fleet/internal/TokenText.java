@@ -14,7 +14,8 @@ import org.bouncycastle.util.encoders.Base32;
  *
  * <p>Version 1 of the format (commit dc38b51) is {@code egoist_invite_1_} followed by Base32 (RFC 4648) of a header, the contents,
  * zeros up to a multiple of five bytes minus four, and the CRC-32 of all that. The header has five bytes: the length
- * of the contents, the same length inverted, and a zero. Because only letters and digits count and the length is
+ * of the contents, the same length inverted, and flags. Readers ignore flags that they do not know, and up to
+ * version 0.6 all of them, so a flag must be safe to ignore. Because only letters and digits count and the length is
  * known, line breaks, quotation marks and surrounding text do no harm, and a truncated token can be recognised.
  */
 final class TokenText {
@@ -28,14 +29,18 @@ final class TokenText {
 
     private TokenText() {}
 
-    static String encode(byte[] contents) {
+    /** The bytes of a token. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Decoded(byte[] contents, int flags) {}
+
+    static String encode(byte[] contents, int flags) {
         if (contents.length > MAX_CONTENTS) {
             throw new IllegalArgumentException("a token holds at most " + MAX_CONTENTS + " bytes");
         }
         ByteBuffer bytes = ByteBuffer.allocate(groups(contents.length) * GROUP_BYTES);
         bytes.putShort((short) contents.length)
                 .putShort((short) ~contents.length)
-                .put((byte) 0)
+                .put((byte) flags)
                 .put(contents);
         bytes.putInt(bytes.capacity() - Integer.BYTES, checksum(bytes.array()));
         return PREFIX + new String(Base32.encode(bytes.array()), StandardCharsets.US_ASCII).toLowerCase(Locale.ROOT);
@@ -56,7 +61,7 @@ final class TokenText {
      *
      * @throws IllegalArgumentException if there is no intact token; the message never quotes the text
      */
-    static byte[] decode(String text) {
+    static Decoded decode(String text) {
         String body = body(text.replaceAll("[^A-Za-z0-9]", "").toUpperCase(Locale.ROOT));
         if (body.length() < GROUP_CHARACTERS) {
             throw new IllegalArgumentException("the token is incomplete: only its start arrived; copy it again");
@@ -75,7 +80,7 @@ final class TokenText {
         if (ByteBuffer.wrap(bytes).getInt(bytes.length - Integer.BYTES) != checksum(bytes)) {
             throw damaged();
         }
-        return Arrays.copyOfRange(bytes, GROUP_BYTES, GROUP_BYTES + length);
+        return new Decoded(Arrays.copyOfRange(bytes, GROUP_BYTES, GROUP_BYTES + length), header.get());
     }
 
     /** Returns the text after the token's prefix. */

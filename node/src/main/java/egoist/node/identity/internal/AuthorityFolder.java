@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class AuthorityFolder implements Closeable {
     public static final String ISSUED = "issued.crt";
     public static final String LIST = "ca.crl";
+    public static final String LOCK = ".lock";
 
     /** The maximum number of standard entries in a list for nodes, which leaves more than half of it for the revocations. */
     private static final int MAX_SERIALS = 500;
@@ -104,7 +105,7 @@ public final class AuthorityFolder implements Closeable {
             throws IOException {
         boolean records = Files.isWritable(folder) || Files.exists(folder.resolve(ISSUED));
         FileChannel lock = records
-                ? FileChannel.open(folder.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)
+                ? FileChannel.open(folder.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE)
                 : null;
         AuthorityFolder opened = new AuthorityFolder(authority, folder, clock, lock);
         try {
@@ -147,6 +148,11 @@ public final class AuthorityFolder implements Closeable {
                         e);
             }
         }
+    }
+
+    /** Returns the files that this object may write. */
+    public Path[] files() {
+        return new Path[] {folder.resolve(ISSUED), folder.resolve(LIST)};
     }
 
     private List<X509Certificate> own() {
@@ -202,7 +208,7 @@ public final class AuthorityFolder implements Closeable {
     }
 
     /** Returns the ids of a name's holders including expired ones, which a renewal or a slower clock would admit. */
-    private Set<GlobalId> unrevoked(String name) {
+    public Set<GlobalId> unrevoked(String name) {
         return certificates(name).stream()
                 .filter(one -> !isRevoked(one))
                 .map(Identity::idIn)

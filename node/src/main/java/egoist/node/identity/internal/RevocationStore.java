@@ -251,7 +251,8 @@ public final class RevocationStore {
         DurableFiles.write(file(directory, list), list.pem(), DurableFiles.Readers.EVERYONE);
     }
 
-    private static Path file(Path directory, RevocationList list) {
+    /** Returns the file of a list in a node's data directory. */
+    public static Path file(Path directory, RevocationList list) {
         return directory.resolve("revoked-" + list.number() + "-" + checksum(list.pem()) + ".crl");
     }
 

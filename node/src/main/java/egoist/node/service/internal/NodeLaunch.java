@@ -73,10 +73,14 @@ public record NodeLaunch(Path java, List<String> options, List<Path> classPath) 
     /** Returns a launch without the user's options, which may name a port or a heap that only one process can have. */
     NodeLaunch brief() {
         return new NodeLaunch(
-                java, options.stream().filter("-XX:+UseSerialGC"::equals).toList(), classPath);
+                java,
+                options.stream()
+                        .filter(option -> option.matches("-XX:\\+UseSerialGC|--enable-native-access=.*"))
+                        .toList(),
+                classPath);
     }
 
-    /** Returns a launch with a class archive, which Java ignores if it no longer fits. */
+    /** Returns a launch with a class archive, which Java ignores if it was made for another Java or jar. */
     NodeLaunch withArchive(Path archive) {
         List<String> all = new ArrayList<>(options);
         all.addAll(List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds=off", "-Xlog:cds+dynamic=off"));

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param node the command line that runs the node
  * @param reload the command line that reloads its configuration, and fails if the node refuses it
  * @param user the account as which a service of root runs; null if it is the installing account
+ * @param archive the class archive that the node's command line names, or null
  */
 record ServiceDefinition(
         String name,
@@ -22,7 +23,12 @@ record ServiceDefinition(
         List<String> node,
         List<String> reload,
         SortedMap<String, String> environment,
-        @Nullable String user) {
+        @Nullable String user,
+        @Nullable Path archive) {
+    /** Turns off a class archive, $1, whose size is not the recorded one. Java crashes on one that was cut short. */
+    private static final String CHECK_ARCHIVE = "[ ! -e \"$1\" ] || [ \"$(wc -c <\"$1\")\" -eq \"$(cat \"$1"
+            + ServiceFiles.SIZE + "\")\" ] || export _JAVA_OPTIONS=\"$_JAVA_OPTIONS -Xshare:off\"; shift; ";
+
     Path folder() {
         return configuration.resolveSibling("");
     }
@@ -33,9 +39,13 @@ record ServiceDefinition(
      * cannot be opened, as on a read-only disk, the output goes to the init system.
      */
     List<String> command() {
-        List<String> command =
-                new ArrayList<>(List.of("/bin/sh", "-c", "true >>\"$0\" && exec >>\"$0\" 2>&1; exec \"$@\""));
+        String script =
+                "true >>\"$0\" && exec >>\"$0\" 2>&1; " + (archive == null ? "" : CHECK_ARCHIVE) + "exec \"$@\"";
+        List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", script));
         command.add(NodeLog.beside(configuration).toString());
+        if (archive != null) {
+            command.add(archive.toString());
+        }
         command.addAll(node);
         return command;
     }

@@ -24,6 +24,10 @@ import java.util.stream.Stream;
  */
 public final class ServiceFiles {
     static final String PREFIX = "egoist-node-";
+
+    /** The suffix of the file that holds the size of a whole class archive. */
+    static final String SIZE = ".size";
+
     private static final String COMMENT = "Written by 'egoist node service install' for ";
     private static final Pattern MARK = Pattern.compile(Pattern.quote(COMMENT) + "(file:\\S+)");
 
@@ -100,6 +104,15 @@ public final class ServiceFiles {
         return program(name).resolveSibling(name + ".jsa");
     }
 
+    Path archiveSize(String name) {
+        return archive(name).resolveSibling(archive(name).getFileName() + SIZE);
+    }
+
+    /** Returns all files of a service. */
+    Path[] all(String name) {
+        return new Path[] {system.file(name), program(name), archive(name), archiveSize(name)};
+    }
+
     /**
      * Returns the text of a service's file.
      *
@@ -142,7 +155,7 @@ public final class ServiceFiles {
 
     /** Deletes a service's files without telling the init system. */
     void delete(String name) throws IOException {
-        for (Path file : List.of(system.file(name), program(name), archive(name))) {
+        for (Path file : all(name)) {
             Files.deleteIfExists(file);
         }
     }

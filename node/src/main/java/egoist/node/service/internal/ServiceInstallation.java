@@ -2,10 +2,12 @@ package egoist.node.service.internal;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.node.FileTrouble;
 import egoist.node.client.internal.NodePresence;
 import egoist.node.client.internal.NodeStop;
 import egoist.node.client.internal.RunningNode;
 import egoist.node.config.NodeConfig;
+import egoist.node.files.internal.FileChanges;
 import egoist.node.log.internal.NodeLog;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -70,14 +72,20 @@ public final class ServiceInstallation {
                     List.of(script.get().toString(), files.archive(name).toString()));
             archiveCommand.addAll(brief.command(List.of()));
             launch = launch.withArchive(files.archive(name));
-            brief = brief.withArchive(files.archive(name));
         }
         List<String> reload = brief.command(List.of("reload", "--config=" + file, "--timeout=60"));
         List<String> command = new ArrayList<>(launch.command(arguments));
         command.add(NodeLog.ROTATE_OPTION + "=" + NodeLog.beside(file));
         SortedMap<String, String> environment = new TreeMap<>(account.environment());
         environment.keySet().retainAll(INHERITED);
-        this.service = new ServiceDefinition(name, file, command, reload, environment, otherOwner(file));
+        this.service = new ServiceDefinition(
+                name,
+                file,
+                command,
+                reload,
+                environment,
+                otherOwner(file),
+                script.isPresent() ? files.archive(name) : null);
     }
 
     private static boolean isPackaged(Path jar) {
@@ -98,6 +106,14 @@ public final class ServiceInstallation {
         return files.text(service);
     }
 
+    /** How far an installation has come. */
+    private enum Progress {
+        WRITING,
+        ENABLING,
+        /** The node that was running has been stopped. */
+        REPLACING
+    }
+
     /** Installs and starts the service, and returns a report for the user. */
     public List<String> run() throws IOException, InterruptedException {
         String name = service.name();
@@ -105,25 +121,33 @@ public final class ServiceInstallation {
         system.prepare();
         checkRunningNode();
         boolean existed = Files.exists(system.file(name));
-        boolean changed = jar != null && files.write(files.program(name), Files.readAllBytes(jar));
-        changed |= files.write(system.file(name), text);
+        boolean wasRunning = existed && system.isRunning(name);
         List<String> report = new ArrayList<>();
-        if (!archiveCommand.isEmpty() && !makeArchive()) {
-            report.add("note: no class archive could be made, so the service starts more slowly");
-        }
-        boolean stopped = false;
+        List<String> trouble = new ArrayList<>();
+        FileChanges changes = new FileChanges(trouble::add);
+        changes.watch(files.all(name));
+        Progress progress = Progress.WRITING;
         try {
+            boolean changed = jar != null && files.write(files.program(name), Files.readAllBytes(jar));
+            changed |= files.write(system.file(name), text);
+            if (!archiveCommand.isEmpty() && !makeArchive()) {
+                report.add("note: no class archive could be made, so the service starts more slowly");
+            }
+            progress = Progress.ENABLING;
             system.enable(name);
-            if (!changed && system.isRunning(name)) {
+            if (!changed && wasRunning) {
                 report.add("the service " + name + " is already installed and running");
             } else {
-                stopped = NodeStop.stop(config, true);
+                progress = NodeStop.stop(config, true) || wasRunning ? Progress.REPLACING : Progress.ENABLING;
                 start();
                 report.add((existed ? "updated" : "installed") + " and started the service " + name + "; it logs to "
                         + NodeLog.beside(service.configuration()).getFileName());
             }
-        } catch (UserError e) {
-            throw existed ? e : new UserError(e.exitCode(), e.getMessage() + "\n" + undo(stopped));
+        } catch (IOException | UserError e) {
+            trouble.add(0, e instanceof IOException io ? FileTrouble.text(io) : String.valueOf(e.getMessage()));
+            trouble.add(undo(changes, progress, existed, wasRunning));
+            throw new UserError(
+                    e instanceof UserError error ? error.exitCode() : ExitCodes.ERROR, String.join("\n", trouble));
         }
         report.addAll(system.advice(name));
         RunningNode.problems(config).forEach(problem -> report.add("warning: " + problem));
@@ -165,16 +189,30 @@ public final class ServiceInstallation {
         }
     }
 
-    /** Removes a new service that did not start, restarts the node that it was to replace, and describes the result. */
-    private String undo(boolean stopped) throws InterruptedException {
-        String result = "no service was installed";
+    /** Puts the files back as they were, starts the node again if it was stopped, and describes the result. */
+    private String undo(FileChanges changes, Progress progress, boolean existed, boolean wasRunning)
+            throws InterruptedException {
+        String name = service.name();
+        String result = existed ? "the service was not changed" : "no service was installed";
+        boolean stopped = progress == Progress.REPLACING;
         try {
             try {
-                files.remove(service.name());
+                if (!existed && progress != Progress.WRITING) {
+                    files.remove(name);
+                }
             } catch (UserError e) {
-                files.delete(service.name());
+                // The init system has not taken the service, so its files are all that is left.
+            } finally {
+                changes.undo();
             }
-            if (stopped && service.user() == null) {
+            if (existed && progress != Progress.WRITING) {
+                system.enable(name); // makes the init system read the earlier file
+            }
+            if (stopped && wasRunning) {
+                start();
+                return result + ", and runs again";
+            }
+            if (stopped && !existed && service.user() == null) {
                 BackgroundNode.start(arguments, NodeLog.beside(service.configuration()))
                         .awaitStart();
                 return result + ", and the node runs in the background again";
@@ -193,6 +231,7 @@ public final class ServiceInstallation {
             return false;
         }
         Files.setPosixFilePermissions(archive, PosixFilePermissions.fromString("rw-r--r--"));
+        files.write(files.archiveSize(service.name()), (Files.size(archive) + "\n").getBytes(StandardCharsets.UTF_8));
         return true;
     }
 }

@@ -7,10 +7,29 @@ import egoist.protocol.PeerRecipe;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 class DegreeNotesTest {
     private static List<String> notes(int k, String policy) {
         return DegreeNotes.of(new PeerRecipe(k, policy, Map.of(), "delay", Map.of()));
+    }
+
+    private static String advice(String links, int unreachable, int inLinks) {
+        return String.join(
+                "",
+                DegreeNotes.unreached(
+                        new PeerRecipe(6, "best-response", Map.of("links", links), "delay", Map.of()),
+                        JsonMapper.shared()
+                                .readTree("{\"inLinks\": %d, \"cost\": {\"reachable\": 6, \"unreachable\": %d}}"
+                                        .formatted(inLinks, unreachable))));
+    }
+
+    @Test
+    void membersThatNoLinkLeadsToGetAdvice() {
+        assertEquals("", advice("one-way", 0, 1));
+        assertTrue(advice("one-way", 2, 1).matches("no links lead to 2 members.*both-ways.* on all members.*"));
+        assertTrue(advice("one-way", 0, 0).startsWith("no links lead to this node"));
+        assertTrue(advice("both-ways", 1, 1).contains("on the other members"));
     }
 
     @Test

@@ -38,6 +38,15 @@ class InvitationTest {
     }
 
     @Test
+    void theDirectionOfLinksIsAFlagThatLeavesTheContentsAsEarlierVersionsReadThem() {
+        Invitation bothWays = new Invitation(INVITATION.overlay(), INVITATION.addresses(), INVITATION.secret(), true);
+        assertEquals(bothWays, Invitation.parse(bothWays.token()));
+        assertEquals(
+                INVITATION, Invitation.decode(TokenText.decode(bothWays.token()).contents()));
+        assertEquals(INVITATION, Invitation.parse(TokenText.encode(INVITATION.encode(), 0xfe)), "unknown flags");
+    }
+
+    @Test
     void wrappingQuotingAndEncodingDoNoHarm() {
         List<String> texts = List.of(
                 TOKEN.replaceAll("(.{11})", "$1\r\n> "),
@@ -71,12 +80,12 @@ class InvitationTest {
 
     @Test
     void aTokenCannotAddLinesOrSettings() {
-        String contents = new String(TokenText.decode(TOKEN), StandardCharsets.ISO_8859_1);
+        String contents = new String(TokenText.decode(TOKEN).contents(), StandardCharsets.ISO_8859_1);
         for (String crafted : List.of(
                 contents.replace("lab", "l\nb"),
                 contents.replace("192.0", "a,b.0"),
                 contents.replace("key ", "key\n"))) {
-            assertTrue(error(TokenText.encode(crafted.getBytes(StandardCharsets.ISO_8859_1)))
+            assertTrue(error(TokenText.encode(crafted.getBytes(StandardCharsets.ISO_8859_1), 0))
                     .contains("not valid"));
         }
     }

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.xpath.XPathFactory;
 import org.junit.jupiter.api.BeforeEach;
@@ -178,6 +179,41 @@ class ServiceInstallationTest {
         UserError error = assertThrows(UserError.class, () -> install(node("n")));
         assertTrue(error.getMessage().endsWith(": the port is in use\nno service was installed"), error.getMessage());
         assertEquals(Set.of(), installed().keySet());
+    }
+
+    @Test
+    void anUpdateThatDoesNotStartPutsTheEarlierVersionBack() throws Exception {
+        Path file = node("n");
+        install(file);
+        Files.writeString(jar, "second version");
+        nodeOutput = "egoist node: broken\n";
+        UserError error = assertThrows(UserError.class, () -> install(file));
+        assertTrue(error.getMessage().contains("the service was not changed"), error.getMessage());
+        assertEquals("first version", Files.readString(root.resolve("home/.local/share/egoist/egoist-node-n1.jar")));
+        assertEquals(
+                2, calls.stream().filter(call -> call.contains(" restart ")).count(), calls::toString);
+    }
+
+    @Test
+    void aUnitThatCannotBeWrittenLeavesNoProgram() throws Exception {
+        Files.createDirectories(root.resolve("home/.config/systemd/user/egoist-node-n1.service.new/obstacle"));
+        assertTrue(refusal("n").endsWith("no service was installed"));
+        assertFalse(Files.exists(root.resolve("home/.local")));
+    }
+
+    @Test
+    void aClassArchiveThatWasCutShortIsTurnedOff() throws Exception {
+        Path archive = Files.writeString(root.resolve("a b.jsa"), "whole");
+        Files.writeString(root.resolve("a b.jsa" + ServiceFiles.SIZE), "5\n");
+        Path file = node("n");
+        List<String> node = List.of("/bin/sh", "-c", "echo \"options:$_JAVA_OPTIONS\"");
+        ProcessBuilder service = new ProcessBuilder(
+                new ServiceDefinition("n", file, node, List.of(), new TreeMap<>(), null, archive).command());
+        service.environment().remove("_JAVA_OPTIONS");
+        service.start().waitFor();
+        Files.writeString(archive, "who");
+        service.start().waitFor();
+        assertEquals(List.of("options:", "options: -Xshare:off"), Files.readAllLines(NodeLog.beside(file)));
     }
 
     @Test

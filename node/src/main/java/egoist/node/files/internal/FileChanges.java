@@ -1,0 +1,106 @@
+package egoist.node.files.internal;
+
+import egoist.node.FileTrouble;
+import egoist.node.files.DurableFiles;
+import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The files that a command is about to create or replace. Unless {@link #keep} is called, closing puts them back as
+ * they were, and removes the folders that were created for them. Thread-safe.
+ */
+public final class FileChanges implements AutoCloseable {
+    private final Consumer<String> warnings;
+
+    /** The latest change comes first. On a full disk, undoing it makes room for the earlier ones. */
+    private final Deque<Undo> steps = new ArrayDeque<>();
+
+    private interface Undo {
+        void run() throws IOException;
+    }
+
+    /** @param warnings receives a line for each file that cannot be put back */
+    public FileChanges(Consumer<String> warnings) {
+        this.warnings = warnings;
+    }
+
+    /** Records the present state of files, which need not exist. */
+    public synchronized void watch(Path... files) throws IOException {
+        for (Path file : files) {
+            if (Files.isRegularFile(file)) {
+                byte[] contents = Files.readAllBytes(file);
+                FileTime modified = Files.getLastModifiedTime(file);
+                PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
+                PosixFileAttributes attributes = view == null ? null : view.readAttributes();
+                steps.push(() -> restore(file, contents, modified, attributes));
+            } else {
+                watchMissing(file.toAbsolutePath());
+            }
+        }
+    }
+
+    private void watchMissing(@Nullable Path path) {
+        if (path != null && Files.notExists(path, LinkOption.NOFOLLOW_LINKS)) {
+            watchMissing(path.getParent());
+            steps.push(() -> remove(path));
+        }
+    }
+
+    private static void remove(Path path) throws IOException {
+        try {
+            Files.deleteIfExists(path);
+        } catch (DirectoryNotEmptyException e) {
+            // It holds files that are not this command's, or the log that explains the failure.
+        }
+    }
+
+    private static void restore(Path file, byte[] contents, FileTime modified, @Nullable PosixFileAttributes before)
+            throws IOException {
+        if (!Files.exists(file) || !Arrays.equals(contents, Files.readAllBytes(file))) {
+            DurableFiles.write(file, contents, DurableFiles.Readers.OWNER);
+            Files.setLastModifiedTime(file, modified); // a class archive fits only a jar of the same time
+        }
+        if (before != null) {
+            PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
+            PosixFileAttributes now = view.readAttributes();
+            if (!now.permissions().equals(before.permissions())) {
+                view.setPermissions(before.permissions());
+            }
+            if (!now.group().equals(before.group())) {
+                view.setGroup(before.group());
+            }
+        }
+    }
+
+    /** Makes the changes so far permanent. */
+    public synchronized void keep() {
+        steps.clear();
+    }
+
+    /** Undoes the changes that were not kept. */
+    public synchronized void undo() {
+        while (!steps.isEmpty()) {
+            try {
+                steps.pop().run();
+            } catch (IOException e) {
+                warnings.accept("could not undo a change: " + FileTrouble.text(e));
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        undo();
+    }
+}

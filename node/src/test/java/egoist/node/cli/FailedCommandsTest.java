@@ -1,0 +1,157 @@
+package egoist.node.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.node.Loopback;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.Writer;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Fails the commands that write files at each of their steps, and checks that nothing has changed. */
+@Timeout(600)
+class FailedCommandsTest {
+    private static final String FOUND_AGAIN = "invite -c @/b/node.yaml --ca @/a/ca --name server --for laptop";
+
+    @TempDir
+    private Path directory;
+
+    private String token = "";
+
+    @BeforeEach
+    void found() {
+        CommandRun run = run("invite -c @/a/node.yaml --name server --for laptop --no-start --api.listen= --listen "
+                + Loopback.freeEndpoint());
+        assertEquals(0, run.code(), run.err());
+        token = run.out();
+    }
+
+    private String[] words(String command) {
+        return Stream.of(command.split(" "))
+                .map(word -> word.replace("@", directory.toString()))
+                .toArray(String[]::new);
+    }
+
+    private CommandRun run(String command) {
+        return CommandRun.reading(token.getBytes(StandardCharsets.UTF_8), words(command));
+    }
+
+    /** Returns the permissions and a hash of the contents of every file and folder. */
+    private Map<String, String> state() throws IOException {
+        Map<String, String> state = new TreeMap<>();
+        try (Stream<Path> paths = Files.walk(directory)) {
+            for (Path path : paths.toList()) {
+                state.put(
+                        directory.relativize(path).toString(),
+                        PosixFilePermissions.toString(Files.getPosixFilePermissions(path))
+                                + (Files.isDirectory(path) ? "" : Arrays.hashCode(Files.readAllBytes(path))));
+            }
+        }
+        return state;
+    }
+
+    private CommandRun failsWithoutChange(String command) throws IOException {
+        Map<String, String> before = state();
+        CommandRun run = run(command);
+        assertNotEquals(0, run.code(), run::toString);
+        assertEquals("", run.out(), "nothing is reported as done");
+        assertEquals(before, state(), run::toString);
+        return run;
+    }
+
+    /** The last run succeeds, which shows that the command can be repeated, and that no file is missing in the list. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        invite -c @/b/node.yaml --no-start --advertise x.example | b/overlay.key b/node.yaml
+        invite -c @/b/node.yaml --no-start --advertise x.example --name n --for m | \
+            b/ca/ca.password b/ca/ca.p12 b/ca/ca.crt b/ca/issued.crt b/ca/ca.crl b/n.password b/n.p12 b/ca.crt b/node.yaml
+        invite -c @/b/node.yaml --no-start --advertise x.example --name server --for laptop --ca @/a/ca --replace-founder | \
+            a/ca/ca.crl a/ca/issued.crt b/server.password b/server.p12 b/ca.crt b/node.yaml
+        invite -c @/a/node.yaml --for desktop | a/ca/issued.crt
+        join -c @/b/node.yaml --no-start | b/laptop.password b/laptop.p12 b/ca.crt b/node.yaml
+        ca create --overlay lab --out @/b | b/ca.password b/ca.p12 b/ca.crt b/issued.crt b/ca.crl
+        ca issue --ca @/a/ca --name n --out @/b | a/ca/issued.crt b/n.password b/n.p12 b/ca.crt
+        ca renew --ca @/a/ca --name laptop | a/ca/issued.crt a/laptop.renewed.crt
+        ca renew --ca @/a/ca --name server --out @/a | a/ca/issued.crt a/ca.crt a/server.p12
+        """)
+    void aFileThatCannotBeWrittenUndoesTheEarlierOnes(String command, String files) throws IOException {
+        Map<String, String> before = state();
+        List<String> written = List.of(files.split(" "));
+        for (String file : written) {
+            // A file is written under this name first. A folder that is not empty stops even root.
+            Path obstacle = Files.createDirectories(directory.resolve(file + ".new/obstacle"));
+            assertTrue(failsWithoutChange(command).err().contains(file), file);
+            Files.delete(obstacle);
+            Files.delete(obstacle.getParent());
+        }
+        CommandRun run = run(command);
+        assertEquals(0, run.code(), run.err());
+        Map<String, String> changed = state();
+        changed.entrySet().removeAll(before.entrySet());
+        changed.keySet().removeIf(file -> file.matches("b|b/ca|.*(\\.lock|deny-list|egoist-data.*)"));
+        assertEquals(written.stream().sorted().toList(), List.copyOf(changed.keySet()));
+    }
+
+    @Test
+    void aMemberIsNotRevokedByACommandThatFailsLater() throws IOException {
+        Path obstacle = Files.createDirectories(directory.resolve("a/ca/issued.crt.new/obstacle"));
+        failsWithoutChange("invite -c @/a/node.yaml --for laptop");
+        Files.delete(obstacle);
+        Files.writeString(directory.resolve("a/egoist-data"), "not a folder");
+        failsWithoutChange("remove -c @/a/node.yaml laptop");
+    }
+
+    @Test
+    void aBusyPortLeavesTheFounderAMember() throws IOException {
+        try (ServerSocket busy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String error = failsWithoutChange(
+                            FOUND_AGAIN + " --replace-founder --api.listen= --listen 127.0.0.1:" + busy.getLocalPort())
+                    .err();
+            assertTrue(error.contains("TCP port"), error);
+        }
+    }
+
+    @Test
+    void foundingAgainFromAnotherFolderMustBeAskedFor() throws IOException {
+        String error = failsWithoutChange(FOUND_AGAIN + " --no-start --yes").err();
+        assertTrue(error.contains("--replace-founder") && error.contains(" -c"), error);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "invite -c @/a/node.yaml --for laptop --advertise x.example",
+        FOUND_AGAIN + " --replace-founder --no-start --advertise x.example"
+    })
+    void aTokenThatCannotBePrintedReplacesNobody(String command) throws IOException {
+        Map<String, String> before = state();
+        Writer closed = Writer.nullWriter();
+        closed.close();
+        int code = TestCommands.commandLine(Map.of(), words(command))
+                .setOut(new PrintWriter(closed))
+                .setErr(new PrintWriter(new StringWriter()))
+                .execute(words(command));
+        assertEquals(1, code);
+        assertEquals(before, state());
+        assertFalse(Files.exists(directory.resolve("b")));
+    }
+}
