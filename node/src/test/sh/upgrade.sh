@@ -1,7 +1,8 @@
 #!/bin/sh
 # Takes a running node from an earlier Debian package to this one, back and forth again, and then removes and purges it. It runs under
 # systemd, with dpkg's default options and without a terminal.
-# Usage, as root: upgrade.sh NEW.deb OLD.deb [OTHER-OLD.deb]. The downgrade goes to the last one. Needs what machines.sh needs.
+# Usage, as root: upgrade.sh NEW.deb OLD.deb [OTHER-OLD.deb]. The downgrade goes to the last one, which must be 0.6 or later.
+# Needs what machines.sh needs.
 set -eu
 here=$(realpath "$(dirname "$0")")
 if [ -z "${OWN_MOUNTS:-}" ]; then OWN_MOUNTS=private exec unshare --mount sh "$0" "$@"; fi
@@ -34,6 +35,7 @@ step 'an upgrade'
 as 'dpkg -i /old.deb'
 found
 change new
+as '! dpkg-divert --list | grep egoist'
 # shellcheck disable=SC2016 # expanded on the machine
 as 'grep -q /usr/lib/egoist/runtime/lib/server/classes.jsa /proc/$(systemctl show -P MainPID egoist-node)/maps'
 
@@ -63,8 +65,20 @@ as "printf 'api:\\n  listen: \"\"\\n' >>/etc/egoist/node.yaml; systemctl restart
   echo 'topics: [' >>/etc/egoist/node.yaml; if systemctl reload egoist-node; then exit 1; fi"
 eventually as 'journalctl -u egoist-node | grep "was reloaded and is unchanged"'
 
+step 'a reload does not depend on the Java options of the node, nor a command on those of its user'
+as "cp /saved.yaml /etc/egoist/node.yaml; echo JAVA_TOOL_OPTIONS=-XX:MaxHeapFreeRatio=50 >/etc/default/egoist-node
+  systemctl restart egoist-node; systemctl reload egoist-node; rm /etc/default/egoist-node
+  for option in -XX:MaxHeapFreeRatio=50 -XX:+UseG1GC; do JAVA_TOOL_OPTIONS=\$option egoist node status $config >/dev/null; done"
+
+step 'a class archive that was cut short does not prevent the start'
+as 'systemctl stop egoist-node; truncate -s 5000000 /usr/lib/egoist/runtime/lib/server/classes.jsa; systemctl start egoist-node'
+
+step 'installing again after a removal starts the service, but an upgrade leaves a stopped one alone'
+as 'dpkg -r egoist-node; dpkg -i /new.deb; systemctl is-active egoist-node
+  systemctl stop egoist-node; dpkg -i /new.deb; if systemctl is-active egoist-node; then exit 1; fi; systemctl start egoist-node'
+
 step 'a removal keeps the files, and a purge the keys'
-as 'cp /saved.yaml /etc/egoist/node.yaml; dpkg -r egoist-node; if systemctl is-active egoist-node; then exit 1; fi
+as 'dpkg -r egoist-node; if systemctl is-active egoist-node; then exit 1; fi
   [ ! -e /usr/lib/egoist ]; [ -f /var/lib/egoist/api.token ]; cmp /saved.yaml /etc/egoist/node.yaml; dpkg -P egoist-node
   [ ! -e /var/lib/egoist ]; [ ! -e /etc/egoist/node.yaml ]; [ -f /etc/egoist/server.p12 ]; [ -f /etc/egoist/ca/ca.p12 ]
   ! dpkg-divert --list | grep egoist'

@@ -210,6 +210,11 @@ class LauncherTest {
         awaitRemoval(lock);
         assertEquals("fast\n", egoist(project).output, "an hour after a failure");
         assertEquals(3, Files.readAllLines(tries).size());
+
+        Files.writeString(archive, "cla");
+        assertEquals("program\n", egoist(project).output, "an archive that was cut short is not used");
+        awaitRemoval(lock);
+        assertEquals("fast\n", egoist(project).output, "and is made again");
     }
 
     private static void awaitRemoval(Path file) throws InterruptedException {
