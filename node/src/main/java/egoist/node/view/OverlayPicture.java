@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -92,10 +93,15 @@ public final class OverlayPicture {
         OverlayPicture snapshot = new OverlayPicture(
                 Metrics.widerIsBetter(status.metric()) ? PathAlgebra.BOTTLENECK : PathAlgebra.ADDITIVE);
         snapshot.addVertices(members, database);
+        // The observing node announces those of its in-links that also carry its own traffic. Its out-links follow
+        // below.
+        Set<String> onlyIn = new HashSet<>();
+        links.stream().filter(link -> !link.out()).forEach(link -> onlyIn.add(link.peer()));
+        links.stream().filter(Link::out).forEach(link -> onlyIn.remove(link.peer()));
         for (Announced announced : database) {
-            if (!announced.origin().equals(status.id())) {
-                announced.links().forEach(link -> snapshot.add(announced.origin(), link.peer(), link.counted(), false));
-            }
+            announced.links().stream()
+                    .filter(link -> !announced.origin().equals(status.id()) || onlyIn.contains(link.peer()))
+                    .forEach(link -> snapshot.add(announced.origin(), link.peer(), link.counted(), false));
         }
         Map<String, Long> announcedCosts = ownAnnouncedCosts(status.id(), database);
         for (Link link : links) {
