@@ -183,12 +183,18 @@ final class InviteCommand implements Callable<Integer> {
             }
             // Members behind NAT can reach each other only through a relay, and at first this is the only candidate.
             setup.setIfAbsent("relay", "all");
-            setup.useLinksBothWays();
             AuthorityFolder folder = null;
             if (guest == null) {
                 setup.install(new Invitation.SharedKey(OverlayKeys.generate()));
             } else {
                 folder = installAuthority(setup, given, new KeyFiles(authorityDirectory(), "ca"));
+            }
+            if (folder == null || folder.certificates().size() == 1) {
+                setup.useLinksBothWays();
+            } else if (!setup.isGiven("policy")) {
+                err().println(
+                                "note: this overlay has members already, so the node gets one-way links. If their node.yaml"
+                                        + " sets policy and k, copy those to this one");
             }
             NodeConfig config = setup.write();
             List<Endpoint> addresses = addresses(config, AddressNotes.announced(config), null);

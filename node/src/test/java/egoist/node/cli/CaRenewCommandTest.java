@@ -170,6 +170,7 @@ class CaRenewCommandTest {
             Files.delete(directory.resolve(file));
         }
         assertTrue(node("invite", "--for=unused").err().contains("replaces the earlier server"));
+        assertFalse(Files.readString(directory.resolve("node.yaml")).contains("policy"), "the overlay is not new");
         List<RevocationList> lists = RevocationStore.read(directory.resolve("egoist-data"), List.of(authority("ca")));
         assertNotNull(lists.get(0).revocationOf(lost));
     }

@@ -31,7 +31,7 @@ public final class DegreeNotes {
                 + (others == 0 ? "this node" : others == 1 ? "1 member" : others + " members")
                 + ", so messages arrive late there. If that lasts, set 'policy: " + BOTH_WAYS_POLICY + "' and 'k: "
                 + BOTH_WAYS_DEGREE + "' on " + (isBothWays(recipe) ? "the other members" : "all members")
-                + ", the open ones first, and restart them one at a time");
+                + ", and restart them one at a time, the open ones last");
     }
 
     public static List<String> of(PeerRecipe recipe) {
