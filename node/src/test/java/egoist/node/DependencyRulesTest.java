@@ -174,6 +174,16 @@ class DependencyRulesTest {
     }
 
     @Test
+    void onlyTheStoreKnowsSql() {
+        check(noClasses()
+                .that()
+                .resideOutsideOfPackage("..topic.internal.store")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching("org\\.sqlite\\..*|java\\.sql\\.(?!SQLException).*"));
+    }
+
+    @Test
     void theStoreKnowsNoConnections() {
         check(noClasses()
                 .that()

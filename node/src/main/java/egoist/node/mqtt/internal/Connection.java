@@ -28,6 +28,9 @@ final class Connection implements Sessions.Owner {
     /** A client that accepts only smaller packets gets no explanations. */
     private static final int EXPLAINED_BYTES = 2048;
 
+    /** The size of a CONNACK without properties. */
+    private static final int REFUSAL_BYTES = 5;
+
     private final ServerContext context;
     private final Sessions sessions;
     private final ClientSocket socket;
@@ -39,7 +42,7 @@ final class Connection implements Sessions.Owner {
     private volatile long maxSilenceNanos = Long.MAX_VALUE;
     private volatile @Nullable Session session;
     private volatile long fatalSilenceNanos;
-    private boolean explains = true;
+    private long maxPacketBytes = Long.MAX_VALUE;
 
     /** When the connection began to end, and why, unless the client ended it or the cause is logged already. */
     private record Ending(long nanos, @Nullable Rejection cause) {}
@@ -77,8 +80,14 @@ final class Connection implements Sessions.Owner {
     }
 
     private Session accept(ConnectRequest request) throws Rejection, InterruptedException {
-        explains = request.maxPacketBytes() >= EXPLAINED_BYTES;
-        Sessions.Claim claim = sessions.claim(request, this);
+        maxPacketBytes = request.maxPacketBytes();
+        String clientId = request.clientId().isEmpty() ? sessions.newClientId() : request.clientId();
+        int needed = codec.encode(request.accept(clientId, false, context.settings.sessionExpiry())).length;
+        Rejection.require(
+                needed <= maxPacketBytes,
+                Reason.TOO_LARGE,
+                "CONNACK needs " + needed + " bytes, which exceeds the client's Maximum Packet Size");
+        Sessions.Claim claim = sessions.claim(clientId, request, this);
         Session claimed = claim.session();
         session = claimed;
         name = claimed.clientId();
@@ -136,7 +145,9 @@ final class Connection implements Sessions.Owner {
     private @Nullable MqttMessage lastPacket(Rejection cause) {
         Reason reason = cause.reason();
         MqttProperties text = new MqttProperties();
-        if (explains) {
+        if (maxPacketBytes < REFUSAL_BYTES) {
+            return null;
+        } else if (maxPacketBytes >= EXPLAINED_BYTES) {
             text.add(new StringProperty(MqttProperties.REASON_STRING, cause.text()));
         }
         if (session != null) {

@@ -1,5 +1,6 @@
 package egoist.node.mqtt.internal;
 
+import com.google.protobuf.ByteString;
 import egoist.node.mqtt.internal.MqttWire.FilterNote;
 import egoist.node.mqtt.internal.Rejection.Reason;
 import egoist.node.topic.internal.Draft;
@@ -74,27 +75,29 @@ final class PacketHandler {
             var unused = submit(message, message.draft(context.topics));
             return;
         }
+        ByteString digest = qos == 2 ? PublishedIds.digest(message) : ByteString.EMPTY;
         CompletableFuture<Integer> code = session.published.earlierAttempt(
-                packetId, qos, packet.fixedHeader().isDup());
+                packetId, qos, packet.fixedHeader().isDup(), digest);
         boolean confirm = context.settings.confirm();
         if (confirm || (code != null && !code.isDone())) {
             sender.start(session, request.maxPacketBytes()); // the reader must not wait for a partner
         }
         if (code == null) {
-            code = publish(message, packetId, confirm);
-            session.published.add(packetId, qos, code);
+            code = publish(message, packetId, digest, confirm);
+            session.published.add(packetId, qos, digest, code);
         }
         sender.acknowledge(
                 qos == 1 ? MqttMessageType.PUBACK : MqttMessageType.PUBREC, packetId, code, session.published);
     }
 
     /** Returns the reason code of a message with QoS 1 or 2, which is complete when it may be sent. */
-    private CompletableFuture<Integer> publish(Publication message, int packetId, boolean confirm)
+    private CompletableFuture<Integer> publish(Publication message, int packetId, ByteString digest, boolean confirm)
             throws Rejection, InterruptedException {
         Draft draft = session.published.note(
                 message.draft(context.topics).confirmed(confirm),
                 packetId,
-                message.attributes().getQos());
+                message.attributes().getQos(),
+                digest);
         long position = confirm ? context.topics.position() : 0;
         CompletableFuture<Void> stored;
         try {
@@ -154,6 +157,7 @@ final class PacketHandler {
         List<MqttTopicSubscription> wanted = packet.payload().topicSubscriptions();
         int id = (int) Packets.unsigned(
                 packet.idAndPropertiesVariableHeader().properties(), MqttProperties.SUBSCRIPTION_IDENTIFIER, 0);
+        requireRoomForCodes(wanted.size());
         List<Integer> codes = new ArrayList<>();
         sender.start(session, request.maxPacketBytes());
         if (!session.usesNoLocal() && wanted.stream().anyMatch(one -> isNoLocal(one.option()))) {
@@ -172,6 +176,15 @@ final class PacketHandler {
                     MqttMessageIdVariableHeader.from(Packets.packetId(packet)),
                     new MqttSubAckPayload(codes)));
         }
+    }
+
+    /** Refuses a request whose answer would exceed the client's Maximum Packet Size (MQTT 5, statement 3.1.2-24). */
+    private void requireRoomForCodes(int count) throws Rejection {
+        int length = Short.BYTES + 1 + count; // the packet id and no properties
+        Rejection.require(
+                Packets.withFixedHeader(0, length, 0).length + length <= request.maxPacketBytes(),
+                Reason.TOO_LARGE,
+                "the answer for so many filters exceeds the client's Maximum Packet Size");
     }
 
     private boolean isNoLocal(MqttSubscriptionOption option) {
@@ -195,7 +208,8 @@ final class PacketHandler {
         }
     }
 
-    private void unsubscribe(MqttUnsubscribeMessage packet) {
+    private void unsubscribe(MqttUnsubscribeMessage packet) throws Rejection {
+        requireRoomForCodes(packet.payload().topics().size());
         List<Short> codes = new ArrayList<>();
         for (String filter : packet.payload().topics()) {
             codes.add((short)

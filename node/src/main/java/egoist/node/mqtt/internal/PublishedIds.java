@@ -1,10 +1,13 @@
 package egoist.node.mqtt.internal;
 
+import com.google.protobuf.ByteString;
 import egoist.node.topic.internal.Draft;
-import java.util.BitSet;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,20 +16,36 @@ import org.jspecify.annotations.Nullable;
  */
 final class PublishedIds {
     private final SessionStore store;
-    private final BitSet unreleased = new BitSet();
+
+    /** The digests of the messages with QoS 2. */
+    private final Map<Integer, ByteString> unreleased;
 
     /** The reason codes of the messages whose acknowledgement has not been sent. */
     private final Map<Integer, CompletableFuture<Integer>> unanswered = new HashMap<>();
 
     PublishedIds(SessionStore store) {
         this.store = store;
-        store.publishedIds().forEach(unreleased::set);
+        this.unreleased = store.publishedIds();
     }
 
-    /** Returns the reason code of an earlier attempt, or null if there was none or it has failed. */
-    synchronized @Nullable CompletableFuture<Integer> earlierAttempt(int id, int qos, boolean duplicate) {
+    /** Returns what tells a repetition from another message with the same packet id. */
+    static ByteString digest(Publication message) {
+        CRC32C sum = new CRC32C();
+        sum.update((message.topic() + "\0").getBytes(StandardCharsets.UTF_8));
+        sum.update(message.payload().asReadOnlyByteBuffer());
+        return ByteString.copyFrom(
+                ByteBuffer.allocate(Integer.BYTES).putInt((int) sum.getValue()).array());
+    }
+
+    /**
+     * Returns the reason code of an earlier attempt, or null if there was none or it has failed. Another message with the same id is new, as in
+     * mosquitto: its client has lost its state.
+     */
+    synchronized @Nullable CompletableFuture<Integer> earlierAttempt(
+            int id, int qos, boolean duplicate, ByteString digest) {
+        ByteString earlier = unreleased.get(id);
         CompletableFuture<Integer> code = unanswered.get(id);
-        if (qos == 2 ? !unreleased.get(id) : !duplicate) {
+        if (qos == 2 ? earlier == null || !(earlier.isEmpty() || earlier.equals(digest)) : !duplicate) {
             return null;
         } else if (code == null) {
             return qos == 2 ? Sender.SUCCESS : null;
@@ -35,12 +54,12 @@ final class PublishedIds {
     }
 
     /** Returns a message that is stored together with its packet id, if that is needed. */
-    Draft note(Draft message, int id, int qos) {
-        return qos == 2 ? store.withPublishedId(message, id) : message;
+    Draft note(Draft message, int id, int qos, ByteString digest) {
+        return qos == 2 ? store.withPublishedId(message, id, digest) : message;
     }
 
-    synchronized void add(int id, int qos, CompletableFuture<Integer> code) {
-        unreleased.set(id, qos == 2);
+    synchronized void add(int id, int qos, ByteString digest, CompletableFuture<Integer> code) {
+        unreleased.compute(id, (key, earlier) -> qos == 2 ? digest : null);
         unanswered.put(id, code);
     }
 
@@ -48,14 +67,14 @@ final class PublishedIds {
     synchronized void answered(int id, int code) {
         unanswered.remove(id);
         if (code != 0) {
-            unreleased.clear(id);
+            unreleased.remove(id);
         }
     }
 
     /** Records a PUBREL. */
     void release(int id) {
         synchronized (this) {
-            unreleased.clear(id);
+            unreleased.remove(id);
         }
         store.removePublishedId(id);
     }

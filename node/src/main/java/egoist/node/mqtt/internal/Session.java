@@ -220,11 +220,16 @@ final class Session {
         } else if (attributes.getExpirySeconds() != 0 && secondsLeft(item, attributes) == 0) {
             return List.of();
         }
-        List<FilterNote> copies = filters.match(item.topic(), item.storedFor(), attributes.getSession() == tag);
+        List<FilterNote> copies = filters.match(item.topic(), askedFor(item), attributes.getSession() == tag);
         copies.replaceAll(options -> attributes.hasQos() && attributes.getQos() < options.getQos() // MQTT-3.8.4-6
                 ? options.toBuilder().setQos(attributes.getQos()).build()
                 : options);
         return copies;
+    }
+
+    /** Returns the filter for which a message is sent because it is new. Any other goes out as if just published (MQTT-3.3.1-9). */
+    private static String askedFor(Delivery item) {
+        return item.isUpdate() ? "" : item.storedFor();
     }
 
     private long secondsLeft(Delivery item, Attributes attributes) {
@@ -245,7 +250,7 @@ final class Session {
                 gap == null ? item.topic() : SystemTopics.GAP,
                 gap == null ? item.payload() : ByteString.copyFromUtf8(SystemTopics.gap(gap)),
                 copy.options.getQos(),
-                !item.storedFor().isEmpty() || (copy.options.getRetainAsPublished() && item.publishedRetained()),
+                !askedFor(item).isEmpty() || (copy.options.getRetainAsPublished() && item.publishedRetained()),
                 copy.packetId,
                 copy.isRepeated(),
                 properties);

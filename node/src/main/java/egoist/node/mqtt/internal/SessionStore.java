@@ -1,18 +1,20 @@
 package egoist.node.mqtt.internal;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Empty;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import egoist.node.mqtt.internal.MqttWire.CopyNote;
 import egoist.node.mqtt.internal.MqttWire.ExpiryNote;
 import egoist.node.mqtt.internal.MqttWire.FilterNote;
+import egoist.node.mqtt.internal.MqttWire.PublishedNote;
 import egoist.node.topic.internal.Draft;
 import egoist.node.topic.internal.Feed;
 import egoist.node.topic.internal.NodeTopics;
 import egoist.node.topic.internal.StoredSession;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -66,12 +68,23 @@ final class SessionStore {
         return read(FILTER, Function.identity(), FilterNote.parser());
     }
 
-    List<Integer> publishedIds() {
-        return List.copyOf(read(IN, Integer::valueOf, Empty.parser()).keySet());
+    /** Returns the packet ids of the client's unreleased messages, with their digests. Version 0.6 has stored empty ones. */
+    Map<Integer, ByteString> publishedIds() {
+        Map<Integer, ByteString> digests = new HashMap<>();
+        read(IN, Integer::valueOf, PublishedNote.parser()).forEach((id, note) -> digests.put(id, note.getDigest()));
+        return digests;
     }
 
+    /** Returns the unfinished copies in the order in which they were sent (MQTT-4.6.0-4). */
     Map<Integer, CopyNote> copies() {
-        return read(OUT, Integer::valueOf, CopyNote.parser());
+        Map<Integer, CopyNote> sorted = new LinkedHashMap<>();
+        read(OUT, Integer::valueOf, CopyNote.parser()).entrySet().stream()
+                .sorted(Comparator.comparingLong((Map.Entry<Integer, CopyNote> copy) ->
+                                copy.getValue().getOrder())
+                        .thenComparingLong(copy -> copy.getValue().getStoredId())
+                        .thenComparing(Map.Entry::getKey))
+                .forEach(copy -> sorted.put(copy.getKey(), copy.getValue()));
+        return sorted;
     }
 
     private <K, V> Map<K, V> read(String prefix, Function<String, K> key, Parser<V> parser) {
@@ -103,8 +116,13 @@ final class SessionStore {
     }
 
     /** Adds the packet id of a QoS 2 message to the transaction that stores the message. */
-    Draft withPublishedId(Draft message, int packetId) {
-        return stored == null ? message : message.noting(stored, IN + packetId, ByteString.EMPTY);
+    Draft withPublishedId(Draft message, int packetId, ByteString digest) {
+        return stored == null
+                ? message
+                : message.noting(
+                        stored,
+                        IN + packetId,
+                        PublishedNote.newBuilder().setDigest(digest).build().toByteString());
     }
 
     void removePublishedId(int packetId) {

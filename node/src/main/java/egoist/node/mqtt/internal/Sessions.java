@@ -21,6 +21,9 @@ final class Sessions {
     @GuardedBy("this")
     private final Map<String, Entry> entries = new HashMap<>();
 
+    @GuardedBy("this")
+    private boolean restored;
+
     private static final class Entry {
         private final Session session;
         private @Nullable Owner owner;
@@ -51,22 +54,35 @@ final class Sessions {
 
     /** Takes over the stored sessions. Their expiry starts again, because their clients could not connect meanwhile. */
     synchronized void restore() {
+        if (restored || context.topics.awaitsStore()) {
+            return;
+        }
+        restored = true;
         for (String id : SessionStore.clientIds(context.topics)) {
             try {
-                open(id, true);
+                if (entries.containsKey(id)) { // it has had a clean start while the store was not readable
+                    new SessionStore(context.topics, id, true).discard();
+                } else {
+                    open(id, true);
+                }
             } catch (Rejection e) {
                 context.warn("session", id, "its session was not restored: " + e.text());
             }
         }
     }
 
+    String newClientId() {
+        return "egoist" + Long.toHexString(random.nextLong());
+    }
+
     /** Gives a session to a connection, after an earlier connection with the same client id has ended (MQTT-3.1.4-2). */
-    Claim claim(ConnectRequest request, Owner owner) throws Rejection, InterruptedException {
-        String id = request.clientId().isEmpty() ? "egoist" + Long.toHexString(random.nextLong()) : request.clientId();
+    Claim claim(String id, ConnectRequest request, Owner owner) throws Rejection, InterruptedException {
+
         while (true) {
             Owner earlier;
             synchronized (this) {
                 context.requireOpen();
+                restore();
                 Entry entry = entries.get(id);
                 earlier = entry == null ? null : entry.owner;
                 if (earlier == null) {
@@ -168,6 +184,7 @@ final class Sessions {
 
     /** Publishes the delayed wills and ends the sessions whose time has come. */
     synchronized void expire() {
+        restore();
         long now = context.nanoClock.getAsLong();
         for (Entry entry : absent()) {
             long away = TimeUnit.NANOSECONDS.toSeconds(now - entry.leftNanos);

@@ -43,6 +43,7 @@ final class Window {
     private final Set<Integer> outstanding = new HashSet<>();
 
     private int lastPacketId;
+    private long lastOrder;
     private int size;
     private boolean keepsRead;
 
@@ -86,7 +87,8 @@ final class Window {
     Window(SessionStore store) {
         this.store = store;
         store.copies().forEach((packetId, note) -> {
-            lastPacketId = Math.max(lastPacketId, packetId);
+            lastPacketId = packetId;
+            lastOrder = note.getOrder();
             Message message = expected.computeIfAbsent(note.getStoredId(), Message::new);
             message.noted = true;
             if (note.getReceived()) {
@@ -192,6 +194,7 @@ final class Window {
                         .setStoredId(copy.message.storedId)
                         .setOptions(copy.options)
                         .setReceived(received)
+                        .setOrder(++lastOrder)
                         .build());
     }
 

@@ -1,12 +1,15 @@
 package egoist.node.topic.internal;
 
+import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
-import egoist.node.topic.internal.message.DurableWire.Item;
 import egoist.node.topic.internal.store.Database;
+import egoist.node.topic.internal.store.Position;
 import egoist.node.topic.internal.store.Store;
+import egoist.node.topic.internal.store.Tables;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +26,10 @@ final class Checkpoints {
     private final RetainedStore retained;
     private final GlobalId self;
     private List<Store.Work> wills = new ArrayList<>();
+
+    /** The facts that the disk lacks. They create no file, but wait for the first write. */
+    private final Map<String, ByteString> facts = new HashMap<>();
+
     private boolean ended;
 
     Checkpoints(Object lock, StoredSessions sessions, Positions positions, RetainedStore retained, GlobalId self) {
@@ -31,6 +38,7 @@ final class Checkpoints {
         this.positions = positions;
         this.retained = retained;
         this.self = self;
+        sessions.store.beginWith(database -> writeFacts(database, unsavedFacts()));
     }
 
     /** Adds a change of the held wills to the next checkpoint. */
@@ -38,9 +46,29 @@ final class Checkpoints {
         wills.add(change);
     }
 
+    void putFact(String key, ByteString value) {
+        facts.put(key, value);
+    }
+
+    private boolean hasFacts() {
+        return !facts.isEmpty() && sessions.store.exists();
+    }
+
+    private Map<String, ByteString> unsavedFacts() {
+        synchronized (lock) {
+            return Map.copyOf(facts);
+        }
+    }
+
+    private static void writeFacts(Database database, Map<String, ByteString> values) throws SQLException {
+        for (Map.Entry<String, ByteString> fact : values.entrySet()) {
+            Tables.putFact(database, fact.getKey(), fact.getValue());
+        }
+    }
+
     /** Writes a checkpoint if a session or a will needs one. */
     void writeUrgent() {
-        if (!wills.isEmpty() || sessions.hasRows()) {
+        if (!wills.isEmpty() || sessions.hasRows() || hasFacts()) {
             write(true);
         }
     }
@@ -48,13 +76,18 @@ final class Checkpoints {
     /** Writes a checkpoint if anything has changed, with or without counting the positions. */
     void write(boolean forPositions) {
         boolean hasSessions = sessions.subscriptions.get(() -> !sessions.isEmpty());
-        boolean needed = retained.hasChanges() || !wills.isEmpty() || sessions.hasRows();
+        boolean needed = hasFacts() || retained.hasChanges() || !wills.isEmpty() || sessions.hasRows();
         if (!needed && !(forPositions && hasSessions && positions.hasChanges())) {
             return;
         }
         List<StoredSessions.Row> rows = sessions.subscriptions.get(sessions::takeRows);
-        Map<GlobalId, Long> reached = hasSessions ? positions.takeChanges() : Map.of();
+        Map<GlobalId, Position> reached = hasSessions ? positions.takeChanges() : Map.of();
         Map<String, Optional<Delivery>> values = retained.takeChanges();
+        if (hasFacts()) {
+            Map<String, ByteString> taken = unsavedFacts();
+            facts.clear();
+            wills.add(database -> writeFacts(database, taken));
+        }
         List<Store.Work> changes = wills;
         wills = new ArrayList<>();
         Store store = sessions.store;
@@ -64,7 +97,9 @@ final class Checkpoints {
         store.write(
                 database -> {
                     sessions.write(database, rows);
-                    writePositions(database, reached);
+                    for (Map.Entry<GlobalId, Position> position : reached.entrySet()) {
+                        Tables.putPosition(database, position.getKey(), position.getValue());
+                    }
                     writeRetained(database, values);
                     for (Store.Work change : changes) {
                         change.run(database);
@@ -89,23 +124,15 @@ final class Checkpoints {
         sessions.subscriptions.run(sessions::saveUnsaved);
     }
 
-    private static void writePositions(Database database, Map<GlobalId, Long> reached) throws SQLException {
-        for (Map.Entry<GlobalId, Long> position : reached.entrySet()) {
-            database.update(
-                    "REPLACE INTO position VALUES (?, ?)", position.getKey().toString(), position.getValue());
-        }
-    }
-
     /** This node's own values have a table of their own. */
     private void writeRetained(Database database, Map<String, Optional<Delivery>> values)
             throws SQLException, IOException {
         for (Map.Entry<String, Optional<Delivery>> value : values.entrySet()) {
             Delivery message = value.getValue().orElse(null);
             if (message == null || message.origin.member().equals(self)) {
-                database.update("DELETE FROM retained WHERE topic = ?", value.getKey());
+                Tables.deleteRetained(database, value.getKey());
             } else {
-                Item item = Items.of(message, sessions.clock);
-                database.update("REPLACE INTO retained VALUES (?, ?)", value.getKey(), item.toByteArray());
+                Tables.putRetained(database, Items.of(message, sessions.clock));
             }
         }
     }

@@ -6,14 +6,9 @@ import egoist.node.topic.CatchUp;
 import egoist.node.topic.internal.forwarding.Inbox;
 import egoist.node.topic.internal.message.Body;
 import egoist.node.topic.internal.message.DurableWire;
-import egoist.node.topic.internal.message.DurableWire.Ask;
-import egoist.node.topic.internal.message.DurableWire.Item;
 import egoist.node.topic.internal.message.DurableWire.Page;
-import egoist.node.topic.internal.store.Database;
-import egoist.protocol.forwarding.internal.Interest;
-import java.io.IOException;
-import java.sql.ResultSet;
-import java.sql.SQLException;
+import egoist.node.topic.internal.message.MessageClock;
+import egoist.node.topic.internal.store.Contents;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -67,17 +62,17 @@ final class Deliveries implements Inbox {
         this.surroundings = surroundings;
         this.publisher = publisher;
         this.maxSources = maxSources;
-        this.positions = new Positions(clock, this::ask);
+        this.positions = new Positions(clock, (ask, forEnd) -> recovery().ask(ask, forEnd));
         this.checkpoints = new Checkpoints(this, sessions, positions, store, surroundings.self());
         this.wills = new HeldWills(checkpoints::add, clock);
         this.intake = new Intake(subscriptions, store, wills, surroundings, clock, this::offerReplacement);
-        this.recovery = new Recovery(intake, positions, wills, sessions, surroundings, call -> calls.add(call));
+        this.recovery =
+                new Recovery(intake, positions, wills, sessions, surroundings, checkpoints, call -> calls.add(call));
         positions.start(surroundings.self(), 0);
     }
 
-    private void ask(Ask ask, boolean forEnd) {
-        long sinceMillis = forEnd ? clock.millis() + Exchange.TRANSIT_MILLIS + 1 : recovery.startMillis();
-        calls.add(own -> own.ask(ask, sinceMillis));
+    private Recovery recovery() {
+        return recovery;
     }
 
     private void offerReplacement(Delivery message) {
@@ -101,35 +96,36 @@ final class Deliveries implements Inbox {
     }
 
     /**
-     * Restores what an earlier run has received. The caller has the only reference to this object so far.
+     * Restores what an earlier run has received. If the store was not readable at first, the node has been running without it.
      *
      * @param own this node's retained messages
-     * @param tail the end of its log
      */
-    synchronized void load(Database database, Collection<Body.Entry> own, long tail) throws SQLException, IOException {
-        try (ResultSet row = database.query("SELECT item FROM retained")) {
-            while (row.next()) {
-                Item item = Item.parseFrom(row.getBytes(1));
-                intake.retained.put(Items.delivery(item, Items.origin(item), clock), false);
-            }
-        }
-        own.forEach(entry -> intake.retained.put(message(ownRun(), entry, clock.nanos()), false));
-        intake.store.takeChanges();
-        sessions.load(database, this::add);
+    synchronized void load(Contents contents, Collection<Body.Entry> own) {
+        Set<String> unsaved = intake.store.takeChanges().keySet();
+        contents.retained.stream()
+                .filter(item -> !item.getSource().isEmpty())
+                .forEach(item -> intake.restore(Items.delivery(item, Items.origin(item), clock)));
+        own.forEach(entry -> intake.restore(message(ownRun(), entry, clock.nanos())));
+        intake.store.loadedExcept(unsaved);
+        contents.wills.stream()
+                .filter(will -> !will.getValue().getMessage().getSource().isEmpty())
+                .forEach(will -> wills.restore(will.getKey(), will.getValue()));
+        recovery.history.load(contents);
+        boolean hasWitnesses = recovery.runs.load(contents);
+        subscriptions.run(() -> {
+            sessions.load(contents, this::add);
+            sessions.hold(hasWitnesses);
+        });
         subscriptions.endRestoring();
-        positions.start(surroundings.self(), tail);
-        for (Map.Entry<String, Long> position : database.list(
-                "SELECT source, sequence FROM position", row -> Map.entry(row.getString(1), row.getLong(2)))) {
-            positions.restore(GlobalId.parse(position.getKey()), position.getValue());
+        positions.restore(contents.positions, surroundings.self(), contents.tail);
+        if (!rules().all().isEmpty()) {
+            intake.follow(rules().setting());
+            warnOfUncovered(RuleIndex.NONE);
+            recovery.want();
         }
-        positions.takeChanges();
         List<StoredSession> incomplete = subscriptions.get(sessions::reportIncomplete);
         checkpoints.writeUrgent();
         subscriptions.run(() -> incomplete.forEach(session -> session.setIncomplete(false)));
-    }
-
-    synchronized void restoreWill(GlobalId source, DurableWire.Testament will) {
-        wills.restore(source, will);
     }
 
     RuleIndex rules() {
@@ -138,7 +134,7 @@ final class Deliveries implements Inbox {
 
     void follow(TopicRules next) {
         change(() -> {
-            if (next.equals(rules().setting())) {
+            if (!recovery.history.begin(next) || next.equals(rules().setting())) {
                 return;
             }
             if (rules().all().isEmpty()) {
@@ -151,7 +147,7 @@ final class Deliveries implements Inbox {
                 sources.clear();
                 positions.clear(surroundings.self());
             }
-            positions.want(Interest.of(next.sources().keySet()));
+            recovery.want();
             recovery.recoverOwn();
         });
     }
@@ -185,6 +181,9 @@ final class Deliveries implements Inbox {
 
     /** Opens or creates a persistent session. */
     synchronized StoredSession session(String name) {
+        if (!sessions.store.awaited().isEmpty()) { // the file may hold a session with this name
+            throw new IllegalStateException(sessions.store.awaited());
+        }
         boolean first = subscriptions.get(sessions::isEmpty);
         StoredSession session = subscriptions.get(() -> sessions.attach(name, this::add));
         if (first) {
@@ -281,6 +280,7 @@ final class Deliveries implements Inbox {
             intake.retained.begin(surroundings.self(), Set.of());
             entries.forEach(entry -> intake.restated(own, message(own, entry.as(Body.Kind.RESTATED), clock.nanos())));
             intake.retained.end(surroundings.self());
+            intake.takeOutdated();
         });
     }
 
@@ -325,11 +325,11 @@ final class Deliveries implements Inbox {
             }
         }
         subscriptions.add(live);
+        recovery.reportOutdated(id);
     }
 
     private void published(SourceRun source, Body.Entry entry, long publishedNanos, List<Delivery> live) {
-        if (!rules().all().isEmpty()
-                && (!entry.isDurable() || positions.accept(source.origin.member(), entry.mark()))) {
+        if (!rules().all().isEmpty() && (!entry.isDurable() || recovery.isNext(source, entry))) {
             intake.published(source, message(source, entry, publishedNanos), false, live);
         }
     }
@@ -436,14 +436,21 @@ final class Deliveries implements Inbox {
             if (!rules().all().isEmpty()) {
                 recovery.poll();
             }
-            subscriptions.run(sessions::poll);
-            checkpoints.write(++seconds % POSITION_SECONDS == 0);
+            recovery.pollHold();
+            boolean saves =
+                    subscriptions.get(sessions::poll); // without their positions, a crash would fetch those items again
+            checkpoints.write(++seconds % POSITION_SECONDS == 0 || saves || positions.takeUrgent());
         });
     }
 
     /** Writes all that has changed, for the last time. */
     synchronized void end() {
         checkpoints.end();
+    }
+
+    /** Adds what the asker of a page needs to find out whether either store is older than its last run. */
+    synchronized void addRuns(GlobalId asker, Page.Builder page) {
+        page.setRuns(recovery.tell(asker)).setRestored(recovery.runs.restored());
     }
 
     synchronized long retainedStamp(String topic) {

@@ -28,6 +28,7 @@ public final class Delivery {
     private long id;
 
     private boolean unsaved;
+    private boolean update;
 
     /** The delivery that is charged for the content: this one, or the retained message that it repeats. */
     final Delivery content;
@@ -60,14 +61,22 @@ public final class Delivery {
     }
 
     /** Returns this message as a retained one that a filter has asked for. */
-    Delivery retainedFor(String filter) {
-        return new Delivery(origin, entry, null, filter, arrivedNanos, content);
+    Delivery retainedFor(String filter, boolean isUpdate) {
+        Delivery copy = new Delivery(origin, entry, null, filter, arrivedNanos, content);
+        copy.update = isUpdate;
+        return copy;
+    }
+
+    /** Returns whether this retained message was fetched, but has changed while the subscription existed. A broker would have sent it at once. */
+    public boolean isUpdate() {
+        return update;
     }
 
     /** Returns a copy with an id, or with 0 for one that is only in memory. */
     Delivery storedAs(long storedId) {
         Delivery copy = new Delivery(origin, entry, reason, storedFor, arrivedNanos, content);
         copy.id = storedId;
+        copy.update = update;
         return copy;
     }
 

@@ -6,6 +6,7 @@ import egoist.node.topic.Topics;
 import egoist.node.topic.internal.message.Body;
 import egoist.node.topic.internal.message.DurableWire;
 import egoist.node.topic.internal.message.DurableWire.Mark;
+import egoist.node.topic.internal.message.MessageClock;
 import egoist.node.topic.internal.store.Store;
 import java.io.IOException;
 import java.time.Duration;
@@ -52,7 +53,7 @@ public final class Draft {
 
     /** Returns the draft of a will. */
     static Draft of(DurableWire.Testament will) {
-        Body.Entry entry = Items.entry(will.getMessage());
+        Body.Entry entry = Body.Entry.of(will.getMessage());
         Draft draft = new Draft(entry.topic(), entry.payload())
                 .retained(entry.isRetained())
                 .attributes(entry.attributes());

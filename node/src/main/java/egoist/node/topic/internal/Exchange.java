@@ -5,8 +5,10 @@ import egoist.node.identity.GlobalId;
 import egoist.node.topic.internal.message.Body;
 import egoist.node.topic.internal.message.DurableWire.Ask;
 import egoist.node.topic.internal.message.DurableWire.Item;
+import egoist.node.topic.internal.message.DurableWire.Outdated;
 import egoist.node.topic.internal.message.DurableWire.Page;
 import egoist.node.topic.internal.message.DurableWire.Parcel;
+import egoist.node.topic.internal.store.DurableLog;
 import egoist.protocol.forwarding.internal.Interest;
 import java.util.List;
 import java.util.Set;
@@ -91,8 +93,26 @@ final class Exchange implements Publisher {
     }
 
     @Override
+    public void report(Outdated report) {
+        queue.addAsk(Parcel.newBuilder().setOutdated(report).build(), state.clock.millis());
+    }
+
+    @Override
+    public void outdated(List<Item> values, long latestStamp) {
+        synchronized (queue) {
+            if (values.stream()
+                            .filter(value ->
+                                    queue.own.giveUp(value.getTopic(), Math.min(value.getStamp() - 1, latestStamp)))
+                            .count()
+                    > 0) {
+                queue.addReset(); // other members may have had the values meanwhile
+            }
+        }
+    }
+
+    @Override
     public void asked(GlobalId asker, Ask ask, long sinceMillis) {
-        if (!ask.getSource().equals(selfBytes) || ask.getInterestCount() > Interest.MAX_PATTERNS) {
+        if (ask.getInterestCount() > Interest.MAX_PATTERNS) {
             return;
         }
         Page.Builder page = Page.newBuilder().setAsker(Items.bytes(asker)).setTicket(ask.getTicket());
@@ -101,25 +121,30 @@ final class Exchange implements Publisher {
         }
         synchronized (queue) { // so that no durable message comes before a page that knows of none
             if (!state.publishing.logs() || state.store.isUnreadable()) {
-                send(asker, ask, state.store.isUnreadable() ? page.setLast(true) : emptyLog(page));
+                // The log may return, so the asker must keep its position.
+                boolean hidden = state.store.isUnreadable() || !state.store.isEnabled();
+                send(asker, ask, hidden ? page.setLast(true) : emptyLog(page));
                 return;
             }
         }
         if (!asker.equals(self) && !reading.add(asker)) {
             return;
         }
-        long maxAgeMillis = state.clock.millis() - sinceMillis + TRANSIT_MILLIS;
+        // The time is fixed here, because the disk may stall before the page is read.
+        long wantedMillis = sinceMillis - state.clock.sleptMillis();
+        long startMillis = wantedMillis
+                - (wantedMillis < state.clock.startMillis() ? RuleHistory.CLOCK_DOUBT_MILLIS : TRANSIT_MILLIS);
         int maxBytes = Math.max(0, Math.min(Positions.MAX_PAGE_BYTES, ask.getMaxBytes()));
         state.store.read(
                 database -> {
                     if (asker.equals(self) || queue.hasRoomForPage()) {
-                        state.log.read(database, ask, maxAgeMillis, maxBytes, page);
+                        state.log.read(database, ask, startMillis, maxBytes, page);
                     }
                 },
                 failure -> {
                     reading.remove(asker);
                     if (failure != null) {
-                        page.clearItems().clearGaps().addGaps(DurableLog.unknownGap());
+                        page.clearItems().clearGaps().clearSkippedAgeMillis().addGaps(DurableLog.unknownGap());
                         page.setEnd(state.log.tail()).setLast(true);
                     }
                     if (page.hasEnd()) {
@@ -137,7 +162,8 @@ final class Exchange implements Publisher {
 
     private void send(GlobalId asker, Ask ask, Page.Builder page) {
         long now = state.clock.millis();
-        page.setNowMillis(now);
+        page.setNowMillis(now).setUptimeMillis(state.clock.steadyMillis() - state.clock.startMillis());
+        state.deliveries.addRuns(asker, page);
         synchronized (queue) {
             if (asker.equals(self)) {
                 state.deliveries.deliverOwn(page.build());

@@ -4,11 +4,10 @@ import egoist.node.identity.GlobalId;
 import egoist.node.topic.internal.message.Body;
 import egoist.node.topic.internal.message.DurableWire.Mark;
 import egoist.node.topic.internal.message.DurableWire.Testament;
+import egoist.node.topic.internal.message.MessageClock;
 import egoist.node.topic.internal.message.RecentTopics;
-import egoist.node.topic.internal.store.Database;
 import egoist.node.topic.internal.store.Store;
-import java.io.IOException;
-import java.sql.SQLException;
+import egoist.node.topic.internal.store.Tables;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,23 +67,6 @@ final class HeldWills {
         this.clock = clock;
     }
 
-    static void write(Database database, GlobalId source, Testament will) throws SQLException {
-        database.update("REPLACE INTO will VALUES (?, ?, ?)", source.toString(), will.getKey(), will.toByteArray());
-    }
-
-    /** Deletes a will, but not a later one with its key. */
-    static void delete(Database database, GlobalId source, Testament will) throws SQLException, IOException {
-        String where = " FROM will WHERE source = ? AND key = ?";
-        List<Long> stored = database.list(
-                "SELECT testament" + where,
-                row -> Testament.parseFrom(row.getBytes(1)).getSince(),
-                source.toString(),
-                will.getKey());
-        if (stored.contains(will.getSince())) {
-            database.update("DELETE" + where, source.toString(), will.getKey());
-        }
-    }
-
     private Source source(GlobalId id) {
         return sources.computeIfAbsent(id, key -> {
             Source source = new Source();
@@ -95,6 +77,9 @@ final class HeldWills {
 
     void restore(GlobalId id, Testament will) {
         Source source = source(id);
+        if (source.wills.containsKey(will.getKey())) {
+            return; // the disk has become readable only now
+        }
         source.standing = new Surroundings.Standing(0, false, false);
         source.changedMillis = clock.steadyMillis() + JOINING_MILLIS;
         source.wills.put(will.getKey(), will);
@@ -140,7 +125,7 @@ final class HeldWills {
         Testament old = source.wills.put(will.getKey(), will);
         if (!will.equals(old)) {
             source.bytes += will.getSerializedSize() - (old == null ? 0 : old.getSerializedSize());
-            changes.accept(database -> write(database, id, will));
+            changes.accept(database -> Tables.putWill(database, id, will));
         }
         if (source.bytes > 2L * OwnWills.MAX_BYTES) {
             removeIf(id, Testament::getDelivered);
@@ -157,7 +142,7 @@ final class HeldWills {
         }
         source.wills.remove(key);
         source.bytes -= will.getSerializedSize();
-        changes.accept(database -> delete(database, id, will));
+        changes.accept(database -> Tables.deleteWill(database, id, will));
         return will.getDelivered();
     }
 

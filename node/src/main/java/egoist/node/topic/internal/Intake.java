@@ -4,7 +4,9 @@ import egoist.node.identity.GlobalId;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.TopicGap;
 import egoist.node.topic.internal.message.Body;
+import egoist.node.topic.internal.message.DurableWire.Item;
 import egoist.node.topic.internal.message.DurableWire.Mark;
+import egoist.node.topic.internal.message.MessageClock;
 import egoist.node.topic.internal.message.RecentTopics;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,6 +36,7 @@ final class Intake {
     private final MessageClock clock;
     private final Consumer<Delivery> replacing;
 
+    private List<Item> outdated = new ArrayList<>();
     private long forgottenVersion = -1;
     private final RecentTopics<TopicKey, Last> numbers = new RecentTopics<>(
             NUMBERS_BYTES,
@@ -71,7 +74,7 @@ final class Intake {
         rules = rules.replacedBy(next);
         numbers.removeIf(key -> !rules.overlaps(key.topic));
         store.removeIf(acceptance().negate());
-        retained.missedAll();
+        retained.rulesChanged();
         subscriptions.follow(rules);
     }
 
@@ -126,6 +129,19 @@ final class Intake {
         }
     }
 
+    /** Takes a retained message from the disk, unless this run has one already. */
+    void restore(Delivery message) {
+        if (store.stamp(message.topic()) == 0 || (isOwn(message) && !store.holds(message))) {
+            retained.put(message, false);
+            if (!message.payload().isEmpty()
+                    && rules.overlaps(message.topic())
+                    && store.holds(message)
+                    && acceptance().test(message)) {
+                subscriptions.addRetained(message, -1, -1);
+            }
+        }
+    }
+
     private boolean isExpired(Delivery message) {
         return message.entry.mark().hasLifetimeMillis() && message.isExpired(clock.nanos());
     }
@@ -152,12 +168,24 @@ final class Intake {
         if (!accepts(source, message)) {
             return;
         }
+        if (store.outdates(message)) {
+            long stamp = store.stamp(message.topic());
+            if (!message.payload().isEmpty() || message.entry.stamp() < stamp - 1) {
+                outdated.add(Item.newBuilder()
+                        .setTopic(message.topic())
+                        .setStamp(stamp)
+                        .build());
+            }
+            return;
+        }
         offerReplacement(message);
         boolean expired = isExpired(message);
+        boolean replaces = store.stamp(message.topic()) != 0;
         long seen = retained.put(expired ? message.emptied() : message, false);
         if (seen >= RetainedStore.OUTDATED || expired) {
             return;
         }
+        long changedFor = replaces && seen < 0 ? Long.MAX_VALUE : retained.completeVersion(source.origin.member());
         Last last = numbers.get(new TopicKey(source, message.topic()));
         if (seen == RetainedStore.CORRECTION) {
             subscriptions.addCorrection(message);
@@ -167,7 +195,14 @@ final class Intake {
         } else if (last == null && message.entry.kind() == Body.Kind.RESTATED) {
             seen = Math.max(seen, forgottenVersion);
         }
-        subscriptions.addRetained(message, seen);
+        subscriptions.addRetained(message, seen, changedFor);
+    }
+
+    /** Returns the topics and stamps of the restated messages since the last call that were from their source's past. */
+    List<Item> takeOutdated() {
+        List<Item> taken = outdated;
+        outdated = taken.isEmpty() ? taken : new ArrayList<>();
+        return taken;
     }
 
     /** Reports a loss of unknown size on all accepted topics but some. */

@@ -5,35 +5,17 @@ import egoist.node.identity.GlobalId;
 import egoist.node.topic.TopicGap;
 import egoist.node.topic.internal.message.Body;
 import egoist.node.topic.internal.message.DurableWire.Item;
+import egoist.node.topic.internal.message.MessageClock;
 
 /** Converts messages and gaps to and from the form in which they are stored, and sent in pages and wills. */
 final class Items {
     private Items() {}
 
-    static Item.Builder of(Body.Entry entry) {
-        Item.Builder item = Item.newBuilder()
-                .setTopic(entry.topic())
-                .setNumber(entry.number())
-                .setPayload(entry.payload())
-                .setStamp(entry.stamp())
-                .setAttributes(entry.attributes());
-        return entry.isMarked() ? item.setMark(entry.mark()) : item;
-    }
-
-    static Body.Entry entry(Item item) {
-        return new Body.Entry(
-                Body.Kind.MESSAGE,
-                item.getTopic(),
-                item.getNumber(),
-                item.getPayload(),
-                item.getStamp(),
-                item.getAttributes(),
-                item.hasMark() ? item.getMark() : Body.NO_MARK);
-    }
-
     /** Returns a received item with its source. A message gets a mark, which holds the time of its publication. */
     static Item of(Delivery delivery, MessageClock clock) {
-        Item.Builder item = from(of(delivery.entry), delivery.origin).setStoredFor(delivery.storedFor());
+        Item.Builder item = from(delivery.entry.item(), delivery.origin)
+                .setStoredFor(delivery.storedFor())
+                .setUpdate(delivery.isUpdate());
         TopicGap gap = delivery.gap();
         if (gap == null) {
             item.getMarkBuilder().setMillis(clock.toMillis(delivery.arrivedNanos()));
@@ -60,8 +42,8 @@ final class Items {
             return Delivery.ofGap(origin, item.getTopic(), item.getNumber(), reason);
         }
         Delivery message = Delivery.ofMessage(
-                origin, entry(item), clock.toNanos(item.getMark().getMillis()));
-        return item.getStoredFor().isEmpty() ? message : message.retainedFor(item.getStoredFor());
+                origin, Body.Entry.of(item), clock.toNanos(item.getMark().getMillis()));
+        return item.getStoredFor().isEmpty() ? message : message.retainedFor(item.getStoredFor(), item.getUpdate());
     }
 
     static ByteString bytes(GlobalId id) {

@@ -18,6 +18,7 @@ import egoist.node.topic.internal.forwarding.Core;
 import egoist.node.topic.internal.forwarding.Engine;
 import egoist.node.topic.internal.forwarding.HeapShare;
 import egoist.node.topic.internal.forwarding.Outcomes;
+import egoist.node.topic.internal.message.MessageClock;
 import egoist.node.topic.internal.message.MessageCounters;
 import egoist.node.topic.internal.store.StoreThread;
 import egoist.node.transport.MessageLinks;
@@ -80,7 +81,8 @@ public final class NodeTopics implements Topics, AutoCloseable {
         this.streams = streams;
         this.clock = links.clock();
         NodeSurroundings surroundings = new NodeSurroundings(links, streams, members);
-        this.storeThread = new StoreThread(settings.dataDirectory(), store.bytes() > 0, links, threads);
+        this.storeThread =
+                new StoreThread(settings.dataDirectory(), store.bytes() > 0, settings.overlay(), links, threads);
         this.state = new TopicState(
                 new TopicState.Limits(fitted, store, settings.limits().members()),
                 surroundings,
@@ -195,6 +197,11 @@ public final class NodeTopics implements Topics, AutoCloseable {
     /** Returns whether the node has durable messages and persistent sessions. */
     public boolean stores() {
         return state.store.isEnabled();
+    }
+
+    /** Returns whether the stored sessions are still to be read, because the disk has failed since the start. */
+    public boolean awaitsStore() {
+        return !state.store.awaited().isEmpty();
     }
 
     /**

@@ -2,6 +2,7 @@ package egoist.node.topic.internal;
 
 import com.google.protobuf.ByteString;
 import egoist.node.topic.internal.message.Body;
+import egoist.node.topic.internal.message.MessageClock;
 import egoist.node.topic.internal.message.RecentTopics;
 import java.util.Collection;
 import java.util.Collections;
@@ -47,6 +48,10 @@ final class OwnTopics {
     private final long bytesPerSecond;
     private long bytes;
     private long numberBase;
+
+    /** The highest stamp among the messages from the disk. */
+    private long restoredStamp;
+
     private boolean retains;
     private boolean yielded;
 
@@ -81,14 +86,36 @@ final class OwnTopics {
     /** Takes a retained message of the previous run. Its topic's numbers go on, so that version 0.5 can tell them apart. */
     void restore(Body.Entry entry) {
         retains = true;
-        numbers.put(entry.topic(), entry.number());
-        put(entry);
-        changes.remove(entry.topic());
+        if (!retained.containsKey(entry.topic())) { // the disk may have become readable only now
+            numbers.put(
+                    entry.topic(),
+                    Math.max(entry.number(), Objects.requireNonNullElse(numbers.get(entry.topic()), 0L)));
+            restoredStamp = Math.max(restoredStamp, entry.stamp());
+            put(entry);
+            changes.remove(entry.topic());
+        }
     }
 
-    void doubt() {
-        retains = true;
-        doubted = true;
+    /** Sets whether some retained messages of the previous run are unknown. */
+    void doubt(boolean yes) {
+        retains |= yes;
+        doubted = yes;
+    }
+
+    /**
+     * Deletes a message from the disk that this node has replaced in a run which the disk has missed, and returns whether it has.
+     *
+     * @param stamp just below that of the replacement, so that members keep that one, and no earlier one
+     */
+    boolean giveUp(String topic, long stamp) {
+        Body.Entry own = retained.get(topic);
+        if (own == null
+                || own.stamp() > Math.min(stamp, restoredStamp)
+                || (own.stamp() == stamp && own.payload().isEmpty())) {
+            return false;
+        }
+        put(own.emptied().stamped(stamp));
+        return true;
     }
 
     /**

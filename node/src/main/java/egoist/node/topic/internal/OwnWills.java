@@ -2,8 +2,10 @@ package egoist.node.topic.internal;
 
 import egoist.node.topic.internal.message.DurableWire.Parcel;
 import egoist.node.topic.internal.message.DurableWire.Testament;
+import egoist.node.topic.internal.message.MessageClock;
 import egoist.node.topic.internal.store.Database;
 import egoist.node.topic.internal.store.Store;
+import egoist.node.topic.internal.store.Tables;
 import egoist.program.Sha256;
 import egoist.protocol.forwarding.internal.Interest;
 import java.io.IOException;
@@ -103,7 +105,7 @@ final class OwnWills {
 
         /** Leaves a later will with the same key alone, which may be written first. */
         private void delete(Database database) throws SQLException, IOException {
-            HeldWills.delete(database, surroundings.self(), will);
+            Tables.deleteWill(database, surroundings.self(), will);
         }
 
         private void send(Parcel.Builder parcel) {
@@ -132,8 +134,9 @@ final class OwnWills {
         synchronized (queue) {
             Registered registered = new Registered(current, true);
             registered.dueMillis = clock.millis() + will.getDelayMillis();
-            wills.put(will.getKey(), registered);
-            bytes += registered.size;
+            bytes += wills.putIfAbsent(will.getKey(), registered) == null
+                    ? registered.size
+                    : 0; // its client may be back
         }
     }
 
@@ -157,7 +160,7 @@ final class OwnWills {
                     .setKey(key)
                     .setSince(deliveries.claimWill(key, draft.topic, surroundings.stampMillis()))
                     .setDelayMillis(delay.toMillis())
-                    .setMessage(Items.of(draft.entry(draft.retained ? 1 : 0, clock)))
+                    .setMessage(draft.entry(draft.retained ? 1 : 0, clock).item())
                     .setRun(run)
                     .build();
             Registered registered = new Registered(will, draft.durable);
@@ -181,7 +184,7 @@ final class OwnWills {
         bytes += registered.size;
         registered.send(Parcel.newBuilder().setWill(registered.will));
         Testament stored = registered.will.toBuilder().setStored(true).build();
-        store.write(database -> HeldWills.write(database, surroundings.self(), stored), failure -> {
+        store.write(database -> Tables.putWill(database, surroundings.self(), stored), failure -> {
             synchronized (queue) {
                 if (failure == null && !registered.ended) {
                     registered.will = stored;

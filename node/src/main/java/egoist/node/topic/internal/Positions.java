@@ -4,10 +4,14 @@ import egoist.node.identity.GlobalId;
 import egoist.node.topic.internal.message.DurableWire.Ask;
 import egoist.node.topic.internal.message.DurableWire.Mark;
 import egoist.node.topic.internal.message.DurableWire.Page;
+import egoist.node.topic.internal.message.MessageClock;
+import egoist.node.topic.internal.store.Position;
 import egoist.protocol.forwarding.internal.Interest;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
@@ -29,7 +33,15 @@ final class Positions {
     private final MessageClock clock;
     private final BiConsumer<Ask, Boolean> asker;
     private final Map<GlobalId, Source> sources = new LinkedHashMap<>();
-    private final Map<GlobalId, Long> changed = new HashMap<>();
+    private final Set<GlobalId> changed = new HashSet<>();
+
+    /** The {@link Position#empty} of each member. */
+    private final Map<GlobalId, Long> empty = new HashMap<>();
+
+    /** The id of the current period of the rules. */
+    private long period;
+
+    private boolean urgent;
     private Interest interest = Interest.NONE;
 
     /** Identifies the requests with this run's current interest. */
@@ -39,10 +51,15 @@ final class Positions {
         /** The last sequence that was handled. */
         private long position = NONE;
 
+        private long highest;
+        private long settled;
         private boolean inStep;
 
-        /** Whether this run has been in step, so that all later messages are for its subscribers whatever their age. */
-        private boolean followed;
+        /** Whether the position is from the disk, and the source has not answered since. It may show that the disk is outdated. */
+        private boolean unconfirmed;
+
+        /** See {@link Replay.Reading#liveAfter}. It is set when this run has been in step. */
+        private long liveAfter = Long.MAX_VALUE;
 
         private boolean asked;
         private long askedAfter;
@@ -64,10 +81,72 @@ final class Positions {
         return sources.computeIfAbsent(id, key -> new Source());
     }
 
-    /** Sets a position from the disk. */
-    void restore(GlobalId id, long sequence) {
-        source(id).inStep = false;
-        source(id).position = sequence;
+    /** Takes the positions from the disk. If that was not readable at first, this run's subscribers keep theirs. */
+    void restore(Map<GlobalId, Position> stored, GlobalId self, long tail) {
+        sources.remove(self);
+        sources.forEach((id, source) -> {
+            source.liveAfter = source.position == NONE ? Long.MAX_VALUE : source.position;
+            rewind(source, NONE, 0);
+        });
+        start(self, tail);
+        empty.clear();
+        stored.forEach((id, position) -> {
+            empty.put(id, position.empty());
+            if (position.sequence() != NONE) {
+                rewind(source(id), position.sequence(), position.settled());
+                source(id).highest = position.highest();
+                source(id).unconfirmed = true;
+            }
+        });
+        changed.retainAll(stored.containsKey(self) ? Set.of() : Set.of(self));
+    }
+
+    private static void rewind(Source source, long position, long settled) {
+        source.inStep = false;
+        source.position = position;
+        source.settled = settled;
+    }
+
+    /** Gives up the positions of a store that is older than the last run. */
+    void forgetUnconfirmed() {
+        empty.clear();
+        sources.values().stream().filter(source -> source.unconfirmed).forEach(source -> rewind(source, NONE, 0));
+        unsaved();
+        urgent = true;
+    }
+
+    Position of(GlobalId id) {
+        Source source = sources.getOrDefault(id, new Source());
+        return new Position(source.position, source.highest, source.settled, empty.getOrDefault(id, 0L));
+    }
+
+    /** Notes, if so, that all of a source's messages from before the current rules are handled. */
+    void settle(GlobalId id, boolean yes) {
+        if (yes && source(id).settled < period) {
+            source(id).settled = period;
+            changed.add(id);
+            urgent = true;
+        }
+    }
+
+    boolean isSettled(GlobalId id) {
+        return source(id).settled >= period;
+    }
+
+    /** Notes that a member runs without a log, so that whatever it logs will be later than the current rules. */
+    void seenEmpty(GlobalId id) {
+        if (empty.getOrDefault(id, 0L) < period) {
+            empty.put(id, period);
+            changed.add(id);
+            urgent = true;
+        }
+    }
+
+    /** Returns, once, whether a position has changed in a way that a clock would have to replace after a crash. */
+    boolean takeUrgent() {
+        boolean was = urgent;
+        urgent = false;
+        return was;
     }
 
     /** Starts at the end of a log. */
@@ -78,8 +157,9 @@ final class Positions {
 
     private void advance(GlobalId id, long sequence) {
         if (source(id).position != sequence) {
+            source(id).highest = Math.max(source(id).highest, source(id).position);
             source(id).position = sequence;
-            changed.put(id, sequence);
+            changed.add(id);
         }
     }
 
@@ -97,8 +177,8 @@ final class Positions {
         return follows(id) && source(id).position > 0;
     }
 
-    boolean hasFollowed(GlobalId id) {
-        return source(id).followed;
+    long liveAfter(GlobalId id) {
+        return source(id).liveAfter;
     }
 
     long run(GlobalId id) {
@@ -106,8 +186,9 @@ final class Positions {
     }
 
     /** Sets the wanted topics. A position may be behind the end of its log, where new topics must start. */
-    void want(Interest next) {
+    void want(Interest next, long periodId) {
         interest = next;
+        period = periodId;
         ticket++;
         sources.forEach((id, source) -> {
             source.asked = false;
@@ -121,7 +202,7 @@ final class Positions {
     void clear(GlobalId self) {
         sources.keySet().stream().filter(id -> !id.equals(self)).toList().forEach(id -> {
             sources.remove(id);
-            changed.put(id, NONE);
+            changed.add(id);
         });
     }
 
@@ -129,7 +210,7 @@ final class Positions {
     void missed(GlobalId id) {
         Source source = sources.get(id);
         if (source != null && source.inStep) {
-            source.followed |= source.run >= 0;
+            source.liveAfter = source.run >= 0 ? NONE : source.liveAfter;
             source.inStep = false;
             source.asked = false;
         }
@@ -138,7 +219,7 @@ final class Positions {
     /** Returns whether a durable message in a source's stream is the next one. Otherwise a page will bring it. */
     boolean accept(GlobalId id, Mark mark) {
         Source source = source(id);
-        boolean next = source.inStep || mark.getPrevious() == Math.max(0, source.position);
+        boolean next = source.inStep || (!source.unconfirmed && mark.getPrevious() == Math.max(0, source.position));
         if (next) {
             advance(id, mark.getSequence());
         }
@@ -158,7 +239,9 @@ final class Positions {
         if (page.getTicket() != ticket) {
             return Long.MAX_VALUE;
         }
+        source.unconfirmed = false;
         if (source.inStep) {
+            settle(id, page.getLast() && page.hasEnd());
             advance(id, page.getLast() && page.hasEnd() ? Math.max(before, page.getEnd()) : before);
             return Long.MAX_VALUE;
         }
@@ -171,6 +254,7 @@ final class Positions {
         if (page.hasEnd()) {
             advance(id, overtaken ? Math.max(before, page.getEnd()) : page.getEnd());
         }
+        settle(id, page.getLast() && page.hasEnd());
         source.inStep = page.getLast();
         source.asked &= source.askedAfter != after;
         source.pauseSeconds = FIRST_PAUSE_SECONDS;
@@ -231,15 +315,17 @@ final class Positions {
         return !changed.isEmpty();
     }
 
-    /** Returns the positions that have changed since the last call, with -1 for none. */
-    Map<GlobalId, Long> takeChanges() {
-        Map<GlobalId, Long> taken = Map.copyOf(changed);
+    /** Returns the positions that have changed since the last call. */
+    Map<GlobalId, Position> takeChanges() {
+        Map<GlobalId, Position> taken = new HashMap<>();
+        changed.forEach(id -> taken.put(id, of(id)));
         changed.clear();
         return taken;
     }
 
     /** Counts all positions as changed, because the disk may lack them. */
     void unsaved() {
-        sources.forEach((id, source) -> changed.put(id, source.position));
+        changed.addAll(sources.keySet());
+        changed.addAll(empty.keySet());
     }
 }

@@ -8,6 +8,7 @@ import egoist.node.topic.internal.forwarding.Outbox;
 import egoist.node.topic.internal.message.Body;
 import egoist.node.topic.internal.message.DurableWire.Mark;
 import egoist.node.topic.internal.message.DurableWire.Parcel;
+import egoist.node.topic.internal.message.MessageClock;
 import egoist.node.topic.internal.message.MessageCounters;
 import egoist.protocol.forwarding.internal.Profiles;
 import java.util.ArrayDeque;

@@ -3,6 +3,8 @@ package egoist.node.topic.internal;
 import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
 import egoist.node.topic.internal.message.DurableWire.Ask;
+import egoist.node.topic.internal.message.DurableWire.Item;
+import egoist.node.topic.internal.message.DurableWire.Outdated;
 import java.util.List;
 
 /** The publishing half of a node, as its receiving half sees it. */
@@ -26,4 +28,10 @@ interface Publisher {
     void ask(Ask ask, long sinceMillis);
 
     void asked(GlobalId asker, Ask ask, long sinceMillis);
+
+    /** Tells a source that it has restated outdated values. */
+    void report(Outdated report);
+
+    /** Takes such a report about this node. It cannot raise a stamp above {@code latestStamp}. */
+    void outdated(List<Item> values, long latestStamp);
 }

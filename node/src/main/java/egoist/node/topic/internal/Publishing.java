@@ -1,9 +1,12 @@
 package egoist.node.topic.internal;
 
 import egoist.node.topic.internal.message.Body;
-import egoist.node.topic.internal.message.DurableWire.Item;
+import egoist.node.topic.internal.message.MessageClock;
+import egoist.node.topic.internal.store.Contents;
 import egoist.node.topic.internal.store.Database;
+import egoist.node.topic.internal.store.DurableLog;
 import egoist.node.topic.internal.store.Store;
+import egoist.node.topic.internal.store.Tables;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
@@ -84,12 +87,10 @@ final class Publishing {
     }
 
     /** Restores the retained messages, and lets members ask for them and for the log. */
-    void load(Database database) throws SQLException, IOException {
-        logs = log.begin(database);
-        List<Body.Entry> retained =
-                database.list("SELECT item FROM own_retained", row -> Items.entry(Item.parseFrom(row.getBytes(1))));
-        queue.update(own -> retained.forEach(own::restore));
-        if (logs || !retained.isEmpty()) {
+    void load(Contents contents) {
+        logs |= contents.tail > 0;
+        queue.update(own -> contents.ownRetained.forEach(item -> own.restore(Body.Entry.of(item))));
+        if (logs || !contents.ownRetained.isEmpty()) {
             announce();
         }
     }
@@ -186,7 +187,7 @@ final class Publishing {
             }
             Body.Entry logged = log.append(database, one.entry, surroundings.incarnation(), one.draft.attempt);
             if (logged != null && logged.isRetained()) {
-                writeRetained(database, new OwnTopics.Change(logged, false));
+                Tables.putOwnRetained(database, logged);
             }
             if (logged == null
                     && one.draft.attempt != null
@@ -251,24 +252,15 @@ final class Publishing {
                 store.write(
                         database -> {
                             for (OwnTopics.Change change : changes) {
-                                writeRetained(database, change);
+                                if (change.removed()) {
+                                    Tables.deleteOwnRetained(database, change.entry());
+                                } else {
+                                    Tables.putOwnRetained(database, change.entry());
+                                }
                             }
                         },
                         failure -> queue.update(own -> own.unsaved(failure == null ? List.of() : changes)));
             }
-        }
-    }
-
-    /** The stamps keep a late write from replacing a durable message that is stored, but not released yet. */
-    private static void writeRetained(Database database, OwnTopics.Change change) throws SQLException {
-        Body.Entry entry = change.entry();
-        if (change.removed()) {
-            database.update("DELETE FROM own_retained WHERE topic = ? AND stamp <= ?", entry.topic(), entry.stamp());
-        } else {
-            database.update(
-                    """
-                    INSERT INTO own_retained VALUES (?1, ?2, ?3)
-                      ON CONFLICT DO UPDATE SET stamp = ?2, item = ?3 WHERE stamp <= ?2""", entry.topic(), entry.stamp(), Items.of(entry).build().toByteArray());
         }
     }
 }

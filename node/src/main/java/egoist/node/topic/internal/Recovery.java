@@ -7,13 +7,17 @@ import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.TopicGap;
 import egoist.node.topic.Topics;
 import egoist.node.topic.internal.message.Body;
+import egoist.node.topic.internal.message.DurableWire.Ask;
 import egoist.node.topic.internal.message.DurableWire.Item;
+import egoist.node.topic.internal.message.DurableWire.Outdated;
 import egoist.node.topic.internal.message.DurableWire.Page;
 import egoist.node.topic.internal.message.DurableWire.Parcel;
+import egoist.node.topic.internal.message.DurableWire.Runs;
 import egoist.node.topic.internal.message.DurableWire.Testament;
+import egoist.node.topic.internal.store.DurableLog;
+import egoist.protocol.forwarding.internal.Interest;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,6 +31,12 @@ final class Recovery {
     /** A subscriber that is far behind, but still reading, can hold back the next page for this long. */
     private static final int MAX_CROWDED_SECONDS = 10;
 
+    /** How long the queues of an earlier run wait for a member to show that the store is current. */
+    private static final int HOLD_SECONDS = 10;
+
+    final RunHistory runs;
+    final RuleHistory history;
+
     private final Intake intake;
     private final Positions positions;
     private final HeldWills wills;
@@ -38,6 +48,7 @@ final class Recovery {
     /** Since when the node has had rules. Earlier messages are only for the sessions of an earlier run. */
     private long wantedMillis;
 
+    private int heldSeconds;
     private long unreadBytes;
     private int crowdedSeconds;
 
@@ -48,7 +59,10 @@ final class Recovery {
             HeldWills wills,
             StoredSessions sessions,
             Surroundings surroundings,
+            Checkpoints checkpoints,
             Consumer<Consumer<Publisher>> publisher) {
+        this.runs = new RunHistory(sessions.clock.firstNumber(), checkpoints::putFact);
+        this.history = new RuleHistory(sessions.clock, checkpoints::putFact);
         this.intake = intake;
         this.positions = positions;
         this.wills = wills;
@@ -62,9 +76,111 @@ final class Recovery {
         wantedMillis = sessions.clock.millis();
     }
 
-    /** Returns the time at which this node starts in a log in which it has no position. */
-    long startMillis() {
+    /** Returns since when any subscriber wants messages. */
+    private long startMillis() {
         return Math.min(wantedMillis, subscriptions.get(sessions::oldestMillis));
+    }
+
+    /** Returns since when this node wants any message of a source. */
+    private long sinceMillis(SourceRun source) {
+        RuleHistory.Period rule = history.since("#", source::isIn);
+        return rule == null ? startMillis() : Math.max(rule.startMillis(), startMillis());
+    }
+
+    /** Sends a request, with whether it is only for the end of the log. */
+    void ask(Ask ask, boolean forEnd) {
+        GlobalId id = GlobalId.of(ask.getSource().toByteArray());
+        long since = sinceMillis(new SourceRun(new Origin(id, "", "", 0), surroundings));
+        long doubt = since < sessions.clock.startMillis() ? RuleHistory.CLOCK_DOUBT_MILLIS : 0;
+        long from = forEnd ? sessions.clock.millis() + Exchange.TRANSIT_MILLIS + 1 : since - doubt;
+        Ask told = ask.toBuilder().setRuns(tell(id)).build();
+        publisher.accept(own -> own.ask(told, from));
+    }
+
+    Runs tell(GlobalId member) {
+        return runs.tell(member, sessions.store.recordsRun());
+    }
+
+    /** Returns whether a durable message in a source's stream is to be delivered. Otherwise a page will bring it. */
+    boolean isNext(SourceRun source, Body.Entry entry) {
+        GlobalId id = source.origin.member();
+        RuleHistory.Period rule = positions.isSettled(id) ? null : history.since(entry.topic(), source::isIn);
+        if (rule != null
+                && rule.id() > positions.of(id).settled()
+                && entry.mark().getMillis() < rule.startMillis()) {
+            positions.missed(id); // the message may be older than its rule, which the page will show
+            positions.ask(id);
+            return false;
+        }
+        return positions.accept(id, entry.mark());
+    }
+
+    private void asked(GlobalId asker, Ask ask, long millis) {
+        if (ask.getSource().equals(Items.bytes(surroundings.self()))) {
+            heard(asker, ask.getRuns());
+            if (runs.hasMissed(ask.getAfter())) {
+                leavePast(ask.getRuns());
+            }
+            publisher.accept(own -> own.asked(asker, ask, millis));
+        }
+    }
+
+    private void heard(GlobalId member, Runs told) {
+        if (!member.equals(surroundings.self())) {
+            runs.saw(member, told.getOwn());
+            if (runs.hasMissed(told)) {
+                leavePast(told);
+            } else if (told.getSeenCount() > 0) {
+                subscriptions.run(() -> sessions.hold(false));
+            }
+        }
+    }
+
+    /** Gives up what a store that is older than the last run would deliver again. */
+    private void leavePast(Runs told) {
+        runs.restored(told, surroundings.incarnation());
+        history.forgetEarlierRuns();
+        positions.forgetUnconfirmed();
+        intake.store.distrustLoaded();
+        want();
+        subscriptions.run(sessions::leavePast);
+        publisher.accept(
+                own -> surroundings.warn(
+                        "store",
+                        "messages.db is older than this node's last run, as after a restore; its sessions get a gap in place of the messages until this start"));
+    }
+
+    /** Tells the sources what the current rules want. */
+    void want() {
+        positions.want(Interest.of(intake.rules().setting().sources().keySet()), history.current());
+    }
+
+    /** Takes a member's report that this node has restated values which it had replaced. */
+    private void outdated(Outdated report) {
+        if (report.getSource().equals(Items.bytes(surroundings.self())) && runs.restored() != 0) {
+            intake.retained.missed(surroundings.self());
+            publisher.accept(own ->
+                    own.outdated(report.getItemsList(), surroundings.stampMillis() + RuleHistory.CLOCK_DOUBT_MILLIS));
+        }
+    }
+
+    /** Tells a source which of the values that it has just restated are outdated. */
+    void reportOutdated(GlobalId source) {
+        List<Item> items = intake.takeOutdated();
+        if (!items.isEmpty()) {
+            Outdated report = Outdated.newBuilder()
+                    .setSource(Items.bytes(source))
+                    .addAllItems(items)
+                    .build();
+            publisher.accept(own -> own.report(report));
+        }
+    }
+
+    /** Must be called once a second. */
+    void pollHold() {
+        if (sessions.holds() && ++heldSeconds >= HOLD_SECONDS) {
+            subscriptions.run(() -> sessions.hold(false));
+        }
     }
 
     /** Takes an entry of the kind {@code ASK} or {@code PARCEL}. */
@@ -78,7 +194,8 @@ final class Recovery {
         }
         long millis = entry.mark().getMillis();
         switch (parcel.getContentCase()) {
-            case ASK -> publisher.accept(own -> own.asked(id, parcel.getAsk(), millis));
+            case ASK -> asked(id, parcel.getAsk(), millis);
+            case OUTDATED -> outdated(parcel.getOutdated());
             case PAGE -> receive(source, parcel.getPage(), millis);
             case WILL -> accepted(source, List.of(parcel.getWill())).forEach(will -> wills.put(id, will));
             case CANCELLED ->
@@ -129,10 +246,22 @@ final class Recovery {
         if (!page.getAsker().equals(Items.bytes(surroundings.self())) || !positions.follows(id)) {
             return;
         }
+        heard(id, page.getRuns());
+        intake.store.protect(id, page.getRestored());
+        Replay.Reading reading =
+                new Replay.Reading(positions.of(id), positions.liveAfter(id), sentMillis, startMillis(), wantedMillis);
         long position = positions.accept(id, page);
         if (position != Long.MAX_VALUE) {
             page.getGapsList().forEach(gap -> report(source, gap));
-            replay(source, page, position, sentMillis);
+            if (page.hasSkippedAgeMillis() && sentMillis - page.getSkippedAgeMillis() >= sinceMillis(source)) {
+                report(
+                        source,
+                        DurableLog.unknownGap()); // the request was under way for longer than the source has allowed
+            }
+            List<Item> items = page.getItemsList().stream()
+                    .filter(item -> item.getMark().getSequence() > position && isValid(item))
+                    .toList();
+            new Replay(intake, history, sessions.clock, source, page, reading).deliver(items, subscriptions);
             if (page.getLast()) {
                 wills.replace(id, accepted(source, page.getWillsList()), positions.run(id));
                 request(intake.retained.requestNow(id));
@@ -151,42 +280,6 @@ final class Recovery {
             subscriptions.add(
                     List.of(Delivery.ofGap(source.origin, gap.getTopic(), gap.getNumber(), TopicGap.Reason.LOST)));
         }
-    }
-
-    private void replay(SourceRun source, Page page, long position, long sentMillis) {
-        List<Delivery> earlier = new ArrayList<>();
-        List<Delivery> current = new ArrayList<>();
-        boolean followed = positions.hasFollowed(source.origin.member());
-        // What precedes a will that subscribers already have would make a dead client look alive, and repeat the will.
-        Map<String, Long> outdated = new HashMap<>();
-        page.getItemsList().stream()
-                .filter(item ->
-                        item.getMark().getWill() != 0 && intake.store.anticipates(item.getTopic(), item.getMark()))
-                .forEach(will -> outdated.put(will.getTopic(), will.getMark().getSequence()));
-        for (Item item : page.getItemsList()) {
-            long sequence = item.getMark().getSequence();
-            if (sequence > position && isValid(item)) {
-                Body.Entry entry =
-                        Items.entry(item).with(Body.checked(item.getMark())).shifted(sentMillis - page.getNowMillis());
-                Origin origin = new Origin(
-                        source.origin.member(), source.origin.id(), source.origin.name(), item.getIncarnation());
-                boolean early = !followed && current.isEmpty() && sentMillis - item.getAgeMillis() < wantedMillis;
-                Delivery message = Delivery.ofMessage(
-                        origin, entry, sessions.clock.toNanos(entry.mark().getMillis()));
-                List<Delivery> items = early ? earlier : current;
-                if (entry.isRetained() && sequence < outdated.getOrDefault(item.getTopic(), 0L)) {
-                    items.add(Delivery.ofGap(origin, item.getTopic(), 1, TopicGap.Reason.LOST));
-                } else {
-                    intake.published(source, message, true, items);
-                }
-            }
-        }
-        Map<String, Delivery> values = new LinkedHashMap<>();
-        earlier.stream().filter(Delivery::publishedRetained).forEach(value -> values.put(value.topic(), value));
-        current.stream().filter(Delivery::publishedRetained).forEach(value -> values.remove(value.topic()));
-        values.values().removeIf(value -> !intake.store.holds(value));
-        subscriptions.addEarlier(earlier, values.values());
-        subscriptions.add(current);
     }
 
     private boolean isCrowded() {
@@ -226,6 +319,11 @@ final class Recovery {
                 positions.poll(id, standing, mayAsk);
             } else if (standing.run() != 0) {
                 positions.stopFollowing(id);
+            } else if (standing.alive()) {
+                positions.seenEmpty(id);
+            }
+            if (!standing.answers()) {
+                runs.saw(id, standing.run()); // version 0.5 uses no store
             }
             holders.put(
                     id,

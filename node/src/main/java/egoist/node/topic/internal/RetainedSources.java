@@ -48,6 +48,9 @@ final class RetainedSources {
         /** The audiences that included the source when its last restatement began. */
         private Set<Audience> audiences = Set.of();
 
+        /** The {@link Subscriptions#version} when the store was last complete under the current rules, or -1. */
+        private long completeVersion = -1;
+
         private int unannouncedSeconds;
         private int waitSeconds;
         private int pauseSeconds = FIRST_PAUSE_SECONDS;
@@ -101,8 +104,18 @@ final class RetainedSources {
         }
     }
 
-    void missedAll() {
+    private void missedAll() {
         sources.keySet().forEach(this::missed);
+    }
+
+    void rulesChanged() {
+        missedAll();
+        sources.values().forEach(source -> source.completeVersion = -1);
+    }
+
+    /** Returns the last version of the filters that have had all earlier values of a source, so that any other is news to them. */
+    long completeVersion(GlobalId id) {
+        return source(id).completeVersion;
     }
 
     /** Returns a source if it must be asked for a restatement and has not been asked lately, or else nothing. */
@@ -150,6 +163,11 @@ final class RetainedSources {
         Source source = source(id);
         if (!source.audiences.containsAll(holder.audiences) || (source.run != 0 && source.run != holder.run)) {
             missed(id);
+        }
+        if (!source.audiences.containsAll(holder.audiences)) {
+            source.completeVersion = -1;
+        } else if (holder.alive && source.state == State.COMPLETE) {
+            source.completeVersion = version.getAsLong();
         }
         source.run = holder.run;
         if (!holder.alive) {

@@ -54,12 +54,17 @@ final class RetainedStore {
     /** Whether a message has ended that may have hidden older ones of other sources. */
     private boolean exposed;
 
+    private boolean distrustsLoaded;
+
     private static final class Value {
         private Delivery message;
         /** The {@link Subscriptions#version} at which the message was withdrawn, or -1. */
         private long withdrawn = -1;
 
         private boolean confirmed = true;
+
+        /** Whether the message is from the disk. */
+        private boolean loaded;
 
         private Value(Delivery message) {
             this.message = message;
@@ -76,6 +81,9 @@ final class RetainedStore {
         private long bytes;
         /** The source, if one of its messages was discarded for lack of room. */
         private @Nullable Origin truncated;
+
+        /** The source's store has missed some of its incarnations below this one. */
+        private long restored;
     }
 
     /**
@@ -162,6 +170,30 @@ final class RetainedStore {
         return known.getPresumed() && known.getWill() == will.getWill() && known.getWillSince() == will.getWillSince();
     }
 
+    /** Takes a source's {@link Page#getRestored}. */
+    void protect(GlobalId source, long incarnation) {
+        share(source).restored = incarnation;
+    }
+
+    /** Returns whether the source of a value may have forgotten it, so that its silence or an older value does not end it. */
+    private boolean isProtected(Value value) {
+        return value.message.origin.incarnation() < share(value.message.origin.member()).restored;
+    }
+
+    /** Returns whether a restated message is from its source's past, and then confirms the known one. */
+    boolean outdates(Delivery restated) {
+        Value value = values.get(restated.topic());
+        if (value == null || value.withdrawn >= 0 || !value.message.source().equals(restated.source())) {
+            return false;
+        }
+        Body.Entry known = value.message.entry;
+        boolean newer = known.stamp() > restated.entry.stamp()
+                && !known.mark().getPresumed()
+                && (known.isDurable() || isProtected(value));
+        value.confirmed |= newer;
+        return newer;
+    }
+
     /** Returns whether a message is the current one of its topic. */
     boolean holds(Delivery message) {
         Value value = values.get(message.topic());
@@ -200,6 +232,17 @@ final class RetainedStore {
         return changes;
     }
 
+    /** Notes that the disk has all values but some. */
+    void loadedExcept(Set<String> topics) {
+        values.forEach((topic, value) -> value.loaded = !topics.contains(topic));
+        changed = new HashSet<>(topics);
+    }
+
+    /** Notes that the disk was older than the last run, so that its values last only if their sources confirm them. */
+    void distrustLoaded() {
+        distrustsLoaded = true;
+    }
+
     void unsaved(Set<String> topics) {
         changed.addAll(topics);
     }
@@ -235,6 +278,7 @@ final class RetainedStore {
         value.message = Delivery.ofMessage(message.origin, message.entry.on(topic), message.arrivedNanos());
         value.withdrawn = withdrawn;
         value.confirmed = true;
+        value.loaded = false;
         count(value, 1).put(topic, value);
     }
 
@@ -278,7 +322,7 @@ final class RetainedStore {
     /** Withdraws what a source no longer retains. That includes deletions, which a node that starts later would lack. */
     void withdrawUnconfirmed(GlobalId source, long version) {
         for (Value value : of(source)) {
-            if (!value.confirmed) {
+            if (!value.confirmed && (!isProtected(value) || (value.loaded && distrustsLoaded))) {
                 withdraw(value, version);
             }
         }
@@ -323,7 +367,7 @@ final class RetainedStore {
             for (Value value : values.subMap(from, true, wildcard ? from + Character.MAX_VALUE : from, true)
                     .values()) {
                 if (!value.isTombstone() && Filters.matches(filter, value.message.topic()) && seen.add(value)) {
-                    found.add(value.message.retainedFor(filter));
+                    found.add(value.message.retainedFor(filter, false));
                 }
             }
         }

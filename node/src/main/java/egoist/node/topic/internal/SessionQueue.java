@@ -1,6 +1,8 @@
 package egoist.node.topic.internal;
 
+import com.google.protobuf.ByteString;
 import egoist.node.topic.internal.message.DurableWire.Item;
+import egoist.node.topic.internal.message.GapCounts;
 import egoist.node.topic.internal.store.Database;
 import egoist.node.topic.internal.store.QueueTable;
 import java.io.IOException;
@@ -11,6 +13,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,6 +42,10 @@ final class SessionQueue {
     private long writtenId;
 
     private long lastId;
+
+    /** The items up to this id are from an earlier run. */
+    private long restoredId;
+
     private boolean loading;
 
     /** The number of items that the disk lacks, including those that were read or discarded from memory. */
@@ -58,6 +65,13 @@ final class SessionQueue {
     void restore(long id) {
         lastId = id;
         writtenId = id;
+        restoredId = id;
+    }
+
+    /** Deletes the items of earlier runs. */
+    void dropRestored() {
+        session.releaseUpTo(restoredId);
+        rewind(Math.max(readId, restoredId));
     }
 
     /** Takes an item if it is to be stored. Otherwise it belongs in the reader's own queue. */
@@ -115,26 +129,28 @@ final class SessionQueue {
         session.setIncomplete(true);
     }
 
-    /** Moves the unread items that could not be stored to the disk. Earlier items must have been given to the store. */
-    void saveUnsaved() {
+    /** Moves the unread items that could not be stored to the disk. Earlier items must have been given to the store. Returns whether there are any. */
+    boolean saveUnsaved() {
         List<Delivery> items = hasUnsaved && !saving ? reader.unsaved() : List.of();
         hasUnsaved &= saving;
         if (items.isEmpty()) {
-            return;
+            return false;
         }
         saving = true;
         owner.store.write(
                 database -> {
+                    IdentityHashMap<ByteString, Long> payloads = new IdentityHashMap<>();
                     for (Delivery item : session.isDiscarded() ? List.<Delivery>of() : items) {
                         // Stored items may lie between them, so they cannot share a row.
-                        QueueTable.Stored row =
-                                owner.encode(item.storedAs(item.placedAfter()), owner.clock.steadyMillis());
+                        QueueTable.Stored row = owner.encode(
+                                database, item.storedAs(item.placedAfter()), owner.clock.steadyMillis(), payloads);
                         new QueueTable(database, session.id).insert(List.of(row).iterator());
                     }
                 },
                 failure -> owner.subscriptions.run(() -> saved(items, failure == null)));
         // The outcome may come too late to be stored, because the node is stopping.
         session.setIncomplete(missing > items.size());
+        return true;
     }
 
     private void saved(List<Delivery> items, boolean success) {
@@ -162,6 +178,9 @@ final class SessionQueue {
     /** Returns the next item, or null if it is not ready. The reader then gets a signal when it is. */
     @Nullable
     Delivery peek() {
+        if (readId < restoredId && owner.holds()) {
+            return null;
+        }
         Delivery first = cache.peek();
         if (first == null && cachedId < writtenId && !loading && owner.mayCache()) {
             load();
@@ -211,8 +230,9 @@ final class SessionQueue {
 
     private boolean read(Database database, long after, List<Delivery> items) throws SQLException, IOException {
         long[] bytes = {0};
-        new QueueTable(database, session.id).scan(after, stored -> {
-            Item item = Item.parseFrom(stored.item());
+        QueueTable table = new QueueTable(database, session.id);
+        table.scan(after, stored -> {
+            Item item = owner.decode(table, stored);
             Delivery delivery =
                     Items.delivery(item, Items.origin(item), owner.clock).storedAs(stored.id());
             items.add(delivery);
@@ -257,9 +277,9 @@ final class SessionQueue {
             if (stored.id() > upTo || needless) {
                 return false;
             }
-            Item item = Item.parseFrom(stored.item());
+            Item item = owner.decode(table, stored);
             ids.put(counts.add(item, Item.Gap.SLOW_SUBSCRIBER), stored.id());
-            freed[0] += item.getGap() == Item.Gap.NONE ? item.getSerializedSize() : 0;
+            freed[0] += stored.millis() != null ? item.getSerializedSize() : 0;
             return true;
         });
         if (freed[0] > 0) {

@@ -6,6 +6,7 @@ import egoist.node.topic.CatchUp;
 import egoist.node.topic.internal.message.DurableWire.SavedSession;
 import egoist.node.topic.internal.store.Database;
 import egoist.node.topic.internal.store.QueueTable;
+import egoist.node.topic.internal.store.SessionTable;
 import egoist.node.topic.internal.store.Store;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -101,10 +102,7 @@ public final class StoredSession {
 
     void write() {
         SavedSession current = saved;
-        change(database -> database.update(
-                "INSERT INTO session (id, saved) VALUES (?1, ?2) ON CONFLICT DO UPDATE SET saved = ?2",
-                id,
-                current.toByteArray()));
+        change(database -> SessionTable.put(database, id, current));
     }
 
     private synchronized void change(Store.Work work) {
@@ -128,7 +126,7 @@ public final class StoredSession {
 
     public void remove(String key) {
         notes.remove(key);
-        change(database -> database.update("DELETE FROM note WHERE session = ? AND key = ?", id, key));
+        change(database -> SessionTable.deleteNote(database, id, key));
     }
 
     void noted(String key, ByteString value) {
@@ -137,7 +135,7 @@ public final class StoredSession {
 
     void writeNote(Database database, String key, ByteString value) throws SQLException {
         if (!discarded) {
-            database.update("REPLACE INTO note VALUES (?, ?, ?)", id, key, value.toByteArray());
+            SessionTable.putNote(database, id, key, value);
         }
     }
 

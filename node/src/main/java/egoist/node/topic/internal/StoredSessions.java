@@ -1,19 +1,24 @@
 package egoist.node.topic.internal;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
 import egoist.node.topic.CatchUp;
 import egoist.node.topic.StoreLimits;
 import egoist.node.topic.TopicGap;
+import egoist.node.topic.internal.message.DurableWire.Item;
 import egoist.node.topic.internal.message.DurableWire.SavedSession;
+import egoist.node.topic.internal.message.MessageClock;
+import egoist.node.topic.internal.store.Contents;
 import egoist.node.topic.internal.store.Database;
 import egoist.node.topic.internal.store.QueueTable;
+import egoist.node.topic.internal.store.SessionTable;
 import egoist.node.topic.internal.store.Store;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +47,7 @@ final class StoredSessions {
 
     private final StoreLimits bounds;
     private final Origin self;
+    private final Surroundings surroundings;
     private final Map<String, StoredSession> sessions = new LinkedHashMap<>();
     private final AtomicLong cachedBytes = new AtomicLong();
     private List<Row> rows = new ArrayList<>();
@@ -50,11 +56,19 @@ final class StoredSessions {
     private long untrimmedBytes;
     private long trimmedMillis;
     private volatile boolean starved;
+    private volatile boolean holds;
 
     /** An item that is to be written, with the memory for which it counts until then. */
     record Row(StoredSession session, Delivery item, long bytes) {}
 
-    StoredSessions(Store store, Subscriptions subscriptions, StoreLimits bounds, MessageClock clock, GlobalId self) {
+    StoredSessions(
+            Store store,
+            Subscriptions subscriptions,
+            StoreLimits bounds,
+            MessageClock clock,
+            Surroundings surroundings) {
+        GlobalId self = surroundings.self();
+        this.surroundings = surroundings;
         this.store = store;
         this.subscriptions = subscriptions;
         this.bounds = bounds;
@@ -65,27 +79,41 @@ final class StoredSessions {
     }
 
     /** Restores the sessions, which collect messages from then on. */
-    void load(Database database, Reader.Binder binder) throws SQLException, IOException {
-        lastId = Math.max(lastId, database.number("SELECT max(id) FROM queue", 0));
-        for (Map.Entry<Long, SavedSession> row : database.list(
-                "SELECT id, saved FROM session",
-                row -> Map.entry(row.getLong(1), SavedSession.parseFrom(row.getBytes(2))))) {
-            long id = row.getKey();
-            lastId = Math.max(lastId, id);
+    void load(Contents contents, Reader.Binder binder) {
+        lastId = Math.max(lastId, contents.lastId);
+        for (Contents.Session stored : contents.sessions) {
             Reader reader = subscriptions.open(binder, false);
-            for (SavedSession.Filter filter : row.getValue().getFiltersList()) {
+            for (SavedSession.Filter filter : stored.saved().getFiltersList()) {
                 CatchUp catchUp = filter.getWantsRetained() ? CatchUp.RETAINED : CatchUp.NONE;
                 subscriptions.bind(reader, List.of(filter.getText()), catchUp, Backlog.NONE);
             }
-            StoredSession session = add(id, row.getValue(), true, reader);
-            session.queue.restore(database.number("SELECT max(id) FROM queue WHERE session = ?", 0, id));
-            database.list(
-                            "SELECT key, value FROM note WHERE session = ?",
-                            note -> Map.entry(
-                                    note.getString(1), note.getBytes(2) == null ? new byte[0] : note.getBytes(2)),
-                            id)
-                    .forEach(note -> session.noted(note.getKey(), ByteString.copyFrom(note.getValue())));
+            StoredSession session = add(stored.id(), stored.saved(), true, reader);
+            session.queue.restore(stored.lastId());
+            stored.notes().forEach(session::noted);
         }
+    }
+
+    /** Sets whether the items of an earlier run must wait, because a run that the store has missed may have delivered them. */
+    void hold(boolean yes) {
+        if (holds != yes) {
+            holds = yes;
+            sessions.values().forEach(session -> session.queue.dropCache());
+        }
+    }
+
+    boolean holds() {
+        return holds;
+    }
+
+    /** Replaces the items of earlier runs by a gap. */
+    void leavePast() {
+        for (StoredSession session : sessions.values()) {
+            if (session.restored) {
+                session.queue.dropRestored();
+                session.append(unknownGap());
+            }
+        }
+        hold(false);
     }
 
     /** Queues a gap for each session whose messages the previous run could not all store. */
@@ -168,12 +196,7 @@ final class StoredSessions {
 
     void discarded(StoredSession session) {
         sessions.remove(session.saved().getName());
-        store.insist(database -> {
-            database.update("DELETE FROM session WHERE id = ?", session.id);
-            database.update("DELETE FROM queue WHERE session = ?", session.id);
-            database.update("DELETE FROM note WHERE session = ?", session.id);
-            database.update("DELETE FROM position WHERE NOT EXISTS (SELECT 1 FROM session)");
-        });
+        store.insist(database -> SessionTable.delete(database, session.id));
     }
 
     /** Returns the id that the stored items so far do not exceed. */
@@ -235,11 +258,14 @@ final class StoredSessions {
     /** Runs on the store's thread, without the lock. */
     void write(Database database, List<Row> taken) throws SQLException, IOException {
         long now = clock.steadyMillis();
+        IdentityHashMap<ByteString, Long> payloads = new IdentityHashMap<>();
         for (Map.Entry<StoredSession, List<Delivery>> queue : bySession(taken).entrySet()) {
             if (!queue.getKey().isDiscarded()) {
-                Iterator<QueueTable.Stored> items =
-                        queue.getValue().stream().map(item -> encode(item, now)).iterator();
-                untrimmedBytes += new QueueTable(database, queue.getKey().id).insert(items);
+                List<QueueTable.Stored> items = new ArrayList<>();
+                for (Delivery item : queue.getValue()) {
+                    items.add(encode(database, item, now, payloads));
+                }
+                untrimmedBytes += new QueueTable(database, queue.getKey().id).insert(items.iterator());
             }
         }
         if (untrimmedBytes > bounds.bytes() / TRIM_STEPS) {
@@ -255,11 +281,36 @@ final class StoredSessions {
         return queues;
     }
 
-    QueueTable.Stored encode(Delivery item, long millis) {
+    /** Encodes an item, and stores its payload if that is large. The map has the ids of those that the transaction has stored. */
+    QueueTable.Stored encode(Database database, Delivery item, long millis, IdentityHashMap<ByteString, Long> payloads)
+            throws SQLException {
+        Item encoded = Items.of(item, clock);
+        if (item.payload().size() <= QueueTable.SHARED_BYTES) {
+            return new QueueTable.Stored(item.storedId(), item.gap() == null ? millis : null, encoded.toByteString());
+        }
+        Long payload = payloads.get(item.payload());
+        if (payload == null) {
+            payload = QueueTable.share(database, item.payload());
+            payloads.put(item.payload(), payload);
+            untrimmedBytes += item.payload().size();
+        }
         return new QueueTable.Stored(
                 item.storedId(),
-                item.gap() == null ? millis : null,
-                Items.of(item, clock).toByteString());
+                millis,
+                encoded.toBuilder().clearPayload().build().toByteString(),
+                payload);
+    }
+
+    /** Returns a stored item, or a gap in place of a damaged one. */
+    Item decode(QueueTable table, QueueTable.Stored stored) throws SQLException {
+        try {
+            Item item = table.decode(stored);
+            var unused = Items.delivery(item, Items.origin(item), clock);
+            return item;
+        } catch (IOException | IllegalArgumentException e) {
+            surroundings.warn("store", "a row of a session's queue in messages.db is damaged; the session gets a gap");
+            return Items.of(unknownGap(), clock);
+        }
     }
 
     void written(List<Row> taken, boolean success) {
@@ -271,37 +322,38 @@ final class StoredSessions {
         });
     }
 
-    /** Writes the items that are in memory because the disk has failed or was too slow. */
-    void saveUnsaved() {
-        sessions.values().forEach(session -> session.queue.saveUnsaved());
+    /** Writes the items that are in memory because the disk has failed or was too slow. Returns whether there were any. */
+    @CanIgnoreReturnValue
+    boolean saveUnsaved() {
+        return sessions.values().stream()
+                        .filter(session -> session.queue.saveUnsaved())
+                        .count()
+                > 0;
     }
 
     /** Discards the messages that are too old, and then the oldest ones of the longest queues. */
-    private void trim(Database database) throws SQLException, IOException {
+    void trim(Database database) throws SQLException, IOException {
         untrimmedBytes = 0;
         Map<Long, StoredSession> byId = new LinkedHashMap<>();
         subscriptions.run(() -> sessions.values().forEach(session -> byId.put(session.id, session)));
         long oldest = clock.steadyMillis() - bounds.age().toMillis();
         for (StoredSession session : byId.values()) {
-            String first = "SELECT millis FROM queue WHERE session = ? AND millis IS NOT NULL ORDER BY id LIMIT 1";
-            if (database.number(first, oldest, session.id) < oldest) {
+            if (new QueueTable(database, session.id).hasOlder(oldest)) {
                 session.queue.trim(database, 0, oldest);
             }
         }
-        while (database.number("SELECT sum(bytes) FROM session", 0) > bounds.bytes()) {
-            StoredSession longest = byId.get(database.number("SELECT id FROM session ORDER BY bytes DESC LIMIT 1", 0));
+        while (SessionTable.bytes(database) > bounds.bytes()) {
+            StoredSession longest = byId.get(SessionTable.longest(database));
             if (longest == null || !longest.queue.trim(database, bounds.bytes() / TRIM_STEPS, oldest)) {
                 return;
             }
         }
     }
 
-    /** Ends expired sessions, and enforces the bounds. Must be called once a second. */
-    void poll() {
+    /** Ends expired sessions, and enforces the bounds. Must be called once a second. Returns whether it has begun to store items from memory. */
+    boolean poll() {
         sessions.values().stream().filter(StoredSession::hasExpired).toList().forEach(StoredSession::discard);
-        if (!store.isFailing() && !isCrowded() && rows.isEmpty()) {
-            saveUnsaved();
-        }
+        boolean saves = !store.isFailing() && !isCrowded() && rows.isEmpty() && saveUnsaved();
         // A reader that has stopped must not keep the memory from the others.
         if (starved) {
             starved = false;
@@ -311,5 +363,6 @@ final class StoredSessions {
             trimmedMillis = clock.steadyMillis();
             store.write(this::trim, failure -> {}); // writes nothing unless it discards something
         }
+        return saves;
     }
 }

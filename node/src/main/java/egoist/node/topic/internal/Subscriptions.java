@@ -180,19 +180,21 @@ final class Subscriptions {
      * Adds items from before this run for the sessions of an earlier run.
      *
      * @param values the retained messages that result, for the other subscriptions
+     * @param changed the topics that have had a value before
      */
-    void addEarlier(List<Delivery> items, Collection<Delivery> values) {
+    void addEarlier(List<Delivery> items, Collection<Delivery> values, Set<String> changed) {
         run(() -> {
             for (Delivery item : items) {
                 matches++;
                 index.match(item.topic(), binding -> {
-                    if (binding.since <= restoredVersion) {
+                    if (binding.since <= restoredVersion && binding.reader.session != null) {
                         appendOnce(binding.reader, item);
                     }
                 });
                 memory.trim();
             }
-            values.forEach(value -> addRetained(value, restoredVersion));
+            values.forEach(
+                    value -> addRetained(value, restoredVersion, changed.contains(value.topic()) ? version : -1));
         });
     }
 
@@ -200,7 +202,7 @@ final class Subscriptions {
     void addCorrection(Delivery item) {
         run(() -> {
             matches++;
-            index.match(item.topic(), binding -> appendOnce(binding.reader, item.retainedFor(binding.filter)));
+            index.match(item.topic(), binding -> appendOnce(binding.reader, item.retainedFor(binding.filter, true)));
             memory.trim();
         });
     }
@@ -216,8 +218,9 @@ final class Subscriptions {
      * Adds a retained message that the node has fetched.
      *
      * @param seen the last version at which subscribers got this message or a later one of its topic, or -1
+     * @param changedFor the last version of the filters for which it is an {@linkplain Delivery#isUpdate update}
      */
-    void addRetained(Delivery item, long seen) {
+    void addRetained(Delivery item, long seen, long changedFor) {
         run(() -> {
             matches++;
             index.match(item.topic(), binding -> {
@@ -227,7 +230,7 @@ final class Subscriptions {
             });
             index.match(item.topic(), binding -> {
                 if (binding.wantsRetained) {
-                    appendOnce(binding.reader, item.retainedFor(binding.filter));
+                    appendOnce(binding.reader, item.retainedFor(binding.filter, binding.since <= changedFor));
                 }
             });
             memory.trim();

@@ -1,16 +1,14 @@
 package egoist.node.topic.internal;
 
-import egoist.node.identity.GlobalId;
 import egoist.node.topic.MessageSettings;
 import egoist.node.topic.StoreLimits;
-import egoist.node.topic.internal.message.DurableWire.Testament;
+import egoist.node.topic.internal.message.MessageClock;
 import egoist.node.topic.internal.message.MessageCounters;
-import egoist.node.topic.internal.store.Database;
+import egoist.node.topic.internal.store.Contents;
+import egoist.node.topic.internal.store.DurableLog;
+import egoist.node.topic.internal.store.SessionTable;
 import egoist.node.topic.internal.store.Store;
-import java.io.IOException;
-import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Map;
 
 /**
  * All that a node knows about messages, apart from forwarding them: what it publishes, stores, retains and delivers. It has
@@ -18,6 +16,9 @@ import java.util.Map;
  */
 final class TopicState {
     private static final int RETRY_SECONDS = 5;
+
+    /** The file keeps one part in this many of its bound as unused space for later messages. */
+    private static final int SPARE_SHARE = 4;
 
     final MessageClock clock;
     final Store store;
@@ -30,6 +31,9 @@ final class TopicState {
     final OwnWills wills;
 
     private final Surroundings surroundings;
+
+    private final long storeBytes;
+
     private long seconds;
 
     /** The settings that concern this class. Unlike {@link MessageSettings}, they may be as small as a test needs. */
@@ -55,11 +59,12 @@ final class TopicState {
         this.surroundings = surroundings;
         this.clock = clock;
         this.store = store;
+        this.storeBytes = settings.store().bytes();
         this.log = new DurableLog(settings.store(), clock);
         OwnTopics own = new OwnTopics(settings.retainedBytes(), settings.sourceBytesPerSecond(), clock);
         this.queue = new PublishQueue(own, counters, clock);
         this.subscriptions = new Subscriptions(settings.subscriberBytes(), settings.retention(), clock::nanos);
-        this.sessions = new StoredSessions(store, subscriptions, settings.store(), clock, surroundings.self());
+        this.sessions = new StoredSessions(store, subscriptions, settings.store(), clock, surroundings);
         RetainedStore retained = new RetainedStore(settings.retainedBytes(), () -> counters.dropped("retained-memory"));
         this.deliveries = new Deliveries(
                 sessions, retained, surroundings, new Exchange(this, surroundings.self()), settings.sources());
@@ -69,28 +74,52 @@ final class TopicState {
 
     /** Restores what an earlier run has stored. Returns whether there is a file. Must precede all other use. */
     boolean load() {
-        boolean loaded = store.load(this::load);
+        store.load(this::restore, () -> {});
         if (store.isUnreadable()) { // members must not conclude that the retained messages have ended
-            queue.update(OwnTopics::doubt);
+            queue.update(own -> own.doubt(true));
             publishing.announce();
         }
-        return loaded || store.isUnreadable();
+        return store.exists() || store.isUnreadable();
     }
 
-    private void load(Database database) throws SQLException, IOException {
-        publishing.load(database);
-        deliveries.load(database, queue.own.retained(), log.tail());
-        for (Map.Entry<GlobalId, Testament> will : database.list(
-                "SELECT source, testament FROM will",
-                row -> Map.entry(GlobalId.parse(row.getString(1)), Testament.parseFrom(row.getBytes(2))))) {
-            if (will.getKey().equals(surroundings.self())) {
-                wills.restore(will.getValue());
-            } else if (will.getValue().getMessage().getSource().isEmpty()) { // this node has had another key
-                store.insist(open -> HeldWills.delete(open, will.getKey(), will.getValue()));
-            } else {
-                deliveries.restoreWill(will.getKey(), will.getValue());
-            }
+    private void restore(Contents contents) {
+        synchronized (queue) {
+            publishing.load(contents);
+            queue.own.doubt(contents.damaged.contains("own_retained"));
+            deliveries.load(contents, queue.own.retained());
         }
+        contents.wills.stream()
+                .filter(will -> will.getKey().equals(surroundings.self()))
+                .forEach(will -> wills.restore(will.getValue()));
+        contents.damagedSessions.forEach(id -> store.insist(database -> SessionTable.delete(database, id)));
+        if (!contents.damaged.isEmpty()) {
+            surroundings.warn(
+                    "store", "messages.db has damaged rows in the tables " + contents.damaged + ", which are left out");
+        }
+        if (contents.fileBytes > 2 * storeBytes) {
+            tidy();
+        }
+    }
+
+    /** Applies the bounds, which may have been lowered, and returns the space that this frees. */
+    private void tidy() {
+        store.write(
+                database -> {
+                    log.begin(database);
+                    log.end(database);
+                },
+                failure -> {});
+        store.write(sessions::trim, failure -> shrink());
+    }
+
+    /** Takes small steps, so that SQLite's log stays small and other work comes between them. */
+    private void shrink() {
+        boolean[] more = {false};
+        store.write(database -> more[0] = database.shrink(storeBytes / SPARE_SHARE), failure -> {
+            if (failure == null && more[0]) {
+                shrink();
+            }
+        });
     }
 
     /** Must be called once a second, by one thread. */
@@ -100,7 +129,13 @@ final class TopicState {
         wills.poll();
         deliveries.poll();
         publishing.saveRetained();
-        if (++seconds % RETRY_SECONDS == 0) {
+        if (++seconds % RETRY_SECONDS != 0 || !store.isFailing()) {
+            return;
+        }
+        if (!store.awaited().isEmpty()) {
+            store.load(this::restore, queue::addReset); // members have had answers without the log
+        } else if (!store.isUnreadable()) {
+            tidy(); // aged messages may be what fills the disk
             store.retry();
         }
     }

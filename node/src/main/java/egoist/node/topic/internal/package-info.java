@@ -8,7 +8,8 @@
  *       {@code Body}. {@code OwnTopics}, {@code OwnWills} and {@code DurableLog} hold what {@code Exchange} answers with.
  *   <li>Subscribing: {@code Deliveries} follows each source's stream, {@code Recovery} fetches what it lacks, {@code Intake}
  *       applies the rules, and {@code Subscriptions} and {@code StoredSessions} queue for readers.
- *   <li>Storing: {@code Checkpoints} writes what was received. The package {@code store} has the file.
+ *   <li>Storing: {@code Checkpoints} writes what was received. {@code RunHistory} notices a store from the past, and {@code Replay}
+ *       compares messages with the {@code RuleHistory}. The package {@code store} has the file, and all SQL.
  * </ul>
  *
  * <p>The package {@code forwarding} has the connections. A durable message between the MQTT clients of two linked nodes passes

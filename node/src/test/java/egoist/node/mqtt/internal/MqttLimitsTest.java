@@ -220,4 +220,16 @@ class MqttLimitsTest extends OneServer {
                 .expect("20 00 03")
                 .expectClosed();
     }
+
+    @Test
+    void noAnswerExceedsTheMaximumPacketSizeOfItsClient() throws Exception {
+        rig.open()
+                .send("10 'MQTT' 05 42 0000 05 2700000020 '' 'secret'")
+                .expect("20 00 95 00")
+                .expectClosed();
+        rig.open().send("10 'MQTT' 05 42 0000 05 2700000004 'c' 'secret'").expectClosed();
+        RawClient client = rig.connect5("c", "05 2700000020");
+        client.send("82 0001 00" + " 't' 00".repeat(27)).expect("90 0001 00" + " 00".repeat(27));
+        client.send("82 0002 00" + " 't' 00".repeat(28)).expectStart("e0 95");
+    }
 }

@@ -2,6 +2,7 @@ package egoist.node.mqtt.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import egoist.node.Await;
 import egoist.node.NodeSettings;
 import egoist.node.http.Token;
 import egoist.node.topic.MessageSettings;
@@ -12,6 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -180,5 +184,82 @@ class MqttRestartTest {
         writer.send("30 't' 00 <c>");
         reader.expect("30 't' <c>");
         assertEquals(3, rig.server.status().rejected().get("not-stored"));
+    }
+
+    @Test
+    void releasesKeepTheirOrderThroughACrash() throws Exception {
+        start();
+        RawClient reader = rig.resume("reader", false).subscribe("t", 2);
+        RawClient writer = rig.connect("writer");
+        List<String> ids =
+                IntStream.rangeClosed(1, 20).mapToObj("%04x"::formatted).toList();
+        for (String id : ids) {
+            writer.send("34 't' " + id + " <p>").expect("50 " + id);
+            reader.expect("34 't' " + id + " <p>").send("50 " + id).expect("62 " + id);
+        }
+        for (String id : ids.subList(0, 10)) {
+            reader.send("70 " + id);
+        }
+        reader.subscribe("t", 1); // its answer waits for the disk
+        crash();
+        rig.resume("reader", true)
+                .expect(ids.stream().skip(10).map(id -> "62 " + id).toArray(String[]::new))
+                .ping();
+    }
+
+    @Test
+    void anotherMessageWithAnUnreleasedPacketIdIsNew() throws Exception {
+        start();
+        rig.resume("till", false).send("34 't' 0001 <first>").expect("50 0001");
+        crash();
+        RawClient reader = rig.connect("reader").subscribe("t", 0);
+        rig.resume("till", true)
+                .send("3c 't' 0001 <first>", "34 't' 0001 <second>")
+                .expect("50 0001", "50 0001");
+        reader.expect("30 't' <second>").ping();
+    }
+
+    @Test
+    void nothingLeavesBeforeTheDiskHasIt() throws Exception {
+        start();
+        RawClient subscriber = rig.resume("subscriber", false);
+        RawClient publisher = rig.connect("publisher");
+        RawClient witness = rig.connect("witness").subscribe("home/#", 0);
+        CompletableFuture<Void> disk = holdStore();
+        try {
+            subscriber.send("82 0001 't' 01");
+            publisher.send("32 'sensors/a' 0001 <p>");
+            Await.until("the message", () -> rig.server.status().received() == 1, rig.server::status);
+            Await.until(
+                    "the filter",
+                    () -> rig.node.topics().traffic().topics().stream()
+                            .anyMatch(rule -> rule.name().equals("t") && rule.subscribers() == 1),
+                    rig.server::status);
+            for (int i = 0; i < 200; i++) {
+                witness.ping();
+            } // the time for a wrong answer to arrive
+            assertEquals(0, subscriber.available() + publisher.available());
+        } finally {
+            disk.complete(null);
+        }
+        subscriber.expect("90 0001 01");
+        publisher.expect("40 0001");
+    }
+
+    /** Stops the store's thread until the result is completed. */
+    private CompletableFuture<Void> holdStore() {
+        CompletableFuture<Void> disk = new CompletableFuture<>();
+        Thread test = Thread.currentThread();
+        for (boolean held = false; !held; ) {
+            CompletableFuture<Boolean> entered = new CompletableFuture<>();
+            var unused = rig.context.topics.sync().thenRun(() -> {
+                entered.complete(!Thread.currentThread().equals(test));
+                if (entered.join()) {
+                    disk.join();
+                }
+            });
+            held = entered.join();
+        }
+        return disk;
     }
 }

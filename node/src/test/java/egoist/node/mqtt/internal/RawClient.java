@@ -81,6 +81,10 @@ public final class RawClient implements AutoCloseable {
         return this;
     }
 
+    int available() throws IOException {
+        return in.available();
+    }
+
     /** Returns the next packet without its remaining length. */
     byte[] read() throws IOException {
         byte type = in.readByte();

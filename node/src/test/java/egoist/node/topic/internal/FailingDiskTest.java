@@ -52,6 +52,7 @@ class FailingDiskTest extends StoreFixture {
                 hub.crash();
                 hub.start();
             }
+            fleet.run(1);
             StoredSession back = session(hub);
             assertEquals("a=1, a=2, a=3, a=4", drain(back));
             back.discard();

@@ -27,6 +27,8 @@ final class Fleet implements AutoCloseable {
     private static final long RETENTION = 60 * SECOND;
     private static final long DETECTION = 5 * SECOND;
 
+    private static final List<String> FILES = List.of("messages.db", "messages.db-wal");
+
     final List<Member> nodes = new ArrayList<>();
     long nanos;
 
@@ -78,6 +80,41 @@ final class Fleet implements AutoCloseable {
             state.stop("restart");
             runStore();
             crash();
+            start();
+        }
+
+        /** Returns the files of the store as they are now. */
+        Map<String, byte[]> backUp() throws IOException {
+            Map<String, byte[]> files = new HashMap<>();
+            for (String name : FILES) {
+                if (Files.exists(directory.resolve(name))) {
+                    files.put(name, Files.readAllBytes(directory.resolve(name)));
+                }
+            }
+            return files;
+        }
+
+        /** Ends the run, and starts again from other files. */
+        void restore(Map<String, byte[]> files) throws IOException {
+            crash();
+            for (String name : FILES) {
+                Files.deleteIfExists(directory.resolve(name));
+                if (files.containsKey(name)) {
+                    Files.write(directory.resolve(name), files.get(name));
+                }
+            }
+            start();
+        }
+
+        /** Starts again with the same files and name, but another identity, as after a new token. */
+        void rejoin() {
+            crash();
+            for (Member other : nodes) {
+                other.removed.add(id);
+                other.members.remove(id);
+                other.heardNanos.remove(this);
+            }
+            id = new GlobalId(id.high() + 1, id.low());
             start();
         }
 
@@ -204,7 +241,7 @@ final class Fleet implements AutoCloseable {
         for (boolean busy = true; busy; ) {
             busy = false;
             for (Member node : running()) {
-                busy |= node.state.store.runPending();
+                busy |= node.stepStore();
                 busy |= node.send();
                 for (Member source : nodes) {
                     while (node.receive(source)) {

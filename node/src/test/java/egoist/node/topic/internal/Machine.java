@@ -7,6 +7,7 @@ import egoist.node.topic.CatchUp;
 import egoist.node.topic.MessageSettings;
 import egoist.node.topic.StoreLimits;
 import egoist.node.topic.TopicGap;
+import egoist.node.topic.internal.message.MessageClock;
 import egoist.node.topic.internal.message.MessageCounters;
 import egoist.node.topic.internal.store.Store;
 import java.io.IOException;
@@ -20,7 +21,7 @@ import java.util.Set;
 
 /** The {@link TopicState} of a node, without threads or a network. The member with the id 1 is called n1. */
 class Machine implements Surroundings, Store.Host {
-    final GlobalId id;
+    GlobalId id;
     final Map<GlobalId, Standing> members = new HashMap<>();
     final Set<GlobalId> removed = new HashSet<>();
     TopicState state;
@@ -30,11 +31,15 @@ class Machine implements Surroundings, Store.Host {
     /** The machine's clock when {@link #nanos} is 0. */
     long wallMillis = 1_800_000_000_000L;
 
+    long endedMillis;
     long incarnation;
     long run;
     boolean diskFails;
+    boolean diskStalls;
     int changes;
     String problem = "";
+    String overlay = "home";
+    final List<String> warnings = new ArrayList<>();
 
     Machine(int number) {
         this.id = new GlobalId(0, number);
@@ -42,18 +47,18 @@ class Machine implements Surroundings, Store.Host {
 
     /** Begins a run. As on a node, its time is later than that of the previous one, whatever the clock says. */
     void start(Path directory, StoreLimits limits, long memory, String rules) {
-        long earliest = state == null ? 0 : state.clock.steadyMillis() + 1;
-        long startMillis = Math.max(earliest, stampMillis());
+        long startMillis = Math.max(endedMillis + 1, stampMillis());
         incarnation = startMillis * 1000;
         run = 0;
         sleptNanos = 0;
         diskFails = false;
+        diskStalls = false;
         problem = "";
         state = new TopicState(
                 new TopicState.Limits(memory, memory, MessageSettings.DEFAULT.retention(), 1 << 30, 16, limits),
                 this,
                 new MessageClock(startMillis, () -> nanos, () -> sleptNanos),
-                new Store(directory, limits.bytes() > 0, this),
+                new Store(directory, limits.bytes() > 0, id + " in " + overlay, this),
                 new MessageCounters());
         state.load();
         state.wills.poll();
@@ -63,12 +68,18 @@ class Machine implements Surroundings, Store.Host {
 
     /** Ends the run, and loses all that is not committed. */
     void crash() {
+        endedMillis = state.clock.steadyMillis();
         diskFails = true;
         state.store.close();
     }
 
     void runStore() {
-        while (state.store.runPending()) {}
+        while (stepStore()) {}
+    }
+
+    /** Does the work that waits for the disk, and returns whether there was any. */
+    boolean stepStore() {
+        return !diskStalls && state.store.runPending();
     }
 
     Feed subscribe(String... filters) {
@@ -144,7 +155,14 @@ class Machine implements Surroundings, Store.Host {
     }
 
     @Override
-    public void warn(String reason, String text) {}
+    public void warn(String reason, String text) {
+        warnings.add(text);
+    }
+
+    @Override
+    public void notice(String text) {
+        warnings.add(text);
+    }
 
     @Override
     public void wake() {}

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
 import egoist.node.topic.internal.forwarding.BatchPace;
 import egoist.node.topic.internal.message.Body;
+import egoist.node.topic.internal.message.MessageClock;
 import egoist.node.topic.internal.message.MessageCounters;
 import java.io.IOException;
 

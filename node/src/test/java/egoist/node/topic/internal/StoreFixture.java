@@ -2,12 +2,17 @@ package egoist.node.topic.internal;
 
 import static egoist.node.topic.internal.Fleet.draft;
 import static egoist.node.topic.internal.Machine.read;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.node.topic.CatchUp;
 import egoist.node.topic.StoreLimits;
 import egoist.node.topic.internal.store.Database;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,6 +64,14 @@ abstract class StoreFixture {
             parts.addAll(part.isEmpty() ? List.of() : List.of(part));
         }
         return String.join(", ", parts);
+    }
+
+    /** Changes the file of a node that has stopped. */
+    static void execute(Fleet.Member node, String sql) throws SQLException {
+        try (Connection file = DriverManager.getConnection("jdbc:sqlite:" + file(node));
+                Statement statement = file.createStatement()) {
+            assertTrue(statement.executeUpdate(sql) > 0, sql);
+        }
     }
 
     static Will connect(Fleet.Member node) {

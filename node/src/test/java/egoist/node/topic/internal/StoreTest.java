@@ -122,6 +122,7 @@ class StoreTest extends StoreFixture {
     @Test
     void settingTheClockForwardDiscardsNoBacklog() {
         Feed feed = hub.subscribe("#");
+        fleet.run(1);
         sensor.cut = true;
         sensor.publish(durable("a", "1"));
         fleet.run(70);
@@ -268,5 +269,38 @@ class StoreTest extends StoreFixture {
         hub.publish(draft("light", "on"));
         hub.publish(draft("snapshot", large));
         assertEquals("light=on, snapshot=", read(feed));
+    }
+
+    @Test
+    void anItemCannotBeReadBeforeItIsStored() {
+        StoredSession session = session(hub);
+        fleet.run(1);
+        hub.diskStalls = true;
+        sensor.publish(durable("a", "1"));
+        assertEquals("", drain(session));
+        hub.diskStalls = false;
+        assertEquals("a=1", drain(session));
+    }
+
+    @Test
+    void aValueThatChangesDuringAnOutageIsAnUpdateOnlyForEarlierSubscribers() {
+        sensor.publish(draft("a", "1").retained(true));
+        fleet.run(3);
+        Feed feed = hub.subscribe("#");
+        assertFalse(feed.next().isUpdate());
+        sensor.cut = true;
+        sensor.publish(draft("a", "2").retained(true));
+        sensor.publish(draft("b", "3").retained(true));
+        fleet.run(1);
+        sensor.restart();
+        fleet.run(10);
+        Feed later = hub.subscribe("b");
+        sensor.cut = false;
+        fleet.run(10);
+        assertEquals(
+                List.of(true, true, false),
+                Stream.of(feed.next(), feed.next(), later.next())
+                        .map(Delivery::isUpdate)
+                        .toList());
     }
 }

@@ -62,4 +62,17 @@ class StoredWillsTest extends StoreFixture {
         fleet.run(3);
         assertEquals("plug=online, plug=online", read(feed));
     }
+
+    @Test
+    void aWillThatIsNotRetainedArrivesOnce() {
+        Feed feed = hub.subscribe("#");
+        sensor.state.wills.register("plug", durable("plug", "gone"), Duration.ZERO);
+        fleet.run(3);
+        sensor.crash();
+        fleet.run(10);
+        assertEquals("plug=gone", read(feed));
+        sensor.start();
+        fleet.run(10);
+        assertEquals("", read(feed));
+    }
 }

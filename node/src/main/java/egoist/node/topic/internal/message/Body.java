@@ -3,6 +3,7 @@ package egoist.node.topic.internal.message;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.UnknownFieldSet;
+import egoist.node.topic.internal.message.DurableWire.Item;
 import egoist.node.topic.internal.message.DurableWire.Mark;
 import egoist.protocol.forwarding.internal.TopicClasses;
 import java.io.IOException;
@@ -76,6 +77,28 @@ public record Body(List<Entry> entries, int count) {
 
         public static Entry control(Kind kind, ByteString payload) {
             return new Entry(kind, NO_TOPIC, 1, payload, 0, ByteString.EMPTY);
+        }
+
+        public static Entry of(Item item) {
+            return new Entry(
+                    Kind.MESSAGE,
+                    item.getTopic(),
+                    item.getNumber(),
+                    item.getPayload(),
+                    item.getStamp(),
+                    item.getAttributes(),
+                    item.hasMark() ? item.getMark() : NO_MARK);
+        }
+
+        /** Returns the form in which the entry is stored, and sent in pages and wills. */
+        public Item.Builder item() {
+            Item.Builder item = Item.newBuilder()
+                    .setTopic(topic)
+                    .setNumber(number)
+                    .setPayload(payload)
+                    .setStamp(stamp)
+                    .setAttributes(attributes);
+            return isMarked() ? item.setMark(mark) : item;
         }
 
         public Entry as(Kind other) {

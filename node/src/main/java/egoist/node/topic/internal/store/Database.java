@@ -1,6 +1,7 @@
 package egoist.node.topic.internal.store;
 
 import egoist.node.files.DurableFiles;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,21 +17,34 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
+import org.sqlite.SQLiteErrorCode;
 
 /**
  * The SQLite file {@code messages.db}, with its schema. The blobs are messages of {@code durable.proto}. Not thread-safe.
  *
- * <p>Version 1 of the format is that of commit b7100726, and version 2 that of 174767ad (Egoist 0.6).
+ * <p>Version 1 of the format is that of commit b7100726, and version 2 that of 174767ad (Egoist 0.6). Version 3 is
+ * that of Egoist 0.7.
  */
 public final class Database implements AutoCloseable {
     public static final String NAME = "messages.db";
-    static final int VERSION = 2;
+    static final int VERSION = 3;
+
+    /** A commit writes whole pages, and one for a small message changes four. Larger pages wear out a memory card sooner. */
+    private static final int PAGE_BYTES = 1024;
+
+    /** The size at which SQLite copies its log into the file. */
+    private static final int LOG_BYTES = 4 << 20;
+
+    /** What the file leaves free on its disk. Even a deletion needs room in the log. */
+    private static final long RESERVE_BYTES = 9 << 20;
+
+    private static final int TRIAL_BYTES = 256 << 10;
 
     /**
      * Small items that are written together share a row, a <em>bundle</em>, because a row takes more time than all else that
-     * the store does for an item. A bundle fits a page of SQLite, so that changing it rewrites no more than that.
+     * the store does for an item. Releasing an item rewrites its bundle, so bundles are small.
      */
-    public static final int BUNDLE_BYTES = 4000;
+    static final int BUNDLE_BYTES = 4000;
 
     /** Creates version 1. */
     private static final List<String> SCHEMA = List.of(
@@ -65,16 +79,53 @@ public final class Database implements AutoCloseable {
             "ALTER TABLE log ADD COLUMN items INTEGER NOT NULL DEFAULT 1",
             "ALTER TABLE queue ADD COLUMN items INTEGER NOT NULL DEFAULT 1");
 
+    /** Turns version 2 into version 3, in which sessions share their large payloads, and the store knows its history. */
+    private static final List<String> HISTORY = List.of(
+            "CREATE TABLE fact (key TEXT PRIMARY KEY, value NOT NULL) WITHOUT ROWID",
+            "INSERT INTO fact VALUES ('payload-bytes', 0)",
+            // Periods of the rules; see Position. Version 2 has applied its positions to all rules.
+            "ALTER TABLE position ADD COLUMN settled INTEGER NOT NULL DEFAULT 1",
+            "ALTER TABLE position ADD COLUMN empty INTEGER NOT NULL DEFAULT 0",
+            "ALTER TABLE position ADD COLUMN highest INTEGER NOT NULL DEFAULT 0",
+            "CREATE TABLE payload (id INTEGER PRIMARY KEY, hash BLOB NOT NULL UNIQUE, content BLOB NOT NULL)",
+            "ALTER TABLE queue ADD COLUMN payload INTEGER",
+            "ALTER TABLE session ADD COLUMN shared_bytes INTEGER NOT NULL DEFAULT 0",
+            "CREATE INDEX sharers ON queue (payload) WHERE payload IS NOT NULL",
+            """
+CREATE TRIGGER shared AFTER INSERT ON queue WHEN new.payload IS NOT NULL BEGIN
+  UPDATE session SET shared_bytes = shared_bytes + (SELECT length(content) FROM payload WHERE id = new.payload)
+    WHERE id = new.session; END""",
+            """
+CREATE TRIGGER unshared AFTER DELETE ON queue WHEN old.payload IS NOT NULL BEGIN
+  UPDATE session SET shared_bytes = shared_bytes - ifnull((SELECT length(content) FROM payload WHERE id = old.payload), 0)
+    WHERE id = old.session;
+  DELETE FROM payload WHERE id = old.payload AND NOT EXISTS (SELECT 1 FROM queue WHERE payload = old.payload); END""",
+            """
+CREATE TRIGGER added AFTER INSERT ON payload BEGIN
+  UPDATE fact SET value = value + length(new.content) WHERE key = 'payload-bytes'; END""",
+            """
+CREATE TRIGGER deleted BEFORE DELETE ON payload BEGIN
+  UPDATE fact SET value = value - length(old.content) WHERE key = 'payload-bytes'; END""");
+
+    private final Path file;
     private final Connection connection;
     private final Map<String, PreparedStatement> statements = new HashMap<>();
     private long changes;
 
     /** Reads the current row of a result. */
-    public interface Row<T> {
+    interface Row<T> {
         T read(ResultSet row) throws SQLException, IOException;
     }
 
-    private Database(Connection connection) {
+    /** The file is of a later version. */
+    static final class LaterFormat extends IOException {
+        LaterFormat(long version) {
+            super("it has format " + version + " of a later Egoist, and this one reads " + VERSION);
+        }
+    }
+
+    private Database(Path file, Connection connection) {
+        this.file = file;
         this.connection = connection;
     }
 
@@ -83,7 +134,7 @@ public final class Database implements AutoCloseable {
      *
      * @param syncs false only in tests
      */
-    public static Database open(Path directory, boolean syncs) throws SQLException, IOException {
+    static Database open(Path directory, boolean syncs) throws SQLException, IOException {
         SqliteLibrary.load(directory);
         Path file = directory.resolve(NAME);
         if (!Files.exists(file)) { // SQLite gives its log the permissions of this file
@@ -91,10 +142,11 @@ public final class Database implements AutoCloseable {
         }
         SQLiteConfig config = new SQLiteConfig();
         config.setGetGeneratedKeys(false);
+        config.setBusyTimeout(0); // the store tries again, and the node must not wait meanwhile
         SQLiteConnection connection = (SQLiteConnection) config.createConnection("jdbc:sqlite:" + file.toUri());
         // Transactions are explicit. The driver would otherwise try to begin one after each statement.
         connection.getConnectionConfig().setAutoCommit(false);
-        Database database = new Database(connection);
+        Database database = new Database(file, connection);
         try {
             database.prepare(syncs);
             return database;
@@ -108,11 +160,15 @@ public final class Database implements AutoCloseable {
         execute("PRAGMA locking_mode = EXCLUSIVE"); // needs no shared memory, which a full disk would refuse
         long version = number("PRAGMA user_version", 0);
         if (version > VERSION) {
-            throw new IOException("it has format " + version + " of a later Egoist, and this one reads " + VERSION);
+            throw new LaterFormat(version);
         }
         execute("PRAGMA synchronous = " + (syncs ? "FULL" : "OFF"));
         execute("PRAGMA fullfsync = ON"); // macOS
+        if (number("PRAGMA auto_vacuum", 0) == 0) {
+            rebuild();
+        }
         execute("PRAGMA journal_mode = WAL");
+        execute("PRAGMA wal_autocheckpoint = " + LOG_BYTES / number("PRAGMA page_size", PAGE_BYTES));
         execute("PRAGMA journal_size_limit = 8388608");
         execute("PRAGMA temp_store = MEMORY");
         if (version < VERSION) {
@@ -120,15 +176,52 @@ public final class Database implements AutoCloseable {
             if (version == 0) {
                 executeAll(SCHEMA);
             }
-            executeAll(BUNDLES);
-            touch();
+            if (version <= 1) {
+                executeAll(BUNDLES);
+            }
+            executeAll(HISTORY);
+            execute("PRAGMA user_version = " + VERSION);
             execute("COMMIT");
         }
     }
 
-    /** Writes something, and changes nothing. */
-    void touch() throws SQLException {
-        execute("PRAGMA user_version = " + VERSION);
+    /** Rewrites the file with small pages, in a form that can shrink. Without room for that, it stays as it is for this run. */
+    private void rebuild() throws SQLException {
+        try {
+            execute("PRAGMA journal_mode = DELETE"); // the size of pages is fixed while there is a log
+            execute("PRAGMA page_size = " + PAGE_BYTES);
+            execute("PRAGMA auto_vacuum = INCREMENTAL");
+            execute("VACUUM");
+        } catch (SQLException e) {
+            if (SQLiteErrorCode.getErrorCode(e.getErrorCode()) == SQLiteErrorCode.SQLITE_BUSY) {
+                throw e;
+            }
+        }
+    }
+
+    /** Needs room in the file and in its log, and changes nothing. */
+    void tryWriting() throws SQLException {
+        execute("INSERT INTO fact VALUES ('trial', randomblob(" + TRIAL_BYTES + "))");
+        execute("DELETE FROM fact WHERE key = 'trial'");
+    }
+
+    /** Keeps the file from taking the room that its log needs. */
+    void keepReserve() throws SQLException {
+        File log = new File(file + "-wal");
+        long room = file.toFile().length() + log.length() + log.getUsableSpace();
+        if (log.getTotalSpace() > 0) { // some file systems do not tell
+            long bytes = room - Math.min(RESERVE_BYTES, room / 2);
+            execute("PRAGMA max_page_count = " + Math.max(1, bytes / number("PRAGMA page_size", PAGE_BYTES)));
+        }
+    }
+
+    /** Returns some unused pages to the file system if there are more than {@code spareBytes}, and returns whether it has. */
+    public boolean shrink(long spareBytes) throws SQLException {
+        long free = number("PRAGMA freelist_count", 0);
+        if (free * PAGE_BYTES > spareBytes) {
+            execute("PRAGMA incremental_vacuum(" + LOG_BYTES / 2 / PAGE_BYTES + ")");
+        }
+        return number("PRAGMA freelist_count", 0) < free;
     }
 
     private void executeAll(List<String> sql) throws SQLException {
@@ -139,7 +232,7 @@ public final class Database implements AutoCloseable {
 
     private void execute(String sql) throws SQLException {
         try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
+            statement.executeUpdate(sql); // unlike execute, it runs a pragma to its end
         }
     }
 
@@ -156,7 +249,7 @@ public final class Database implements AutoCloseable {
     }
 
     /** Runs a statement, and returns the number of rows that it has changed. */
-    public int update(String sql, @Nullable Object... values) throws SQLException {
+    int update(String sql, @Nullable Object... values) throws SQLException {
         PreparedStatement statement = bind(sql, values);
         int changed = statement.executeUpdate();
         statement.clearParameters(); // a parameter may be a large message
@@ -170,11 +263,11 @@ public final class Database implements AutoCloseable {
     }
 
     /** Runs a query. The caller must close the result. */
-    public ResultSet query(String sql, Object... values) throws SQLException {
+    ResultSet query(String sql, Object... values) throws SQLException {
         return bind(sql, values).executeQuery();
     }
 
-    public <T> List<T> list(String sql, Row<T> reader, Object... values) throws SQLException, IOException {
+    <T> List<T> list(String sql, Row<T> reader, Object... values) throws SQLException, IOException {
         List<T> rows = new ArrayList<>();
         try (ResultSet row = query(sql, values)) {
             while (row.next()) {
@@ -185,14 +278,14 @@ public final class Database implements AutoCloseable {
     }
 
     /** Returns the first value of a query, or {@code absent} if there is none. */
-    public long number(String sql, long absent, Object... values) throws SQLException {
+    long number(String sql, long absent, Object... values) throws SQLException {
         try (ResultSet row = query(sql, values)) {
             return row.next() && row.getObject(1) != null ? row.getLong(1) : absent;
         }
     }
 
     /** Ends a failed transaction. The driver does not let a failed statement be used again. */
-    public void rollBack() {
+    void rollBack() {
         try {
             for (PreparedStatement statement : statements.values()) {
                 statement.close();

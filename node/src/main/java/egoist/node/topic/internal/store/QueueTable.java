@@ -2,8 +2,10 @@ package egoist.node.topic.internal.store;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.UnsafeByteOperations;
+import com.google.protobuf.InvalidProtocolBufferException;
 import egoist.node.topic.internal.message.DurableWire.Bundle;
+import egoist.node.topic.internal.message.DurableWire.Item;
+import egoist.program.Sha256;
 import java.io.IOException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -20,6 +22,12 @@ public final class QueueTable {
     /** What a bundle needs for the id and the length of an item. */
     private static final int FRAMING_BYTES = 12;
 
+    /** A larger payload is stored once for all sessions. A smaller one takes less room than its hash and its rows would. */
+    public static final int SHARED_BYTES = 512;
+
+    /** Stands for the items of a row that cannot be read. It is no valid encoding. */
+    private static final ByteString DAMAGED = ByteString.copyFrom(new byte[1]);
+
     private final Database database;
     private final long session;
 
@@ -27,12 +35,17 @@ public final class QueueTable {
      * An encoded {@link DurableWire.Item}.
      *
      * @param millis when it was written; null for a gap, which does not age
+     * @param payload the id of the item's {@linkplain #share shared} payload, which the encoding then lacks, or 0
      */
-    public record Stored(long id, @Nullable Long millis, ByteString item) {}
+    public record Stored(long id, @Nullable Long millis, ByteString item, long payload) {
+        public Stored(long id, @Nullable Long millis, ByteString item) {
+            this(id, millis, item, 0);
+        }
+    }
 
     /** Takes an item, and returns whether it wants the next one. */
     public interface Visitor {
-        boolean visit(Stored item) throws IOException;
+        boolean visit(Stored item) throws SQLException, IOException;
     }
 
     public QueueTable(Database database, long session) {
@@ -49,7 +62,10 @@ public final class QueueTable {
             Stored next = items.next();
             int size = FRAMING_BYTES + next.item.size();
             if (!row.isEmpty()
-                    && (rowBytes + size > Database.BUNDLE_BYTES || !Objects.equals(next.millis, row.get(0).millis))) {
+                    && (rowBytes + size > Database.BUNDLE_BYTES
+                            || next.payload != 0
+                            || row.get(0).payload != 0
+                            || !Objects.equals(next.millis, row.get(0).millis))) {
                 insertRow(row);
                 row.clear();
                 rowBytes = 0;
@@ -69,7 +85,13 @@ public final class QueueTable {
         Stored last = items.get(items.size() - 1);
         byte[] content = items.size() == 1 ? last.item.toByteArray() : bundle(items);
         database.update(
-                "INSERT INTO queue VALUES (?, ?, ?, ?, ?)", last.id, session, last.millis, content, items.size());
+                "INSERT INTO queue VALUES (?, ?, ?, ?, ?, nullif(?, 0))",
+                last.id,
+                session,
+                last.millis,
+                content,
+                items.size(),
+                last.payload);
     }
 
     private static byte[] bundle(List<Stored> items) {
@@ -83,7 +105,9 @@ public final class QueueTable {
     /** Shows the items after an id to a visitor, in their order. */
     public void scan(long after, Visitor visitor) throws SQLException, IOException {
         try (ResultSet row = database.query(
-                "SELECT id, millis, item, items FROM queue WHERE session = ? AND id > ? ORDER BY id", session, after)) {
+                "SELECT id, millis, item, items, payload FROM queue WHERE session = ? AND id > ? ORDER BY id",
+                session,
+                after)) {
             while (row.next()) {
                 for (Stored item : items(row)) {
                     if (item.id > after && !visitor.visit(item)) {
@@ -94,20 +118,70 @@ public final class QueueTable {
         }
     }
 
-    private static List<Stored> items(ResultSet row) throws SQLException, IOException {
+    private static List<Stored> items(ResultSet row) throws SQLException {
         Long millis = row.getObject(2) == null ? null : row.getLong(2);
-        ByteString content = UnsafeByteOperations.unsafeWrap(row.getBytes(3));
+        ByteString content = Contents.bytes(row, 3);
         if (row.getInt(4) == 1) {
-            return List.of(new Stored(row.getLong(1), millis, content));
+            return List.of(new Stored(row.getLong(1), millis, content, row.getLong(5)));
         }
-        CodedInputStream input = content.newCodedInput();
-        input.enableAliasing(true);
-        Bundle bundle = Bundle.parseFrom(input);
-        List<Stored> items = new ArrayList<>(bundle.getIdsCount());
-        for (int i = 0; i < bundle.getIdsCount(); i++) {
+        Bundle bundle = parseBundle(content);
+        int count = bundle.getIdsCount();
+        if (count == 0
+                || count != row.getInt(4)
+                || count != bundle.getItemsCount()
+                || bundle.getIds(count - 1) != row.getLong(1)) {
+            return List.of(new Stored(row.getLong(1), millis, DAMAGED));
+        }
+        List<Stored> items = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
             items.add(new Stored(bundle.getIds(i), millis, bundle.getItems(i)));
         }
         return items;
+    }
+
+    /** Returns an empty bundle for a damaged one. */
+    static Bundle parseBundle(ByteString content) {
+        CodedInputStream input = content.newCodedInput();
+        input.enableAliasing(true);
+        try {
+            return Bundle.parseFrom(input);
+        } catch (IOException e) {
+            return Bundle.getDefaultInstance();
+        }
+    }
+
+    /** Stores a payload unless the file has it, and returns its id. An item must refer to it in the same transaction. */
+    public static long share(Database database, ByteString payload) throws SQLException {
+        byte[] content = payload.toByteArray();
+        byte[] hash = Sha256.digest().digest(content);
+        String find = "SELECT id FROM payload WHERE hash = ?";
+        if (database.number(find, 0, hash) == 0) {
+            database.update("INSERT INTO payload (hash, content) VALUES (?, ?)", hash, content);
+        }
+        return database.number(find, 0, hash);
+    }
+
+    /** Returns an item with its payload. */
+    public Item decode(Stored stored) throws SQLException, InvalidProtocolBufferException {
+        Item item = Item.parseFrom(stored.item);
+        if (stored.payload == 0) {
+            return item;
+        }
+        try (ResultSet row = database.query("SELECT content FROM payload WHERE id = ?", stored.payload)) {
+            if (!row.next()) {
+                throw new InvalidProtocolBufferException("the payload is missing");
+            }
+            return item.toBuilder().setPayload(Contents.bytes(row, 1)).build();
+        }
+    }
+
+    /** Returns whether the queue has a message that was written before a time. */
+    public boolean hasOlder(long millis) throws SQLException {
+        return database.number(
+                        "SELECT millis FROM queue WHERE session = ? AND millis IS NOT NULL ORDER BY id LIMIT 1",
+                        millis,
+                        session)
+                < millis;
     }
 
     /** Deletes the items with some ids, of which there must be at least one. */
@@ -130,7 +204,7 @@ public final class QueueTable {
         List<Long> rows = new ArrayList<>();
         List<List<Stored>> rests = new ArrayList<>();
         try (ResultSet row = database.query("""
-                SELECT id, millis, CASE WHEN items > 1 THEN item ELSE 'unread' END, items
+                SELECT id, millis, CASE WHEN items > 1 THEN item ELSE 'unread' END, items, payload
                   FROM queue WHERE session = ? AND id > ? ORDER BY id""", session, after)) {
             for (long id = after; id < upTo && row.next(); ) {
                 id = row.getLong(1);

@@ -1,7 +1,7 @@
 package egoist.node.topic.internal.store;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import egoist.node.FileTrouble;
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.sqlite.SQLiteErrorCode;
 
 /**
  * Queues the work on the {@link Database}, so that no other lock is held while the disk is in use. All writes that are
@@ -21,9 +20,14 @@ public final class Store {
     /** Bounds the memory while the disk fails. */
     private static final int MAX_REPEATED = 100_000;
 
-    private static final String DAMAGED = "the file is damaged; stop the node and move " + Database.NAME + "* away";
+    /** The free room on the disk is looked up after this many commits. */
+    private static final int RESERVE_COMMITS = 64;
+
+    private static final String OWNER = "owner";
 
     private final Path directory;
+    private final Path file;
+    private final ByteString owner;
     private final boolean enabled;
     private final Host host;
 
@@ -43,10 +47,23 @@ public final class Store {
     private @Nullable Database database;
     private List<Write> repeated = List.of();
 
-    /** Why the file of an earlier run could not be read. It is then left alone for the whole run. */
-    private volatile @Nullable IOException unreadable;
+    private long commits;
 
-    private volatile boolean failing;
+    private Work founding = unused -> {};
+
+    /** The latest failure that no repetition repairs. It stays the store's problem for the rest of the run. */
+    private String lastingProblem = "";
+
+    /** Why the file of an earlier run has not been read. Nothing is written until it has. */
+    private volatile @Nullable StoreFailure unreadable;
+
+    /** The failure of the disk that has not ended yet. */
+    private volatile @Nullable StoreFailure failing;
+
+    private volatile boolean exists;
+
+    /** Whether this run has committed a transaction. */
+    private volatile boolean claimed;
 
     /** The node around a store. */
     public interface Host {
@@ -55,6 +72,9 @@ public final class Store {
 
         /** Sets the store's current problem; an empty text for none. */
         void problem(String text);
+
+        /** Reports something that has happened once. */
+        void notice(String text);
 
         /** Returns whether a commit waits for the disk. */
         default boolean syncs() {
@@ -79,7 +99,10 @@ public final class Store {
     /** Without an outcome, a write is repeated until it succeeds. */
     private record Write(Work work, @Nullable Outcome outcome) {}
 
-    public Store(Path directory, boolean enabled, Host host) {
+    /** @param owner names the node's identity and its overlay */
+    public Store(Path directory, boolean enabled, String owner, Host host) {
+        this.file = directory.resolve(Database.NAME);
+        this.owner = ByteString.copyFromUtf8(owner);
         this.directory = directory;
         this.enabled = enabled;
         this.host = host;
@@ -94,28 +117,85 @@ public final class Store {
     }
 
     public boolean isFailing() {
-        return failing || unreadable != null;
+        return failing != null || unreadable != null;
     }
 
-    /** Reads what an earlier run has stored, if anything, on the calling thread. Returns whether it has. */
-    public boolean load(Work reading) {
+    /** Returns whether this run has read or written the file. */
+    public boolean exists() {
+        return exists;
+    }
+
+    /** Returns whether the next run will know of this one, or will find no file. */
+    public boolean recordsRun() {
+        return unreadable == null && (claimed || !exists);
+    }
+
+    /** Returns why {@link #load} must be tried again, or an empty text. */
+    public String awaited() {
+        StoreFailure cause = unreadable;
+        return cause != null && cause.passing ? String.valueOf(cause.getMessage()) : "";
+    }
+
+    /** Sets what this run's first transaction begins with. */
+    public void beginWith(Work work) {
         synchronized (running) {
-            if (!enabled || !Files.exists(directory.resolve(Database.NAME))) {
-                return false;
-            }
-            IOException failure = attempt(reading);
-            if (failure != null && size() > 0) {
-                String text = String.valueOf(failure.getMessage());
-                unreadable = new IOException(
-                        text.endsWith(DAMAGED) ? text : text + "; restart the node when that is repaired");
-                host.problem(String.valueOf(unreadable.getMessage()));
-            }
-            return failure == null;
+            founding = work;
         }
     }
 
-    private long size() {
-        return directory.resolve(Database.NAME).toFile().length();
+    /**
+     * Reads what an earlier run has stored, if anything, on the calling thread.
+     *
+     * @param restoring takes the contents
+     * @param then runs when the store counts as readable, before the first write
+     */
+    public void load(Consumer<Contents> restoring, Runnable then) {
+        synchronized (running) {
+            if (!enabled
+                    || (unreadable == null
+                            && !(Files.isRegularFile(file) && file.toFile().length() > 0))) {
+                return;
+            }
+            List<Contents> found = new ArrayList<>();
+            StoreFailure failure = execute(open -> {
+                Contents contents = new Contents(open);
+                ByteString earlier = contents.facts.getOrDefault(OWNER, owner); // version 2 names none
+                if (earlier.equals(owner)) {
+                    found.add(contents);
+                } else {
+                    setAside(open, earlier.toStringUtf8());
+                }
+            });
+            if (failure == null) {
+                found.forEach(restoring);
+            }
+            unreadable = failure;
+            host.problem(failure == null ? "" : String.valueOf(failure.getMessage()));
+            if (failure == null) {
+                exists = !found.isEmpty();
+                then.run();
+            }
+            if (exists) { // the store must know of this run before a member can
+                insist(unused -> {});
+                runPending();
+            }
+        }
+    }
+
+    /** Closing copies the log into the file, so that a crash between the two moves separates nothing. */
+    private void setAside(Database open, String earlier) throws IOException {
+        open.close();
+        database = null;
+        Path aside = directory.resolve("messages-earlier.db");
+        for (int number = 2; Files.exists(aside); number++) {
+            aside = directory.resolve("messages-earlier-" + number + ".db");
+        }
+        if (Files.exists(Path.of(file + "-wal"))) {
+            Files.move(Path.of(file + "-wal"), Path.of(aside + "-wal"));
+        }
+        Files.move(file, aside);
+        host.notice(Database.NAME + " belongs to " + earlier + ", but this node is " + owner.toStringUtf8()
+                + "; it starts a new store, and the old one is now " + aside);
     }
 
     /** Queues a write. Outcomes come in the order of the calls, after the sync. */
@@ -160,11 +240,11 @@ public final class Store {
     public synchronized void read(Work work, Outcome outcome) {
         if (!closed) {
             reads.add(() -> {
-                IOException failure = attempt(work);
+                StoreFailure failure = attempt(work);
                 if (failure != null) {
-                    host.problem(String.valueOf(failure.getMessage()));
+                    failed(failure);
                 }
-                outcome.accept(failure);
+                report(outcome, failure);
             });
             host.wake();
         }
@@ -172,8 +252,16 @@ public final class Store {
 
     /** Tries a failed disk again. Must be called now and then. */
     public void retry() {
-        if (failing) {
-            write(unused -> {}, failure -> {});
+        if (failing != null) {
+            write(Database::tryWriting, this::tried);
+        }
+    }
+
+    /** A small write may succeed on a full disk, so only the trial ends a failure. */
+    private void tried(@Nullable IOException failure) {
+        if (failure == null) {
+            failing = null;
+            host.problem(lastingProblem);
         }
     }
 
@@ -197,74 +285,103 @@ public final class Store {
         }
     }
 
+    /** Commits a group without the writes that fail by themselves. A failure of the disk fails all of them. */
     private void commit(List<Write> group) {
-        IOException failure = attempt(open -> {
-            open.update("BEGIN");
-            if (failing) {
-                open.touch(); // only a real write shows that the disk works again
+        @Nullable StoreFailure[] failures = new StoreFailure[group.size()];
+        int[] current = new int[1];
+        StoreFailure failure;
+        do {
+            current[0] = -1;
+            failure = attempt(open -> transact(open, group, failures, current));
+            if (failure != null) {
+                failed(failure);
             }
-            long changes = open.changes();
-            for (Write write : group) {
-                write.work.run(open);
+            if (failure != null && current[0] >= 0) {
+                failures[current[0]] = failure;
             }
-            if (open.changes() != changes) {
-                host.changed();
-            }
-            if (!Files.exists(directory.resolve(Database.NAME))
-                    || !Files.exists(directory.resolve(Database.NAME + "-wal"))) {
-                throw new IOException("its files were deleted while the node was running; restart the node");
-            }
-            host.beforeCommit();
-            open.update("COMMIT");
-        });
-        if (failing || failure != null) {
-            failing = failure != null;
-            host.problem(failure == null ? "" : String.valueOf(failure.getMessage()));
-        }
+        } while (failure != null && !failure.passing && current[0] >= 0);
+        claimed |= failure == null;
+        exists |= claimed;
         repeated = failure == null
                 ? List.of()
                 : group.stream()
                         .filter(write -> write.outcome == null)
                         .limit(MAX_REPEATED)
                         .toList();
-        for (Write write : group) {
-            if (write.outcome != null) {
-                write.outcome.accept(failure);
+        for (int i = 0; i < group.size(); i++) {
+            Outcome outcome = group.get(i).outcome;
+            if (outcome != null) {
+                report(outcome, failures[i] != null ? failures[i] : failure);
             }
         }
     }
 
-    private @Nullable IOException attempt(Work work) {
-        if (unreadable != null) {
-            return unreadable;
+    /** Runs the writes that have not failed. {@code current} holds the index of the one that is running, or -1. */
+    private void transact(Database open, List<Write> group, @Nullable StoreFailure[] failures, int[] current)
+            throws SQLException, IOException {
+        if (commits++ % RESERVE_COMMITS == 0 || failing != null) {
+            open.keepReserve();
         }
+        open.update("BEGIN");
+        long changes = open.changes();
+        if (!claimed) {
+            Tables.putFact(open, OWNER, owner);
+            founding.run(open);
+        }
+        for (int i = 0; i < group.size(); i++) {
+            current[0] = i;
+            if (failures[i] == null) {
+                group.get(i).work.run(open);
+            }
+        }
+        current[0] = -1;
+        if (open.changes() != changes) {
+            host.changed();
+        }
+        if (!Files.exists(file) || !Files.exists(directory.resolve(Database.NAME + "-wal"))) {
+            throw new IOException("its files were deleted while the node was running; restart the node");
+        }
+        host.beforeCommit();
+        open.update("COMMIT");
+    }
+
+    private void failed(StoreFailure failure) {
+        if (unreadable == null) {
+            if (failure.passing) {
+                failing = failure;
+            } else {
+                lastingProblem = String.valueOf(failure.getMessage());
+            }
+            host.problem(String.valueOf(failure.getMessage()));
+        }
+    }
+
+    /** An outcome that fails must not keep the later ones from their owners. */
+    private void report(Outcome outcome, @Nullable IOException failure) {
+        try {
+            outcome.accept(failure);
+        } catch (RuntimeException | Error e) {
+            failed(new StoreFailure(file, e));
+        }
+    }
+
+    private @Nullable StoreFailure attempt(Work work) {
+        return unreadable != null ? unreadable : execute(work);
+    }
+
+    private @Nullable StoreFailure execute(Work work) {
         try {
             if (database == null) {
                 database = Database.open(directory, host.syncs());
             }
             work.run(database);
             return null;
-        } catch (SQLException | IOException | RuntimeException e) {
+        } catch (SQLException | IOException | RuntimeException | Error e) {
             if (database != null) {
                 database.rollBack();
             }
-            return new IOException(
-                    "the node cannot store messages in " + directory.resolve(Database.NAME) + ": " + reason(e), e);
+            return new StoreFailure(file, e);
         }
-    }
-
-    private static String reason(Exception cause) {
-        if (cause instanceof SQLException sql) {
-            return switch (SQLiteErrorCode.getErrorCode(sql.getErrorCode())) {
-                case SQLITE_FULL -> "the disk is full";
-                case SQLITE_READONLY, SQLITE_CANTOPEN, SQLITE_PERM -> "it cannot be opened for writing";
-                case SQLITE_BUSY -> "another program has locked it";
-                case SQLITE_IOERR -> "the disk fails, or is full or read-only";
-                case SQLITE_CORRUPT, SQLITE_NOTADB -> DAMAGED;
-                default -> String.valueOf(sql.getMessage());
-            };
-        }
-        return cause instanceof IOException io ? FileTrouble.reason(io) : cause.toString();
     }
 
     /** Finishes the queued work, and closes the file. */

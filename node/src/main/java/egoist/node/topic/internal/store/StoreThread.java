@@ -16,9 +16,9 @@ public final class StoreThread implements Store.Host {
     private final NodeThreads.Standing thread;
     private boolean started;
 
-    public StoreThread(Path directory, boolean enabled, MessageLinks links, NodeThreads threads) {
+    public StoreThread(Path directory, boolean enabled, String overlay, MessageLinks links, NodeThreads threads) {
         this.links = links;
-        this.store = new Store(directory, enabled, this);
+        this.store = new Store(directory, enabled, links.self() + " in the overlay '" + overlay + "'", this);
         this.thread = threads.standing("store", this::round);
     }
 
@@ -47,6 +47,11 @@ public final class StoreThread implements Store.Host {
     public void problem(String text) {
         links.problems(
                 Database.NAME, text.isEmpty() ? List.of() : List.of(NodeProblem.warning(NodeProblem.Cause.DISK, text)));
+    }
+
+    @Override
+    public void notice(String text) {
+        links.warn("", "store", text);
     }
 
     public void close() {

@@ -1,7 +1,7 @@
-package egoist.node.topic.internal;
+package egoist.node.topic.internal.store;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
+import com.google.protobuf.InvalidProtocolBufferException;
 import egoist.node.topic.StoreLimits;
 import egoist.node.topic.TopicGap;
 import egoist.node.topic.internal.message.Body;
@@ -10,7 +10,8 @@ import egoist.node.topic.internal.message.DurableWire.Bundle;
 import egoist.node.topic.internal.message.DurableWire.Item;
 import egoist.node.topic.internal.message.DurableWire.Mark;
 import egoist.node.topic.internal.message.DurableWire.Page;
-import egoist.node.topic.internal.store.Database;
+import egoist.node.topic.internal.message.GapCounts;
+import egoist.node.topic.internal.message.MessageClock;
 import egoist.protocol.forwarding.internal.Interest;
 import java.io.IOException;
 import java.sql.ResultSet;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The sequences of each run start at its time, so a log that was restored from a backup or lost uses none twice.
  */
-final class DurableLog {
+public final class DurableLog {
     /** The memory of a message apart from its item and its topic, which the log holds twice. */
     private static final int ROW_BYTES = 64;
 
@@ -58,13 +59,13 @@ final class DurableLog {
     private final List<ByteString> pendingItems = new ArrayList<>();
     private long pendingBytes;
 
-    DurableLog(StoreLimits bounds, MessageClock clock) {
+    public DurableLog(StoreLimits bounds, MessageClock clock) {
         this.bounds = bounds;
         this.clock = clock;
     }
 
     /** Reads the end of the log, and returns whether it has ever had a message. Must begin each use. */
-    boolean begin(Database database) throws SQLException {
+    public boolean begin(Database database) throws SQLException {
         clearPending(); // a failed transaction may have left some
         try (ResultSet last =
                 database.query("SELECT sequence, bytes_before + bytes FROM log ORDER BY sequence DESC LIMIT 1")) {
@@ -84,13 +85,13 @@ final class DurableLog {
      * @param attempt identifies the message among those of its topic; null for none
      * @return null if the log has had a message with that attempt
      */
-    Body.@Nullable Entry append(Database database, Body.Entry entry, long incarnation, @Nullable String attempt)
+    public Body.@Nullable Entry append(Database database, Body.Entry entry, long incarnation, @Nullable String attempt)
             throws SQLException {
         long sequence = Math.max(tail + 1, firstOfRun);
         Body.Entry logged = entry.with(
                 entry.mark().toBuilder().setSequence(sequence).setPrevious(tail).build());
-        ByteString item = Items.of(logged).setIncarnation(incarnation).build().toByteString();
-        long size = size(entry.topic(), item);
+        ByteString item = logged.item().setIncarnation(incarnation).build().toByteString();
+        long size = size(entry.topic(), item.size());
         if (attempt != null || pendingBytes + size > Database.BUNDLE_BYTES) {
             writePending(database, null);
         }
@@ -104,8 +105,8 @@ final class DurableLog {
         return logged;
     }
 
-    private static long size(String topic, ByteString item) {
-        return (long) ROW_BYTES + item.size() + topic.length();
+    private static long size(String topic, int itemBytes) {
+        return (long) ROW_BYTES + itemBytes + topic.length();
     }
 
     /** Writes the pending messages as one row, and returns false if there are none or the log has had their attempt. */
@@ -146,17 +147,18 @@ final class DurableLog {
     }
 
     /** Returns whether the log has another payload for an attempt. It cannot tell once it has discarded that. */
-    boolean contradicts(Database database, Body.Entry entry, String attempt) throws SQLException, IOException {
+    public boolean contradicts(Database database, Body.Entry entry, String attempt) throws SQLException, IOException {
         return database.list(
                         "SELECT item FROM log JOIN content USING (sequence) WHERE attempt = ? AND topic = ?",
-                        row -> Item.parseFrom(row.getBytes(1)).getPayload().equals(entry.payload()),
+                        row -> parse(List.of(Contents.bytes(row, 1))).stream()
+                                .allMatch(item -> item.getPayload().equals(entry.payload())),
                         attempt,
                         entry.topic())
                 .contains(false);
     }
 
     /** Returns the last sequence at the latest use, or 0. */
-    long tail() {
+    public long tail() {
         return tail;
     }
 
@@ -164,7 +166,7 @@ final class DurableLog {
      * Writes the appended messages, and discards those beyond the bounds. Returns true the first time that it is the size which
      * ends one.
      */
-    boolean end(Database database) throws SQLException {
+    public boolean end(Database database) throws SQLException {
         writePending(database, null);
         long kept = firstKept(database);
         boolean fills = !filled
@@ -203,9 +205,9 @@ final class DurableLog {
     /**
      * Fills in the answer to a request. A page has either gaps or messages.
      *
-     * @param maxAgeMillis where the page starts if the asker has no position
+     * @param startMillis the {@linkplain MessageClock#steadyMillis time} at which the page starts if the asker has no position
      */
-    void read(Database database, Ask ask, long maxAgeMillis, int maxBytes, Page.Builder page)
+    public void read(Database database, Ask ask, long startMillis, int maxBytes, Page.Builder page)
             throws SQLException, IOException {
         begin(database);
         long after = ask.hasAfter()
@@ -214,7 +216,11 @@ final class DurableLog {
                         "SELECT sequence FROM log WHERE " + TIME + " < ?2 ORDER BY sequence DESC LIMIT 1",
                         0,
                         firstOfRun,
-                        clock.steadyMillis() - maxAgeMillis);
+                        startMillis);
+        if (!ask.hasAfter() && after > 0) {
+            page.setSkippedAgeMillis(clock.steadyMillis()
+                    - database.number("SELECT " + TIME + " FROM log WHERE sequence = ?2", 0, firstOfRun, after));
+        }
         boolean known = after == 0
                 ? database.number("SELECT bytes_before FROM log ORDER BY sequence LIMIT 1", 0) == 0
                 : database.number(
@@ -234,7 +240,7 @@ final class DurableLog {
         page.setEnd(Math.min(end, tail)).setLast(end >= tail && page.getGapsCount() == 0);
     }
 
-    static Item unknownGap() {
+    public static Item unknownGap() {
         return Item.newBuilder()
                 .setTopic("#")
                 .setNumber(TopicGap.UNKNOWN)
@@ -280,17 +286,22 @@ final class DurableLog {
                 firstOfRun,
                 after)) {
             for (int scanned = 0; scanned < MAX_SCANNED && row.next(); scanned += row.getInt(3)) {
-                List<ByteString> items = topics(row, after).stream().anyMatch(interest::wants) ? items(row) : List.of();
+                List<String> wanted =
+                        topics(row, after).stream().filter(interest::wants).toList();
+                List<Item> items = wanted.isEmpty() ? List.of() : items(row);
+                if (items.isEmpty() && !wanted.isEmpty()) { // the row is damaged, and becomes a page of gaps
+                    return page.getItemsCount() > 0
+                            ? end
+                            : countDiscarded(database, end, row.getLong(1) + 1, interest, page);
+                }
                 long ageMillis = clock.steadyMillis() - row.getLong(4);
-                for (ByteString encoded : items) {
-                    Item.Builder item = Item.newBuilder().mergeFrom(encoded);
-                    long sequence = item.getMark().getSequence();
-                    if (sequence > after && interest.wants(item.getTopic())) {
-                        size += size(item.getTopic(), encoded);
+                for (Item item : items) {
+                    if (item.getMark().getSequence() > after && interest.wants(item.getTopic())) {
+                        size += size(item.getTopic(), item.getSerializedSize());
                         if (size > maxBytes && page.getItemsCount() > 0) {
                             return item.getMark().getPrevious();
                         }
-                        page.addItems(item.setAgeMillis(ageMillis));
+                        page.addItems(item.toBuilder().setAgeMillis(ageMillis));
                     }
                 }
                 end = row.getLong(1);
@@ -299,10 +310,27 @@ final class DurableLog {
         return end;
     }
 
-    private static List<ByteString> items(ResultSet row) throws SQLException, IOException {
-        byte[] content = row.getBytes(5);
-        return row.getInt(3) == 1
-                ? List.of(UnsafeByteOperations.unsafeWrap(content))
-                : Bundle.parseFrom(content).getItemsList();
+    /** Returns the messages of a row, or none if it is damaged. */
+    private static List<Item> items(ResultSet row) throws SQLException {
+        ByteString content = Contents.bytes(row, 5);
+        List<Item> items = parse(
+                row.getInt(3) == 1
+                        ? List.of(content)
+                        : QueueTable.parseBundle(content).getItemsList());
+        boolean whole = items.stream().map(Item::getTopic).toList().equals(topics(row, 0))
+                && items.get(items.size() - 1).getMark().getSequence() == row.getLong(1);
+        return whole ? items : List.of();
+    }
+
+    private static List<Item> parse(List<ByteString> encoded) {
+        List<Item> items = new ArrayList<>(encoded.size());
+        try {
+            for (ByteString one : encoded) {
+                items.add(Item.parseFrom(one));
+            }
+        } catch (InvalidProtocolBufferException e) {
+            items.clear();
+        }
+        return items;
     }
 }

@@ -1,4 +1,4 @@
-package egoist.node.topic.internal;
+package egoist.node.topic.internal.message;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import egoist.node.topic.TopicGap;
@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Sums up stored messages that are discarded, by source and topic. */
-final class GapCounts {
+public final class GapCounts {
     /** Beyond this many gaps, messages are counted for all topics together. */
     private static final int MAX_GAPS = 64;
 
@@ -17,7 +17,7 @@ final class GapCounts {
 
     /** Adds a message or an earlier gap, and returns the gap that now covers it, without its count. */
     @CanIgnoreReturnValue
-    Item add(Item item, Item.Gap reason) {
+    public Item add(Item item, Item.Gap reason) {
         boolean isGap = item.getGap() != Item.Gap.NONE;
         Item key = Item.newBuilder()
                 .setSource(item.getSource())
@@ -35,7 +35,7 @@ final class GapCounts {
         return key;
     }
 
-    List<Item> gaps() {
+    public List<Item> gaps() {
         return counts.entrySet().stream()
                 .map(gap -> gap.getKey().toBuilder().setNumber(gap.getValue()).build())
                 .toList();

@@ -1,4 +1,4 @@
-package egoist.node.topic.internal;
+package egoist.node.topic.internal.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,8 +9,9 @@ import egoist.node.topic.TopicGap;
 import egoist.node.topic.internal.message.Body;
 import egoist.node.topic.internal.message.DurableWire.Ask;
 import egoist.node.topic.internal.message.DurableWire.Item;
+import egoist.node.topic.internal.message.DurableWire.Mark;
 import egoist.node.topic.internal.message.DurableWire.Page;
-import egoist.node.topic.internal.store.Database;
+import egoist.node.topic.internal.message.MessageClock;
 import egoist.protocol.forwarding.internal.Interest;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,9 +53,8 @@ class DurableLogTest {
             List<Body.Entry> group = new ArrayList<>();
             for (int i = Math.min(end - model.size(), random.nextInt(60)); i > 0; i--) {
                 ByteString payload = ByteString.copyFrom(new byte[random.nextInt(100) == 0 ? 5000 : 10]);
-                Body.Entry entry = new Draft(random.nextBoolean() ? "a" : "b", payload)
-                        .durable(true)
-                        .entry(0, clock);
+                Body.Entry entry = new Body.Entry(random.nextBoolean() ? "a" : "b", 0, payload)
+                        .with(Mark.newBuilder().setMillis(clock.millis()).build());
                 Body.Entry logged =
                         log.append(database, entry, 1, random.nextInt(20) == 0 ? "key" + random.nextInt(10) : null);
                 group.addAll(logged == null ? List.of() : List.of(logged));
@@ -104,7 +104,7 @@ class DurableLogTest {
                     page.getGapsList().stream().mapToLong(Item::getNumber).sum());
             assertEquals(
                     wanted(kept, model.size()),
-                    page.getItemsList().stream().map(Items::entry).toList());
+                    page.getItemsList().stream().map(Body.Entry::of).toList());
         }
     }
 

@@ -1,4 +1,4 @@
-package egoist.node.topic.internal;
+package egoist.node.topic.internal.message;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -7,13 +7,13 @@ import java.util.function.LongSupplier;
  * The time by which messages age. It starts near the machine's clock, so that stored times keep their meaning after a
  * restart, and never goes back. Nodes exchange only differences of it.
  */
-final class MessageClock {
+public final class MessageClock {
     private final long startMillis;
     private final long startNanos;
     private final LongSupplier nanoClock;
     private final LongSupplier sleptNanos;
 
-    MessageClock(long startMillis, LongSupplier nanoClock, LongSupplier sleptNanos) {
+    public MessageClock(long startMillis, LongSupplier nanoClock, LongSupplier sleptNanos) {
         this.startMillis = startMillis;
         this.startNanos = nanoClock.getAsLong();
         this.nanoClock = nanoClock;
@@ -21,33 +21,42 @@ final class MessageClock {
     }
 
     /** Returns the time on the scale of {@link System#nanoTime} plus the time asleep. */
-    long nanos() {
+    public long nanos() {
         return nanoClock.getAsLong() + sleptNanos.getAsLong();
     }
 
-    long steadyNanos() {
+    public long steadyNanos() {
         return nanoClock.getAsLong();
     }
 
-    long millis() {
+    public long millis() {
         return toMillis(nanos());
     }
 
     /** Returns the time without sleep. Setting the clock forward looks like sleep, and must not discard a backlog. */
-    long steadyMillis() {
+    public long steadyMillis() {
         return toMillis(nanoClock.getAsLong());
     }
 
+    public long startMillis() {
+        return startMillis;
+    }
+
+    /** Returns how long the machine has slept in this run, or how far its clock was set forward. */
+    public long sleptMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(sleptNanos.getAsLong());
+    }
+
     /** Returns the number at which counters start, so that they are above those of all earlier runs. */
-    long firstNumber() {
+    public long firstNumber() {
         return TimeUnit.MILLISECONDS.toMicros(startMillis);
     }
 
-    long toMillis(long nanos) {
+    public long toMillis(long nanos) {
         return startMillis + Math.floorDiv(nanos - startNanos, 1_000_000);
     }
 
-    long toNanos(long millis) {
+    public long toNanos(long millis) {
         return startNanos + TimeUnit.MILLISECONDS.toNanos(millis - startMillis);
     }
 }

@@ -1,0 +1,144 @@
+package egoist.node.topic.internal;
+
+import egoist.node.topic.TopicGap;
+import egoist.node.topic.internal.message.Body;
+import egoist.node.topic.internal.message.DurableWire.Item;
+import egoist.node.topic.internal.message.DurableWire.Page;
+import egoist.node.topic.internal.message.MessageClock;
+import egoist.node.topic.internal.store.Position;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Sorts the messages of one page: those from before their rule are dropped, those whose order cannot be known become gaps,
+ * and those from before this run are only for the sessions of an earlier one. Guarded by {@link Deliveries}.
+ */
+final class Replay {
+    private final Intake intake;
+    private final RuleHistory history;
+    private final MessageClock clock;
+    private final SourceRun source;
+    private final Page page;
+    private final Reading reading;
+    private final List<Delivery> earlier = new ArrayList<>();
+    private final List<Delivery> current = new ArrayList<>();
+
+    /**
+     * The state of this node when a page arrives. Times are by its own clock.
+     *
+     * @param known the position before the page
+     * @param liveAfter the sequence above which the subscribers of this run get all messages, whatever their age
+     * @param sentMillis when the source sent the page, at the latest
+     * @param startMillis since when any subscriber wants messages
+     * @param wantedMillis since when this run has had rules
+     */
+    record Reading(Position known, long liveAfter, long sentMillis, long startMillis, long wantedMillis) {}
+
+    private enum Order {
+        BEFORE,
+        UNKNOWN,
+        AFTER
+    }
+
+    Replay(Intake intake, RuleHistory history, MessageClock clock, SourceRun source, Page page, Reading reading) {
+        this.intake = intake;
+        this.history = history;
+        this.clock = clock;
+        this.source = source;
+        this.page = page;
+        this.reading = reading;
+    }
+
+    /** Gives the subscribers what they get of some valid items of the page. */
+    void deliver(List<Item> items, Subscriptions subscriptions) {
+        // What precedes a will that subscribers already have would make a dead client look alive, and repeat the will.
+        Map<String, Long> outdated = new HashMap<>();
+        Set<String> hadValues = new HashSet<>();
+        Map<String, Long> doubted = new LinkedHashMap<>();
+        List<Item> wanted = new ArrayList<>();
+        for (Item item : items) {
+            if (item.getMark().getWill() != 0 && intake.store.anticipates(item.getTopic(), item.getMark())) {
+                outdated.put(item.getTopic(), item.getMark().getSequence());
+            }
+            if (item.getStamp() != 0 && intake.store.stamp(item.getTopic()) != 0) {
+                hadValues.add(item.getTopic());
+            }
+            switch (order(item)) {
+                case AFTER -> wanted.add(item);
+                case UNKNOWN -> doubted.merge(item.getTopic(), 1L, Long::sum);
+                case BEFORE -> {}
+            }
+        }
+        doubted.forEach((topic, count) ->
+                subscriptions.add(List.of(Delivery.ofGap(source.origin, topic, count, TopicGap.Reason.LOST))));
+        wanted.forEach(item -> add(item, outdated.getOrDefault(item.getTopic(), 0L)));
+        Map<String, Delivery> values = new LinkedHashMap<>();
+        earlier.stream().filter(Delivery::publishedRetained).forEach(value -> values.put(value.topic(), value));
+        current.stream().filter(Delivery::publishedRetained).forEach(value -> values.remove(value.topic()));
+        values.values().removeIf(value -> !intake.store.holds(value));
+        subscriptions.addEarlier(earlier, values.values(), hadValues);
+        subscriptions.add(current);
+    }
+
+    private void add(Item item, long outdatedBelow) {
+        long sequence = item.getMark().getSequence();
+        Body.Entry entry = Body.Entry.of(item)
+                .with(Body.checked(item.getMark()))
+                .shifted(reading.sentMillis - page.getNowMillis());
+        Origin origin =
+                new Origin(source.origin.member(), source.origin.id(), source.origin.name(), item.getIncarnation());
+        boolean early = reading.liveAfter == Long.MAX_VALUE
+                ? current.isEmpty() && latestMillis(item) < reading.wantedMillis
+                : sequence <= reading.liveAfter;
+        List<Delivery> items = early ? earlier : current;
+        if (entry.isRetained() && sequence < outdatedBelow) {
+            items.add(Delivery.ofGap(origin, item.getTopic(), 1, TopicGap.Reason.LOST));
+        } else {
+            intake.published(
+                    source,
+                    Delivery.ofMessage(origin, entry, clock.toNanos(entry.mark().getMillis())),
+                    true,
+                    items);
+        }
+    }
+
+    private long latestMillis(Item item) {
+        return reading.sentMillis - item.getAgeMillis();
+    }
+
+    /** Returns whether a message came before its rule. Positions decide if they can, then elapsed times, and clocks last. */
+    private Order order(Item item) {
+        if (item.getMark().getSequence() <= reading.known.highest()
+                && item.getIncarnation() != source.origin.incarnation()) {
+            return Order.UNKNOWN; // the source has regained a log that it had lost, or its clock was set back
+        }
+        boolean settled = reading.known.settled() >= history.current();
+        RuleHistory.Period rule = settled ? null : history.since(item.getTopic(), source::isIn);
+        if (rule == null || rule.id() <= reading.known.settled()) {
+            return Order.AFTER; // Intake counts what the rules refuse
+        }
+        long sinceMillis = Math.max(rule.startMillis(), reading.startMillis);
+        boolean ownRestart = sinceMillis < clock.startMillis();
+        boolean sourceRestart = page.hasUptimeMillis()
+                && item.getAgeMillis() > page.getUptimeMillis()
+                && reading.sentMillis - page.getUptimeMillis() > sinceMillis;
+        boolean needsClocks = ownRestart || sourceRestart;
+        long margin = latestMillis(item) - sinceMillis;
+        if (margin < (needsClocks ? -RuleHistory.CLOCK_DOUBT_MILLIS : 0)) {
+            return Order.BEFORE;
+        }
+        // Sleep cannot be told from a clock that was set forward, and either of two clocks that differ may be the wrong
+        // one.
+        margin -= page.getNowMillis() - item.getMark().getMillis() - item.getAgeMillis();
+        margin -= ownRestart ? 0 : clock.sleptMillis() - Math.max(0, rule.sleptMillis());
+        margin -= needsClocks ? Math.abs(reading.sentMillis - page.getNowMillis()) : 0;
+        // A source that starts seems to have no log until it has read its store.
+        boolean seenEmpty = rule.id() <= reading.known.empty() && item.getIncarnation() == source.origin.incarnation();
+        return margin >= 0 || seenEmpty ? Order.AFTER : Order.UNKNOWN;
+    }
+}

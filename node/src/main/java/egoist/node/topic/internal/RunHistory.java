@@ -1,0 +1,113 @@
+package egoist.node.topic.internal;
+
+import com.google.protobuf.ByteString;
+import egoist.node.identity.GlobalId;
+import egoist.node.topic.internal.message.DurableWire.Runs;
+import egoist.node.topic.internal.message.DurableWire.SavedRuns;
+import egoist.node.topic.internal.store.Contents;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+
+/**
+ * Finds out whether the store is older than this node's last run. The store lists the runs that have used it, and nodes tell
+ * each other the runs that they have seen. Guarded by {@link Deliveries}.
+ */
+final class RunHistory {
+    private static final String KEY = "runs";
+    private static final String MEMBER = KEY + "/";
+    private static final int MAX_OWN = 64;
+
+    /** More than one, because a restored node may start again before it has heard the answer. */
+    private static final int MAX_SEEN = 4;
+
+    private final long run;
+    private final BiConsumer<String, ByteString> facts;
+    private final Map<GlobalId, List<Long>> seen = new HashMap<>();
+    private SavedRuns saved;
+
+    /** The end of the log at the start; -1 if this run has read no store. */
+    private long tail = -1;
+
+    /** @param facts takes what the store must remember */
+    RunHistory(long run, BiConsumer<String, ByteString> facts) {
+        this.run = run;
+        this.facts = facts;
+        this.saved = SavedRuns.newBuilder().addRuns(run).setFloor(run).build();
+        facts.accept(KEY, saved.toByteString());
+    }
+
+    /** Returns whether some member should be able to tell if the store is current. */
+    boolean load(Contents contents) {
+        tail = contents.tail;
+        SavedRuns.Builder next = contents.fact(KEY, SavedRuns.parser(), SavedRuns.getDefaultInstance()).toBuilder();
+        List<Long> runs = List.copyOf(next.getRunsList());
+        if (runs.isEmpty()) { // version 2 lists none, but its ids are the times of its runs
+            next.setFloor(Math.max(contents.lastId, tail));
+        } else if (runs.size() >= MAX_OWN) {
+            next.setFloor(Math.max(next.getFloor(), runs.get(0))).clearRuns().addAllRuns(runs.subList(1, runs.size()));
+        }
+        save(next.addRuns(run));
+        List<String> members = contents.facts.keySet().stream()
+                .filter(key -> key.matches(MEMBER + "[0-9a-f]{32}"))
+                .toList();
+        for (String key : members) {
+            seen.putIfAbsent(
+                    GlobalId.parse(key.substring(MEMBER.length())),
+                    contents.fact(key, Runs.parser(), Runs.getDefaultInstance()).getSeenList());
+        }
+        return !members.isEmpty();
+    }
+
+    private void save(SavedRuns.Builder next) {
+        saved = next.build();
+        facts.accept(KEY, saved.toByteString());
+    }
+
+    /** Notes a run of another member, or nothing for 0. */
+    void saw(GlobalId member, long itsRun) {
+        List<Long> known = seen.getOrDefault(member, List.of());
+        if (itsRun != 0 && !known.contains(itsRun)) {
+            List<Long> runs = new ArrayList<>(known.subList(Math.max(0, known.size() + 1 - MAX_SEEN), known.size()));
+            runs.add(itsRun);
+            seen.put(member, runs);
+            facts.accept(
+                    MEMBER + member, Runs.newBuilder().addAllSeen(runs).build().toByteString());
+        }
+    }
+
+    /** Returns what to tell a member. A run that the store has not recorded must stay unknown, or the next would take it for lost. */
+    Runs tell(GlobalId member, boolean recorded) {
+        return Runs.newBuilder()
+                .setOwn(recorded ? run : 0)
+                .addAllSeen(seen.getOrDefault(member, List.of()))
+                .build();
+    }
+
+    /** Returns whether a member has seen a run that the store has missed. */
+    boolean hasMissed(Runs told) {
+        return tail >= 0
+                && told.getSeenList().stream()
+                        .anyMatch(one ->
+                                one > saved.getFloor() && !saved.getRunsList().contains(one));
+    }
+
+    /** Returns whether a member has had a message of an earlier run that the log lacks. */
+    boolean hasMissed(long sequence) {
+        return tail >= 0 && sequence > Math.max(tail, saved.getFloor()) && sequence < run;
+    }
+
+    /** Notes that the store was older, so that neither this member nor another shows that again. */
+    void restored(Runs told, long incarnation) {
+        long latest = told.getSeenList().stream().reduce(run, Math::max);
+        save(saved.toBuilder().setFloor(latest).setRestored(incarnation));
+        tail = -1;
+    }
+
+    /** Returns {@link Page#getRestored}. */
+    long restored() {
+        return saved.getRestored();
+    }
+}

@@ -1,0 +1,312 @@
+package egoist.node.topic.internal;
+
+import static egoist.node.topic.internal.Fleet.draft;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.node.Effort;
+import egoist.node.internal.Filters;
+import egoist.node.stream.rule.TopicRules;
+import egoist.node.topic.CatchUp;
+import egoist.node.topic.StoreLimits;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Random histories of three nodes in which an operator acts, beside crashes and outages. No message may come twice or from before its
+ * rule, none may be missing without a gap, and no replaced value may return. {@code -Degoist.history.seed=N} repeats one.
+ */
+class OperatorHistoryTest {
+    private static final String BASE = "log/# from all, state/# from all";
+    private static final String MORE = BASE + ", cmd/# from all";
+    private static final int STEPS = 150;
+
+    @TempDir
+    Path directory;
+
+    enum Action {
+        RESTORE,
+        NEW_TOKEN,
+        COPY,
+        NO_STORE,
+        RULES,
+        STALL,
+        CLOCK,
+        ALL
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void thePastNeverReplacesThePresent(Action action) throws Exception {
+        Integer only = Integer.getInteger("egoist.history.seed");
+        int first = only == null ? 0 : only;
+        for (int seed = first; seed < first + (only == null ? Effort.cases(2, 100) : 1); seed++) {
+            try (Fleet fleet = new Fleet(directory.resolve("seed" + seed), StoreLimits.DEFAULT, BASE, MORE, "")) {
+                new History(fleet, action, seed).check();
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError(action + ", seed " + seed + ": " + e, e);
+            }
+        }
+    }
+
+    /** A published message, with the nodes whose rules accepted it then. Its number orders all messages. */
+    private record Sent(int number, String topic, Set<Recorder> ruled, CompletableFuture<Void> stored) {}
+
+    /** The subscriber on a node. Like a device, it cannot tell a repetition. */
+    private static final class Recorder {
+        final Fleet.Member node;
+        final List<Map<String, byte[]>> backups = new ArrayList<>();
+        final Set<Integer> got = new HashSet<>();
+
+        /** For each topic or filter with a gap, the number of the last message that was published before that gap. */
+        final Map<String, Integer> gaps = new HashMap<>();
+
+        StoredSession session;
+        Feed feed;
+
+        Recorder(Fleet.Member node) {
+            this.node = node;
+        }
+
+        void attach() {
+            if (node.rules.isEmpty()) {
+                return;
+            }
+            session = node.limits.bytes() == 0 ? null : node.state.deliveries.session("recorder");
+            feed = session == null ? node.state.deliveries.subscribe(List.of(), CatchUp.NONE, false) : session.feed();
+            List.of("log/#", "cmd/#").forEach(filter -> feed.add(filter, CatchUp.NONE));
+            node.runStore();
+        }
+
+        /** Reads what there is, and completes each delivery. */
+        void read(List<Sent> sent) {
+            if (feed == null || node.diskStalls) {
+                return;
+            }
+            do {
+                for (Delivery item = feed.next(); item != null; item = feed.next()) {
+                    if (item.gap() == null) {
+                        Sent message = sent.get(Integer.parseInt(item.payload().toStringUtf8()));
+                        assertTrue(got.add(message.number), () -> message + " came twice to " + this);
+                        assertTrue(message.ruled.contains(this), () -> message + " is from before the rule of " + this);
+                    } else {
+                        gaps.put(item.topic(), sent.size());
+                    }
+                    if (item.storedId() > 0) {
+                        session.release(item.storedId());
+                    }
+                }
+            } while (node.stepStore());
+        }
+
+        boolean hasGapFor(Sent message) {
+            return gaps.entrySet().stream()
+                    .anyMatch(gap -> Filters.matches(gap.getKey(), message.topic) && gap.getValue() > message.number);
+        }
+
+        @Override
+        public String toString() {
+            return node.verifiedName(node.id);
+        }
+    }
+
+    private static final class History {
+        private final Fleet fleet;
+        private final Action action;
+        private final SplittableRandom random;
+        private final List<Recorder> all;
+        private final List<Sent> sent = new ArrayList<>();
+        private final Map<String, String> values = new TreeMap<>();
+
+        History(Fleet fleet, Action action, int seed) {
+            this.fleet = fleet;
+            this.action = action;
+            this.random = new SplittableRandom(seed);
+            this.all = fleet.nodes.stream().map(Recorder::new).toList();
+        }
+
+        void check() throws IOException {
+            all.forEach(Recorder::attach);
+            fleet.run(random.nextInt(2)); // the nodes may not have met
+            for (int step = 0; step < STEPS; step++) {
+                fleet.skip(Duration.ofMillis(10));
+                Recorder one = all.get(random.nextInt(all.size()));
+                if (one.node.up) {
+                    act(one);
+                } else if (random.nextInt(3) == 0) {
+                    start(one);
+                }
+            }
+            calm(70);
+            for (Recorder one : all.subList(0, 2)) {
+                for (Sent message : sent) {
+                    boolean owed = message.ruled.contains(one)
+                            && message.stored.isDone()
+                            && !message.stored.isCompletedExceptionally();
+                    boolean excused = action != Action.STALL && one.hasGapFor(message);
+                    assertTrue(!owed || one.got.contains(message.number) || excused, () -> one + " lacks " + message);
+                }
+                checkValues(one);
+            }
+        }
+
+        /** An operator's action can end a value, but cannot bring back an earlier one. */
+        private void checkValues(Recorder one) {
+            Map<String, String> retained = new TreeMap<>();
+            try (Feed feed = one.node.subscribe("state/#")) {
+                for (Delivery item = feed.next(); item != null; item = feed.next()) {
+                    retained.put(item.topic(), item.payload().toStringUtf8());
+                }
+            }
+            retained.forEach((topic, value) -> assertEquals(values.get(topic), value, topic + " at " + one));
+            if (Set.of(Action.RULES, Action.STALL, Action.CLOCK).contains(action)) {
+                values.forEach(
+                        (topic, value) -> assertEquals(value, retained.getOrDefault(topic, ""), topic + " at " + one));
+            }
+        }
+
+        private void start(Recorder one) {
+            fleet.skip(Duration.ofMillis(10));
+            if (action == Action.CLOCK || action == Action.ALL) {
+                one.node.wallMillis = 1_800_000_000_000L + random.nextInt(-140_000, 140_000);
+            }
+            one.node.start();
+            one.attach();
+        }
+
+        /** Ends all failures, and lets every member learn what has happened. */
+        private void calm(int seconds) {
+            for (Recorder one : all) {
+                one.node.cut = false;
+                one.node.diskStalls = false;
+                if (!one.node.up) {
+                    start(one);
+                }
+            }
+            fleet.run(seconds);
+            all.forEach(one -> one.read(sent));
+        }
+
+        private void act(Recorder one) throws IOException {
+            Fleet.Member node = one.node;
+            switch (random.nextInt(16)) {
+                case 0, 1, 2 -> publish(one);
+                case 3, 4 -> retain(one);
+                case 5 -> node.stepStore();
+                case 6, 7 -> one.read(sent);
+                case 8, 9 -> fleet.run(random.nextInt(15));
+                case 10 -> node.crash();
+                case 11 -> node.cut = !node.cut && random.nextBoolean();
+                case 12 -> one.backups.add(node.backUp());
+                default ->
+                    operate(one, action == Action.ALL ? Action.values()[random.nextInt(Action.ALL.ordinal())] : action);
+            }
+        }
+
+        private void publish(Recorder source) {
+            String topic = (random.nextBoolean() ? "log/" : "cmd/") + source;
+            Set<Recorder> ruled = all.stream()
+                    .filter(one -> TopicRules.parse(one.node.rules).overlaps(topic))
+                    .collect(Collectors.toSet());
+            sent.add(new Sent(
+                    sent.size(),
+                    topic,
+                    ruled,
+                    source.node.publish(draft(topic, "" + sent.size()).durable(true))));
+        }
+
+        private void retain(Recorder source) {
+            String topic = "state/" + source + "/" + random.nextInt(2);
+            String value = random.nextInt(4) == 0 ? "" : "v" + fleet.nanos;
+            var unused = source.node
+                    .publish(draft(topic, value).retained(true).durable(true))
+                    .thenRun(() -> values.put(topic, value));
+        }
+
+        private void operate(Recorder one, Action chosen) throws IOException {
+            Fleet.Member node = one.node;
+            switch (chosen) {
+                case RESTORE -> restore(one);
+                case NEW_TOKEN, COPY -> rejoin(one, chosen == Action.COPY);
+                case NO_STORE -> runWithoutStore(one);
+                case RULES -> changeRules(one);
+                case STALL -> node.diskStalls = !node.diskStalls;
+                default -> {
+                    long jumpMillis = random.nextInt(100_000);
+                    node.wallMillis += jumpMillis;
+                    node.sleptNanos += jumpMillis * 1_000_000;
+                }
+            }
+        }
+
+        /** Members can tell only of a run that they have seen, so one follows the backup. */
+        private void restore(Recorder one) throws IOException {
+            if (!one.backups.isEmpty()) {
+                calm(0);
+                one.node.crash();
+                calm(60);
+                one.node.restore(one.backups.get(random.nextInt(one.backups.size())));
+
+                one.attach();
+
+                calm(15);
+            }
+        }
+
+        /** Gives a node a new identity, with its own files or with a copy of another node's. */
+        private void rejoin(Recorder one, boolean copied) throws IOException {
+            calm(60);
+            Map<String, byte[]> files = all.get(random.nextInt(all.size())).node.backUp();
+            one.node.rejoin();
+            if (copied) {
+                one.node.restore(files);
+            }
+            one.backups.clear();
+            one.attach();
+            calm(5);
+        }
+
+        private void runWithoutStore(Recorder one) {
+            calm(60);
+            one.node.crash();
+            one.node.limits = StoreLimits.OFF;
+            calm(5);
+            all.stream().filter(other -> other != one).forEach(this::publish);
+            String topic = "state/" + one + "/0";
+            values.put(topic, "v" + fleet.nanos);
+            one.node.publish(draft(topic, values.get(topic)).retained(true));
+            calm(15);
+            one.node.crash();
+            one.node.limits = StoreLimits.DEFAULT;
+            calm(15);
+        }
+
+        private void changeRules(Recorder one) {
+            if (one.feed == null || one.node.diskStalls) {
+                return;
+            }
+            one.node.rules = one.node.rules.equals(BASE) ? MORE : BASE;
+            if (random.nextBoolean()) {
+                one.node.state.deliveries.follow(TopicRules.parse(one.node.rules));
+                one.node.runStore();
+            } else {
+                one.node.crash();
+                start(one);
+            }
+        }
+    }
+}

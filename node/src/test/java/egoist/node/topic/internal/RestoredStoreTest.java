@@ -1,0 +1,120 @@
+package egoist.node.topic.internal;
+
+import static egoist.node.topic.internal.Fleet.draft;
+import static egoist.node.topic.internal.Machine.read;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.node.topic.CatchUp;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Stores that are older than their node's last run, or that belong to another node. */
+class RestoredStoreTest extends StoreFixture {
+    private Map<String, byte[]> backUp(Fleet.Member node) throws IOException {
+        fleet.run(3);
+        node.crash();
+        Map<String, byte[]> files = node.backUp();
+        node.start();
+        fleet.run(3);
+        return files;
+    }
+
+    @Test
+    void aSourceKeepsItsUnchangedValuesAndRestatesNoOthers() throws IOException {
+        List.of("alarm", "name", "set")
+                .forEach(topic -> sensor.publish(draft(topic, "old").retained(true)));
+        Map<String, byte[]> backup = backUp(sensor);
+        other.cut = true;
+        sensor.publish(draft("alarm", "").retained(true));
+        sensor.publish(draft("later", "new").retained(true));
+        sensor.publish(draft("set", "new").retained(true));
+        fleet.run(3);
+        Feed feed = hub.subscribe(CatchUp.NONE, "#");
+        sensor.restore(backup);
+        fleet.run(10);
+        other.cut = false;
+        fleet.run(10);
+        assertEquals("", read(feed));
+        assertEquals("later=new*, name=old*, set=new*", read(hub.subscribe("#")));
+        assertEquals("name=old*", read(other.subscribe("#")));
+        assertEquals(1, sensor.warnings.size(), sensor.warnings::toString);
+    }
+
+    @Test
+    void aPositionShowsThatACopyOfARunningSourceIsOld() throws IOException {
+        sensor.publish(durable("a", "1"));
+        fleet.run(3);
+        Map<String, byte[]> copy = sensor.backUp();
+        sensor.publish(durable("later", "2").retained(true));
+        fleet.run(3);
+        sensor.restore(copy);
+        fleet.run(10);
+        assertEquals("later=2*", read(hub.subscribe("#")));
+    }
+
+    @Test
+    void aReceiverRepeatsNeitherItsQueueNorWhatItHadSince() throws IOException {
+        session(hub);
+        sensor.publish(durable("a", "queued"));
+        Map<String, byte[]> backup = backUp(hub);
+        sensor.publish(durable("a", "since"));
+        assertEquals("a=queued, a=since", drain(session(hub)));
+        fleet.run(1);
+        hub.restore(backup);
+        StoredSession session = session(hub);
+        assertEquals("", drain(session), "it waits for a member");
+        sensor.publish(durable("a", "new"));
+        fleet.run(3);
+        assertEquals("# LOST -1, a=new", drain(session));
+        session.releaseUpTo(session.readId());
+        hub.restart();
+        fleet.run(15);
+        assertEquals("", drain(session(hub)));
+    }
+
+    @Test
+    void aQueueIsDeliveredAfterTenSecondsWithoutAMember() {
+        session(hub);
+        sensor.publish(durable("a", "1"));
+        fleet.run(3);
+        hub.cut = true;
+        hub.restart();
+        fleet.run(10);
+        assertEquals("a=1", drain(session(hub)));
+    }
+
+    @Test
+    void aLogThatReturnsIsNotDeliveredAgain() throws IOException {
+        Feed feed = hub.subscribe("#");
+        sensor.publish(durable("a", "1"));
+        Map<String, byte[]> older = backUp(sensor);
+        sensor.publish(durable("a", "2"));
+        Map<String, byte[]> newer = backUp(sensor);
+        sensor.restore(older);
+        fleet.run(5);
+        sensor.restore(newer);
+        fleet.run(5);
+        assertEquals("a=1, a=2, # LOST -1, a LOST 1", read(feed));
+    }
+
+    @Test
+    void aStoreOfAnotherIdentityOrOverlayIsSetAside() {
+        Feed feed = hub.subscribe("#");
+        sensor.publish(durable("a", "1"));
+        fleet.run(2);
+        sensor.rejoin();
+        sensor.publish(durable("a", "2"));
+        fleet.run(5);
+        sensor.overlay = "elsewhere";
+        sensor.restart();
+        assertEquals("a=1, a=2", read(feed));
+        assertFalse(Files.exists(file(sensor)));
+        assertTrue(Files.exists(sensor.directory.resolve("messages-earlier.db")));
+        assertTrue(sensor.warnings.get(1).endsWith("messages-earlier-2.db"), sensor.warnings::toString);
+    }
+}

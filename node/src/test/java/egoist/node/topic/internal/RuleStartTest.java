@@ -1,0 +1,89 @@
+package egoist.node.topic.internal;
+
+import static egoist.node.topic.internal.Machine.read;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import egoist.node.stream.rule.TopicRules;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Where a member begins in the log of a source. */
+class RuleStartTest extends StoreFixture {
+    @Test
+    void aWiderRuleKeepsItsStartAndGetsNothingEarlier() {
+        hub.rules = "a from n2";
+        hub.restart();
+        StoredSession session = session(hub);
+        sensor.cut = true;
+        fleet.run(1);
+        sensor.publish(durable("a", "1"));
+        sensor.publish(durable("b", "2"));
+        fleet.run(1);
+        hub.state.deliveries.follow(TopicRules.parse("+/# from all"));
+        fleet.run(1);
+        sensor.publish(durable("b", "3"));
+        fleet.run(1);
+        sensor.cut = false;
+        fleet.run(5);
+        assertEquals("a=1, b=3", drain(session));
+    }
+
+    @Test
+    void aStalledDiskSkipsNothing() {
+        session(hub);
+        hub.restart();
+        hub.crash();
+        fleet.run(1);
+        sensor.publish(durable("a", "1"));
+        fleet.run(1);
+        sensor.diskStalls = true;
+        hub.start();
+        fleet.run(700);
+        sensor.diskStalls = false;
+        fleet.run(50);
+        assertEquals("a=1", drain(session(hub)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, a=1", "0, a LOST 1"})
+    void aClockThatIsBehindSkipsNothingSilently(int secondsTogether, String expected) {
+        session(hub);
+        fleet.run(secondsTogether);
+        hub.crash();
+        sensor.publish(durable("a", "1"));
+        fleet.run(40);
+        hub.wallMillis -= 120_000;
+        hub.start();
+        fleet.run(5);
+        assertEquals(expected, drain(session(hub)));
+    }
+
+    @Test
+    void aSourceWhoseClockHasJumpedSinceItsFirstMessageCausesAGap() {
+        Feed feed = hub.subscribe("#");
+        sensor.cut = true;
+        sensor.publish(durable("a", "1"));
+        fleet.run(70);
+        sensor.sleptNanos = Duration.ofDays(3).toNanos();
+        sensor.cut = false;
+        fleet.run(5);
+        assertEquals("a LOST 1", read(feed));
+    }
+
+    @Test
+    void aSourceThatSeemsEmptyWhileItStartsReplaysNothing() {
+        sensor.publish(durable("a", "1"));
+        fleet.run(5);
+        sensor.crash();
+        hub.restart();
+        Feed feed = hub.subscribe("#");
+        hub.members.put(sensor.id, new Surroundings.Standing(0, false, true));
+        hub.state.poll();
+        fleet.run(5);
+        sensor.start();
+        fleet.run(5);
+        assertEquals("a LOST 1", read(feed));
+    }
+}
