@@ -151,7 +151,7 @@ final class UnusedRules {
                 partly(
                         "the block messages",
                         "groups\\.[^.]+\\.(policy|k)",
-                        "its rule sends to all members without links");
+                        "its rule sends to all members, so only repair uses links");
             }
         }
         if (scenario.publishes()

@@ -23,6 +23,7 @@ import picocli.CommandLine;
 @Tag("experiment")
 class RewiringsTest {
     private static final int EPOCHS = 120;
+    private static final int SEEDS = 5;
 
     @TempDir
     private Path folder;
@@ -41,7 +42,7 @@ class RewiringsTest {
                 folder.toString(),
                 "--quiet",
                 "--set",
-                "seeds=2",
+                "seeds=" + SEEDS,
                 "--set",
                 "game.epochs=" + EPOCHS,
                 "--set",
@@ -57,11 +58,11 @@ class RewiringsTest {
             int epoch = Integer.parseInt(fields[5]);
             double links = Double.parseDouble(fields[9]);
             sum[0] += epoch > EPOCHS - 60 ? Double.parseDouble(fields[7]) : 0;
-            sum[1] += epoch <= 2 ? links / 4 : 0;
-            sum[2] += epoch > EPOCHS - 60 ? links / 120 : 0;
+            sum[1] += epoch <= 2 ? links / (2 * SEEDS) : 0;
+            sum[2] += epoch > EPOCHS - 60 ? links / (60 * SEEDS) : 0;
         }
         Map<String, Figures> figures = new HashMap<>();
-        sums.forEach((key, sum) -> figures.put(key, new Figures(sum[0] / 120, sum[1], sum[2])));
+        sums.forEach((key, sum) -> figures.put(key, new Figures(sum[0] / (60 * SEEDS), sum[1], sum[2])));
         return figures;
     }
 

@@ -74,6 +74,26 @@ class PlotFilesTest {
     }
 
     @Test
+    void faultsAreMarkedInMinutesAndChangesNameTheirReference() throws IOException {
+        Path scenario = Files.writeString(folder.resolve("split.yaml"), """
+                {mode: protocol, peers: 6, k: 2, seeds: 2, policies: [k-random, k-closest], duration: 6m, warmup: 1m, sample: 30s,
+                 faults: {fault: partition, peers: 50%, from: 2m, until: 3m}, compare: {by: efficiency, against: k-random}}
+                """);
+        Path results = folder.resolve("split");
+        assertEquals(0, egoist("run", scenario.toString(), "--out", results.toString()));
+        ResultFolder split = ResultFolder.open(results);
+        Figure cost = Figures.of(split, point -> true).stream()
+                .filter(figure -> figure.id().equals("cost-time"))
+                .findFirst()
+                .orElseThrow();
+        assertEquals(List.of(new Period("partition", 2, 3)), Period.ofFaults(cost, split.manifest()));
+        assertEquals(0.5, cost.series().get(0).x()[0]);
+        assertEquals(0, egoist("plot", results.toString(), "--format=svg"));
+        String change = Files.readString(results.resolve("plots/change.delay.n6.k2.svg"));
+        assertTrue(change.contains("% more than with k-random"), change);
+    }
+
+    @Test
     void vectorFilesAreDeterministic() throws IOException {
         ResultFolder small =
                 ResultFolder.open(new SampleRun().sizes(8).degrees(2).epochs(3).write(folder.resolve("small")));
