@@ -202,9 +202,12 @@ class MqttRestartTest {
         }
         reader.subscribe("t", 1); // its answer waits for the disk
         crash();
-        rig.resume("reader", true)
-                .expect(ids.stream().skip(10).map(id -> "62 " + id).toArray(String[]::new))
-                .ping();
+        String[] releases = ids.stream().skip(10).map(id -> "62 " + id).toArray(String[]::new);
+        RawClient back = rig.resume("reader", true).expect(releases).subscribe("t", 2);
+        rig.connect("writer").send("34 't' 0001 <p>").expect("50 0001");
+        back.expect("34 't' 0015 <p>").send("50 0015").expect("62 0015");
+        crash();
+        rig.resume("reader", true).expect(releases).expect("62 0015").ping();
     }
 
     @Test
@@ -261,5 +264,19 @@ class MqttRestartTest {
             held = entered.join();
         }
         return disk;
+    }
+
+    @Test
+    void aReleasedPacketIdIsFreeAfterACrash() throws Exception {
+        start();
+        rig.resume("till", false)
+                .send("34 't' 0001 <sale>")
+                .expect("50 0001")
+                .send("62 0001")
+                .expect("70 0001");
+        crash();
+        RawClient reader = rig.connect("reader").subscribe("t", 0);
+        rig.resume("till", true).send("34 't' 0001 <sale>").expect("50 0001");
+        reader.send("30 't' <mark>").expect("30 't' <sale>", "30 't' <mark>");
     }
 }

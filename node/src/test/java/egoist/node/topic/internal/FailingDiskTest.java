@@ -1,5 +1,7 @@
 package egoist.node.topic.internal;
 
+import com.google.protobuf.ByteString;
+import java.util.Set;
 import static egoist.node.topic.internal.Fleet.draft;
 import static egoist.node.topic.internal.Machine.read;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -114,5 +116,25 @@ class FailingDiskTest extends StoreFixture {
         assertTrue(sensor.problem.contains("the file is damaged"), sensor.problem);
         assertEquals("damaged".repeat(1000), Files.readString(file(sensor)));
         assertEquals("a=1*, c=3*", read(hub.subscribe("#")));
+    }
+
+    @Test
+    void whatTheDiskHasRefusedIsWrittenAfterTheRepair() {
+        StoredSession session = session(hub);
+        fleet.run(1);
+        hub.diskFails = true;
+        session.put("note", ByteString.copyFromUtf8("kept"));
+        hub.publish(draft("own", "1").retained(true));
+        connect(sensor);
+        fleet.run(3);
+        hub.diskFails = false;
+        fleet.run(7);
+        hub.crash();
+        sensor.crash();
+        hub.start();
+        Feed feed = hub.subscribe("#");
+        fleet.run(40);
+        assertEquals(Set.of("note"), session(hub).notes().keySet());
+        assertEquals("own=1*, plug=online*, plug=offline", read(feed));
     }
 }

@@ -117,4 +117,50 @@ class RestoredStoreTest extends StoreFixture {
         assertTrue(Files.exists(sensor.directory.resolve("messages-earlier.db")));
         assertTrue(sensor.warnings.get(1).endsWith("messages-earlier-2.db"), sensor.warnings::toString);
     }
+
+    @Test
+    void aRestoredReceiverKeepsNoValueThatItsRestoredSourceHasForgotten() throws IOException {
+        sensor.publish(draft("name", "old").retained(true));
+        Map<String, byte[]> ofSensor = backUp(sensor);
+        sensor.publish(draft("set", "60").retained(true));
+        Map<String, byte[]> ofHub = backUp(hub);
+        sensor.publish(draft("set", "20").retained(true));
+        fleet.run(3);
+        sensor.restore(ofSensor);
+        fleet.run(10);
+        hub.restore(ofHub);
+        fleet.run(10);
+        assertEquals("name=old*", read(hub.subscribe("#")));
+    }
+
+    @Test
+    void aMemberThatReturnsLateShowsNoSecondRestore() throws IOException {
+        sensor.publish(durable("a", "1"));
+        Map<String, byte[]> backup = backUp(sensor);
+        sensor.publish(durable("a", "2"));
+        fleet.run(3);
+        other.cut = true;
+        sensor.restore(backup);
+        fleet.run(5);
+        sensor.restart();
+        other.cut = false;
+        fleet.run(10);
+        assertEquals(1, sensor.warnings.size(), sensor.warnings::toString);
+    }
+
+    @Test
+    void aRestoredReceiverTakesNothingFromTheStreamBeforeItsSourceHasAnswered() throws IOException {
+        session(hub);
+        sensor.publish(durable("a", "1"));
+        fleet.run(3);
+        hub.restart();
+        Feed feed = hub.subscribe("#");
+        sensor.publish(durable("a", "2"));
+        sensor.runStore();
+        sensor.send();
+        hub.receive(sensor);
+        assertEquals("", read(feed));
+        fleet.settle();
+        assertEquals("a=2", read(feed));
+    }
 }

@@ -1,5 +1,8 @@
 package egoist.node.topic.internal;
 
+import java.util.Collections;
+import java.util.stream.IntStream;
+import java.sql.SQLException;
 import static egoist.node.topic.internal.Fleet.draft;
 import static egoist.node.topic.internal.Machine.read;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -302,5 +305,62 @@ class StoreTest extends StoreFixture {
                 Stream.of(feed.next(), feed.next(), later.next())
                         .map(Delivery::isUpdate)
                         .toList());
+    }
+
+    @Test
+    void onlyADetachedSessionExpiresAndItTakesItsQueueWithIt() throws SQLException {
+        StoredSession session = session(hub);
+        session.keepFor(Duration.ofSeconds(5));
+        hub.publish(durable("a", "1"));
+        fleet.run(10);
+        assertEquals("a=1", drain(session));
+        session.detach();
+        fleet.run(6);
+        hub.crash();
+        execute(
+                hub,
+                "INSERT INTO fact SELECT 'empty', 0 WHERE NOT EXISTS (SELECT 1 FROM queue UNION SELECT 1 FROM session)");
+    }
+
+    @Test
+    void aDetachedSessionKeepsAPlainRetainedMessageThroughARestart() {
+        session(hub).detach();
+        hub.publish(draft("a", "1").retained(true));
+        hub.restart();
+        assertEquals("a=1", drain(session(hub)));
+    }
+
+    @Test
+    void theSessionWithTheLargestPayloadsLosesThem() {
+        StoredSession small = hub.state.deliveries.session("small");
+        small.feed().add("b", CatchUp.NONE);
+        StoredSession large = hub.state.deliveries.session("large");
+        large.feed().add("a", CatchUp.NONE);
+        IntStream.range(0, 20).forEach(i -> hub.publish(durable("b", " ".repeat(400))));
+        for (int i = 1; i <= 6; i++) {
+            hub.publish(durable("a", i + " ".repeat(1_000_000)));
+            fleet.settle();
+        }
+        assertEquals(String.join(", ", Collections.nCopies(20, "b=")), drain(small));
+        assertTrue(drain(large).startsWith("a SLOW_SUBSCRIBER 1, a=2"));
+    }
+
+    @Test
+    void aLateWriteOfAPlainValueLeavesADurableOne() {
+        hub.publish(draft("a", "1").retained(true));
+        hub.publish(durable("a", "2").retained(true));
+        hub.state.publishing.saveRetained();
+        hub.runStore();
+        hub.crash();
+        hub.start();
+        assertEquals("a=2*", read(hub.subscribe("a")));
+    }
+
+    @Test
+    void equalStampsAreDecidedAlikeEverywhere() {
+        hub.publish(draft("a", "hub").retained(true));
+        other.publish(draft("a", "other").retained(true));
+        fleet.run(5);
+        assertEquals("a=other*a=other*", read(hub.subscribe("a")) + read(other.subscribe("a")));
     }
 }

@@ -1,5 +1,9 @@
 package egoist.node.topic.internal;
 
+import com.google.protobuf.ByteString;
+import egoist.node.topic.internal.message.DurableWire.Item;
+import egoist.node.topic.internal.store.Tables;
+import egoist.node.topic.internal.message.DurableWire.Testament;
 import static egoist.node.topic.internal.Machine.read;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -74,5 +78,22 @@ class StoredWillsTest extends StoreFixture {
         sensor.start();
         fleet.run(10);
         assertEquals("", read(feed));
+    }
+
+    @Test
+    void deletingAWillLeavesItsSuccessorOnTheDisk() {
+        Testament later = Testament.newBuilder()
+                .setSince(2)
+                .setMessage(Item.newBuilder().setTopic("plug").setPayload(ByteString.copyFromUtf8("gone")))
+                .build();
+        StoredSession session = session(hub);
+        hub.state.store.insist(database -> {
+            Tables.putWill(database, hub.id, later);
+            Tables.deleteWill(database, hub.id, later.toBuilder().setSince(1).build());
+        });
+        session.detach();
+        hub.restart();
+        fleet.run(1);
+        assertEquals("plug=gone", drain(session(hub)));
     }
 }

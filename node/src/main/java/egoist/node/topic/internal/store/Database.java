@@ -23,7 +23,7 @@ import org.sqlite.SQLiteErrorCode;
  * The SQLite file {@code messages.db}, with its schema. The blobs are messages of {@code durable.proto}. Not thread-safe.
  *
  * <p>Version 1 of the format is that of commit b7100726, and version 2 that of 174767ad (Egoist 0.6). Version 3 is
- * that of Egoist 0.7.
+ * that of 06cf4bc0 (Egoist 0.7).
  */
 public final class Database implements AutoCloseable {
     public static final String NAME = "messages.db";
