@@ -68,10 +68,11 @@ eventually as 'journalctl -u egoist-node | grep "was reloaded and is unchanged"'
 step 'a reload does not depend on the Java options of the node, nor a command on those of its user'
 as "cp /saved.yaml /etc/egoist/node.yaml; echo JAVA_TOOL_OPTIONS=-XX:MaxHeapFreeRatio=50 >/etc/default/egoist-node
   systemctl restart egoist-node; systemctl reload egoist-node; rm /etc/default/egoist-node
-  for option in -XX:MaxHeapFreeRatio=50 -XX:+UseG1GC; do JAVA_TOOL_OPTIONS=\$option egoist node status $config >/dev/null; done"
+  for option in -XX:MaxHeapFreeRatio=50 -XX:+UseG1GC; do JAVA_TOOL_OPTIONS=\$option egoist node members $config >/dev/null; done"
 
 step 'a class archive that was cut short does not prevent the start'
-as 'systemctl stop egoist-node; truncate -s 5000000 /usr/lib/egoist/runtime/lib/server/classes.jsa; systemctl start egoist-node'
+as 'systemctl stop egoist-node; truncate -s 5000000 /usr/lib/egoist/runtime/lib/server/classes.jsa
+  egoist node --version; systemctl start egoist-node'
 
 step 'installing again after a removal starts the service, but an upgrade leaves a stopped one alone'
 as 'dpkg -r egoist-node; dpkg -i /new.deb; systemctl is-active egoist-node
