@@ -10,7 +10,7 @@ policies:
   - best-response
   - {policy: best-response, links: both-ways, as: best-response-both-ways}
   - bounded-best-response
-  - close-random
+  - {policy: close-random, ring: true} # as on a node
   - {policy: spread.py, as: spread}
 seeds: 5
 seed: 1

@@ -3,6 +3,7 @@ package egoist.node;
 import egoist.config.InvalidProgramException;
 import egoist.node.transport.Reporter;
 import egoist.node.view.Announced;
+import egoist.node.view.Member;
 import egoist.node.view.Namesakes;
 import egoist.node.view.NodeEvent;
 import egoist.node.view.NodeListener;
@@ -10,6 +11,7 @@ import egoist.node.view.NodeProblem;
 import egoist.node.view.StreamAccess;
 import egoist.node.view.internal.Problems;
 import egoist.node.view.internal.RepeatedWarnings;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -133,5 +135,16 @@ final class Announcer implements Reporter {
         if (event.kind() == NodeEvent.Kind.WARNING && event.reason().equals("leave")) {
             System.getLogger("egoist.node").log(System.Logger.Level.WARNING, event.detail());
         }
+    }
+
+    /** Returns the recorded problems and warnings, followed by those that the members and the policy have now. */
+    List<NodeProblem> allProblems(List<Member> members, String policyWarning) {
+        List<NodeProblem> all = new ArrayList<>(problems().current());
+        all.addAll(repeatedWarnings());
+        Namesakes.among(members).forEach(text -> all.add(NodeProblem.warning(NodeProblem.Cause.IDENTITY, text)));
+        if (!policyWarning.isEmpty()) {
+            all.add(NodeProblem.warning(NodeProblem.Cause.POLICY, policyWarning));
+        }
+        return all;
     }
 }

@@ -25,7 +25,6 @@ import egoist.node.view.LinkHealth;
 import egoist.node.view.LocalHealth;
 import egoist.node.view.Measurements;
 import egoist.node.view.Member;
-import egoist.node.view.Namesakes;
 import egoist.node.view.NodeEvent;
 import egoist.node.view.NodeListener;
 import egoist.node.view.NodeProblem;
@@ -41,7 +40,6 @@ import egoist.protocol.StateMachine;
 import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -431,6 +429,11 @@ public final class Node implements NodeView, AutoCloseable {
     }
 
     @Override
+    public int ringLinks() {
+        return now().ringLinks();
+    }
+
+    @Override
     public Measurements measurements() {
         return survey.poll(members());
     }
@@ -478,14 +481,7 @@ public final class Node implements NodeView, AutoCloseable {
 
     @Override
     public List<NodeProblem> problems() {
-        List<NodeProblem> problems = new ArrayList<>(announcer.problems().current());
-        problems.addAll(announcer.repeatedWarnings());
-        Namesakes.among(members()).forEach(text -> problems.add(NodeProblem.warning(NodeProblem.Cause.IDENTITY, text)));
-        String policy = policyWarning();
-        if (!policy.isEmpty()) {
-            problems.add(NodeProblem.warning(NodeProblem.Cause.POLICY, policy));
-        }
-        return problems;
+        return announcer.allProblems(members(), policyWarning());
     }
 
     /**

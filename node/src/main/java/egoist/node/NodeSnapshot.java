@@ -17,10 +17,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,10 +33,16 @@ import org.jspecify.annotations.Nullable;
  * @param members all known members, this node first
  * @param links the outgoing links, then the incoming links
  * @param database the latest announcement of each origin
+ * @param ringLinks the number of announced links that belong to the ring
  * @param notReady the reason why the node is not ready, or empty
  */
 record NodeSnapshot(
-        PeerStatus peer, List<Member> members, List<Link> links, List<Announced> database, String notReady) {
+        PeerStatus peer,
+        List<Member> members,
+        List<Link> links,
+        List<Announced> database,
+        int ringLinks,
+        String notReady) {
     private static final int[] NONE = {};
     private static final int MAX_REFUSALS = 3;
 
@@ -48,7 +56,7 @@ record NodeSnapshot(
         for (int id : present) {
             members.add(member(id, transport, Member.State.ALIVE, -1, false));
         }
-        return new NodeSnapshot(status, members, List.of(), List.of(), "");
+        return new NodeSnapshot(status, members, List.of(), List.of(), 0, "");
     }
 
     /**
@@ -69,6 +77,7 @@ record NodeSnapshot(
                 members(peer, status, transport, settings),
                 links(status, transport),
                 database(peer, transport),
+                ringLinks(peer),
                 notReady(settings, peer, status, transport, excluded, readiness, nowMicros));
     }
 
@@ -192,6 +201,16 @@ record NodeSnapshot(
         return List.copyOf(links);
     }
 
+    private static int ringLinks(Peer peer) {
+        return (int) IntStream.range(0, peer.ids())
+                .mapToObj(peer::announcement)
+                .filter(Objects::nonNull)
+                .mapToLong(links -> IntStream.range(0, links.degree())
+                        .filter(links::donated)
+                        .count())
+                .sum();
+    }
+
     private static List<Announced> database(Peer peer, NodeTransport transport) {
         List<Announced> all = new ArrayList<>();
         Overlay counted = peer.countedLinks();
@@ -215,7 +234,7 @@ record NodeSnapshot(
 
     /** Returns this snapshot with another reason why the node is not ready, unless that reason is empty. */
     NodeSnapshot blockedBy(String reason) {
-        return reason.isEmpty() ? this : new NodeSnapshot(peer, members, links, database, reason);
+        return reason.isEmpty() ? this : new NodeSnapshot(peer, members, links, database, ringLinks, reason);
     }
 
     /** Returns the name of the node with that global id, or an empty string if it is unknown. */

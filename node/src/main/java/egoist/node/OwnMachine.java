@@ -11,7 +11,7 @@ import egoist.protocol.Peer;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.StateMachine;
 import egoist.protocol.policy.WiringProblem;
-import egoist.protocol.policy.internal.ObservedDeliveries;
+import egoist.protocol.policy.internal.Arrivals;
 import egoist.protocol.random.SplitMix64;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ final class OwnMachine {
         this.harness = harness;
         this.transport = transport;
         this.rules = rules;
-        this.scores = ObservedDeliveries.areScoredBy(config.policy(), 0, config.degree())
+        this.scores = Arrivals.areScoredBy(config.policy(), 0, config.degree())
                 ? new DeliveryScores(transport.messageLinks().clock()::micros)
                 : null;
         this.journal = settings.journal() == null || settings.role() == NodeSettings.Role.BOOTSTRAP

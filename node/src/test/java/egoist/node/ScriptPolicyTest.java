@@ -13,11 +13,13 @@ import egoist.config.Source;
 import egoist.journal.Replay;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
+import egoist.program.CheckedPolicy;
 import egoist.program.internal.AllowList;
 import egoist.program.internal.NodePrograms;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.forwarding.Forwarding;
 import egoist.protocol.forwarding.ForwardingProblem;
+import egoist.protocol.policy.internal.ForwardingPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -161,5 +163,67 @@ class ScriptPolicyTest {
             }
         }
         assertTrue(failures >= 2, "failures: " + failures);
+    }
+
+    @Test
+    void aRuleForInLinksRefusesPeersAndStallsNoHandshake() throws Exception {
+        Files.writeString(folder.resolve("mine.py"), """
+            import os, time
+            reads = ["in_links", "link_ages", "keys", "time"]
+            ring = False
+            def choose(problem):
+                return problem.current or problem.candidates[:1]
+            def accept(problem, peer):
+                if os.path.exists("raise"):
+                    raise ValueError("out of ideas")
+                while os.path.exists("hang"):
+                    time.sleep(0.05)
+                open("refused", "w").close()
+                return False
+            """);
+        Files.writeString(file, "policy: {policy: mine.py, decision-timeout: 1h}\n");
+        allow(folder);
+        PeerRecipe script = read().orThrow().recipe();
+        PeerRecipe fast = LocalOverlay.fast(4).with("epoch", "300ms");
+        PeerRecipe recipe = new PeerRecipe(
+                1, script.policy(), script.policyParameters(), script.metric(), fast.protocol(), script.own());
+        Path journal = directory.resolve("journal");
+        try (LocalOverlay overlay = new LocalOverlay(directory, fast)) {
+            overlay.bootstrap();
+            Node node = overlay.start(new NodeSettingsBuilder()
+                    .from(overlay.settings(1))
+                    .peer(recipe)
+                    .journal(journal)
+                    .build());
+            Node other = overlay.start(overlay.settings(2));
+            overlay.await(
+                    "a refusal",
+                    Await.DEADLINE,
+                    () -> other.status().peer().counts().refusals() > 0 && Files.exists(folder.resolve("refused")));
+
+            Files.createFile(folder.resolve("raise"));
+            overlay.await(
+                    "a warning", Await.DEADLINE, () -> node.policyWarning().contains("rule for in-links failed"));
+            overlay.await(
+                    "a link by the limit",
+                    Await.DEADLINE,
+                    () -> node.status().peer().inLinks().length == 1);
+
+            Files.move(folder.resolve("raise"), folder.resolve("hang"));
+            overlay.start(overlay.settings(3));
+            overlay.await(
+                    "a link while the rule hangs",
+                    Await.DEADLINE,
+                    () -> node.status().peer().inLinks().length == 2);
+            Files.delete(folder.resolve("hang"));
+        } finally {
+            ForwardingPolicy.find(script.own(), CheckedPolicy.class).close();
+        }
+        assertTrue(Files.readString(journal).contains(" screened "));
+        assertNull(Replay.of(
+                        Files.readAllLines(journal).iterator(),
+                        own -> ForwardingPolicy.find(script.own(), CheckedPolicy.class)
+                                .program())
+                .difference());
     }
 }

@@ -45,6 +45,14 @@ public interface Environment {
     void solve(WiringProblem problem);
 
     /**
+     * Asks the driver to run the policy's {@link egoist.protocol.policy.InLinkRule} on a request for a link, and to call
+     * {@link Peer#screened} soon. Returns false if the peer is to run the rule itself at once, as in a simulation.
+     */
+    default boolean screen(WiringProblem problem, int requester) {
+        return false;
+    }
+
+    /**
      * Returns the problem with the link costs that determine when messages really arrive, for a policy that
      * {@linkplain egoist.protocol.policy.WiringPolicy#observesDeliveries observes deliveries}. Only a simulator knows
      * these costs. A driver that carries messages may add their arrival times instead. The default returns the problem unchanged.

@@ -32,6 +32,7 @@ final class Inbox implements MessageHandler {
     private final LinkProber prober;
     private final LinkState linkState;
     private final Partners partners;
+    private final LinkRequests requests;
     private final PathProber pathProber;
     private final Joining joining;
 
@@ -41,6 +42,7 @@ final class Inbox implements MessageHandler {
             LinkProber prober,
             LinkState linkState,
             Partners partners,
+            LinkRequests requests,
             PathProber pathProber,
             Joining joining) {
         this.environment = environment;
@@ -48,6 +50,7 @@ final class Inbox implements MessageHandler {
         this.prober = prober;
         this.linkState = linkState;
         this.partners = partners;
+        this.requests = requests;
         this.pathProber = pathProber;
         this.joining = joining;
     }
@@ -87,7 +90,7 @@ final class Inbox implements MessageHandler {
 
     @Override
     public void onLinkOpen(int from, LinkOpen message) {
-        partners.onLinkOpen(from, message);
+        requests.onLinkOpen(from, message);
     }
 
     @Override

@@ -53,8 +53,16 @@ final class Links {
          */
         int differing;
 
+        /** Since when a link in either direction has been open without interruption. */
+        long sinceMicros;
+
         Link(int partner) {
             this.partner = partner;
+        }
+
+        /** Must be called before a link in either direction becomes open. */
+        void opening(long nowMicros) {
+            sinceMicros = incoming || own == Own.OPEN ? sinceMicros : nowMicros;
         }
 
         boolean donated() {

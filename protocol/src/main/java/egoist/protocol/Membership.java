@@ -5,9 +5,11 @@ import egoist.protocol.message.ProbeReply;
 import egoist.protocol.message.ProbeRequest;
 import egoist.protocol.overlay.IdSet;
 import egoist.protocol.overlay.NearlyAllIds;
+import egoist.protocol.policy.Reads.Input;
 import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The peers known to this one, and its failure detector. A member is <em>suspected</em> after two lost pings, and
@@ -60,6 +62,9 @@ final class Membership {
 
     private long nextForgetMicros = Long.MAX_VALUE;
 
+    /** By id, when each peer became known or returned; null unless the policy reads that. */
+    private long @Nullable [] knownSince;
+
     Membership(PeerContext context, Links links, PeerNews news) {
         this.self = context.id();
         this.config = context.config().probing();
@@ -69,6 +74,24 @@ final class Membership {
         this.links = links;
         this.news = news;
         known.set(self);
+        boolean read = context.config()
+                .policy()
+                .forPeer(self)
+                .reads(context.config().degree())
+                .has(Input.KNOWN_FOR);
+        this.knownSince = read ? new long[0] : null;
+    }
+
+    /** Returns when a peer became known or returned, or the present time if that was not recorded. */
+    long knownSince(int id) {
+        return knownSince != null && id < knownSince.length && known(id) ? knownSince[id] : environment.nowMicros();
+    }
+
+    private void becameKnown(int id) {
+        if (knownSince != null) {
+            knownSince = id < knownSince.length ? knownSince : Arrays.copyOf(knownSince, 2 * id + 1);
+            knownSince[id] = environment.nowMicros();
+        }
     }
 
     /** Returns one more than the greatest id this peer knows of. */
@@ -169,6 +192,7 @@ final class Membership {
         }
         if (id != self && !known.get(id)) {
             known.set(id);
+            becameKnown(id);
             news.pingNeeded(id);
         } else if (dead(id)) {
             news.pingNeeded(id);
@@ -209,6 +233,7 @@ final class Membership {
     }
 
     private void revive(int id) {
+        becameKnown(id);
         dead.clear(id);
         deadLongAgo.clear(id);
         mayReturnDistant.clear(id);

@@ -118,6 +118,7 @@ final class Partners {
             return;
         }
         link = links.findOrAdd(from);
+        link.opening(environment.nowMicros());
         link.incoming = true;
         link.incomingDonated = open.donated();
         link.misses = 0;
@@ -126,6 +127,32 @@ final class Partners {
         own.partnerGained();
         if (open.digest() != 0) {
             linkState.compare(from, open.digest() != digest(), 2);
+        }
+    }
+
+    /** Returns the number of further in-links that this peer accepts, apart from those of the ring. */
+    int room() {
+        return Math.min(config.maxInLinks(), policyInLinks) - links.incoming();
+    }
+
+    boolean linksHere(int peer) {
+        Link link = links.find(peer);
+        return link != null && link.incoming;
+    }
+
+    /** Refuses a link that the policy does not want. */
+    void refuse(int from) {
+        membership.heardFrom(from);
+        news.contacted();
+        environment.send(from, new Nack(Nack.Reason.FULL, "the policy refuses this link"));
+    }
+
+    /** Closes an in-link, if it exists. Its opener gets a refusal, so that it does not ask again at once. */
+    void evict(int peer) {
+        Link link = links.find(peer);
+        if (link != null && link.incoming) {
+            environment.send(peer, new Nack(Nack.Reason.FULL, "the policy closed this link"));
+            dropIncoming(link);
         }
     }
 
@@ -139,6 +166,7 @@ final class Partners {
         link.partnerEpoch = known == null ? 0 : known.epoch();
         link.misses = 0;
         if (link.own == Own.OPENING) {
+            link.opening(environment.nowMicros());
             link.own = Own.OPEN;
             counters.linksOpened++;
             links.changed();

@@ -53,6 +53,7 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
     private final DistantWatch distantWatch;
     private final PathProber pathProber;
     private final Rewirer rewirer;
+    private final LinkRequests requests;
     private final Joining joining;
     private final Departure departure;
     private final Inbox inbox;
@@ -102,10 +103,12 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
         this.view = new View(context, database, membership, prober, coordinate, orphans, suspects);
         this.distantWatch = new DistantWatch(environment, membership, prober, view);
         this.pathProber = new PathProber(context, database, links, membership, prober, view, suspects);
-        this.rewirer = new Rewirer(context, database, links, membership, prober, own, partners, orphans, view);
+        OwnFacts facts = new OwnFacts(context, links, membership, prober, partners);
+        this.rewirer = new Rewirer(context, database, links, membership, prober, own, partners, orphans, view, facts);
+        this.requests = new LinkRequests(context, partners, facts, rewirer);
         this.joining = new Joining(context, links, membership, prober, view, rewirer);
         this.departure = new Departure(context, links, linkState, own, partners, this);
-        this.inbox = new Inbox(environment, membership, prober, linkState, partners, pathProber, joining);
+        this.inbox = new Inbox(environment, membership, prober, linkState, partners, requests, pathProber, joining);
     }
 
     /** Starts joining the overlay. Must be called first, and at most once. */
@@ -208,6 +211,13 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
     @Override
     public void decisionFailed(Wiring current) {
         rewirer.decisionFailed();
+    }
+
+    @Override
+    public void screened(int requester, Wiring closed) {
+        if (!gone()) {
+            requests.screened(requester, closed);
+        }
     }
 
     @Override

@@ -3,6 +3,7 @@ package egoist.protocol;
 import egoist.protocol.metric.Metrics;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.policy.Preference;
+import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.Budgeted;
@@ -72,6 +73,10 @@ public record PeerRecipe(
         if (Budgeted.kbpsOf(wiring) > 0) {
             throw new IllegalArgumentException("'budget-kbps' must be 0: only peers with partial views keep a budget,"
                     + " and they exist only in simulations with 'mode: protocol'");
+        }
+        if (wiring.reads(degree).has(Input.GROUPS)) {
+            throw new IllegalArgumentException(
+                    "the policy reads 'groups', which exist only in simulations; 'keys' identify the members of a real overlay");
         }
         return PeerConfig.from(
                 keys,

@@ -12,11 +12,13 @@ import egoist.protocol.overlay.StrongConnectivity;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.LinkAcceptance;
 import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.RingDonation;
 import egoist.protocol.policy.WiringCost;
 import egoist.protocol.policy.WiringPolicy;
-import egoist.protocol.policy.WiringPolicy.Connectivity;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.RingSetting;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +49,7 @@ final class Rewirer {
     private final Partners partners;
     private final Orphans orphans;
     private final View view;
+    private final OwnFacts facts;
 
     private final IdSet refused = new IdSet();
     private final DecisionThrottle pace;
@@ -84,7 +87,8 @@ final class Rewirer {
             OwnLinks own,
             Partners partners,
             Orphans orphans,
-            View view) {
+            View view,
+            OwnFacts facts) {
         this.self = context.id();
         this.config = context.config();
         this.environment = context.environment();
@@ -98,6 +102,7 @@ final class Rewirer {
         this.partners = partners;
         this.orphans = orphans;
         this.view = view;
+        this.facts = facts;
         this.pace = new DecisionThrottle(config.rewiring().decisionPauseMicros());
     }
 
@@ -110,6 +115,11 @@ final class Rewirer {
     /** Returns the most recently chosen wiring. Some of its links may not be open yet. */
     Wiring chosen() {
         return chosen;
+    }
+
+    /** Returns what the policy has remembered. */
+    Memory memory() {
+        return memory;
     }
 
     /** Starts an epoch. Called when the REWIRE timer fires. */
@@ -204,7 +214,7 @@ final class Rewirer {
             again = true;
             return;
         }
-        WiringProblem problem = freeze(random.nextLong());
+        WiringProblem problem = facts.addTo(freeze(random.nextLong()));
         orphans.note(problem.overlay(), problem.members(), chosen);
         choice = problem.linkable().length;
         if (choice > 0) {
@@ -259,6 +269,14 @@ final class Rewirer {
     void decisionFailed() {
         pending = null;
         again = false;
+        if (links.own() == 0 && choosesFirstLinks()) {
+            // Without links, an operator could not even reach this peer to repair its policy.
+            linkAtRandom();
+        }
+    }
+
+    private boolean choosesFirstLinks() {
+        return config.policy().forPeer(self).choosesFirstLinks();
     }
 
     /**
@@ -266,12 +284,13 @@ final class Rewirer {
      * noise.
      */
     private boolean isNoise(WiringProblem problem, Wiring next) {
-        boolean selfish = config.policy().connectivity() == Connectivity.SELFISH
-                && config.policy().linkUse() == WiringPolicy.LinkUse.ONE_WAY;
-        // A policy that follows a pattern, such as a ring, must get its links even if the present ones cost less.
         WiringPolicy rule = config.policy().forPeer(self);
-        boolean byPaths =
-                !rule.followsMembershipAlone() && rule.nearestNeeded(config.degree()) == WiringPolicy.ALL_PEERS;
+        boolean selfish = RingSetting.isSelfish(rule) && config.policy().linkUse() == WiringPolicy.LinkUse.ONE_WAY;
+        // A policy that follows a pattern, such as a ring, must get its links even if the present ones cost less.
+        Reads reads = rule.reads(config.degree());
+        boolean byPaths = !rule.followsMembershipAlone()
+                && rule.nearestNeeded(config.degree()) == WiringPolicy.ALL_PEERS
+                && (!reads.isDeclared() || reads.has(Input.LINKS));
         // A neighbour added after the problem was created may have an id beyond the problem's range.
         boolean posed = Arrays.stream(chosen.toArray())
                 .allMatch(id -> id < problem.overlay().peers());
@@ -444,10 +463,21 @@ final class Rewirer {
     }
 
     /**
-     * Links this peer to random members when it has just joined or has lost all neighbours. Prefers measured members.
-     * Returns false if there are no candidates.
+     * Opens links when this peer has just joined or has lost all neighbours. They lead to random members, unless the
+     * policy chooses its first links. Returns false if there are no candidates.
      */
     boolean formOverlay() {
+        if (!choosesFirstLinks() || view.linkable(refused, true).length == 0) {
+            return linkAtRandom();
+        }
+        if (pending == null) {
+            decide();
+        }
+        return pending != null;
+    }
+
+    /** Links to random members, preferably measured ones. Returns false if there are none. */
+    private boolean linkAtRandom() {
         int[] pool = view.linkable(refused, true);
         choice = pool.length;
         if (pool.length == 0) {

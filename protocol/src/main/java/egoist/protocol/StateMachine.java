@@ -31,6 +31,12 @@ public interface StateMachine {
     }
 
     /**
+     * Answers a call of {@link Environment#screen} with the in-links to close; naming the requester refuses it. A driver
+     * whose rule is slow or fails answers with none, and passes on a late result in a second call.
+     */
+    default void screened(int requester, Wiring closed) {}
+
+    /**
      * Starts leaving. The peer announces this and keeps forwarding traffic for the configured time while others find
      * new paths. It then announces its departure and closes its links, and {@link #gone} becomes true. A second call
      * skips the remaining wait.

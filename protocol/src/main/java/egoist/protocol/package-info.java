@@ -37,7 +37,7 @@
  *   <li>Measurement: {@code LinkProber}, {@code PingSchedule}, {@code PingNoise}, {@code LossMonitor}, {@code OwnLoad},
  *       {@code OwnCoordinate}.
  *   <li>Link state: {@code LinkState}, {@code OwnLinks}, {@code Summaries}.
- *   <li>Links and rewiring: {@code Links}, {@code Partners}, {@code Rewirer}, {@code View}, {@code Orphans},
+ *   <li>Links and rewiring: {@code Links}, {@code Partners}, {@code LinkRequests}, {@code Rewirer}, {@code View}, {@code OwnFacts}, {@code Orphans},
  *       {@code Replacement}, {@code DecisionThrottle}.
  *   <li>Checking other peers' claims: {@code FarEndReports}, {@code LinkCheck}, {@code PathProber}, {@code PathTrial},
  *       {@code SuspectLinks}.

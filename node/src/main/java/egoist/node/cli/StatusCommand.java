@@ -178,6 +178,14 @@ public final class StatusCommand extends Reading {
                         + status.path("inLinks").asInt() + " in, "
                         + status.path("counts").path("rewirings").asLong() + " rewirings, "
                         + status.path("doubtedLinks").asInt() + " of others doubted");
+        if (status.path("ringLinks").asInt(0) > 0) {
+            line(
+                    out,
+                    "ring",
+                    "holds " + status.path("ringLinks").asInt() + " of this node's "
+                            + status.path("outLinks").asInt()
+                            + " links, which the policy did not choose; it keeps the overlay connected");
+        }
         line(
                 out,
                 "members",

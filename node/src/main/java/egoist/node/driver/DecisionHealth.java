@@ -9,9 +9,22 @@ final class DecisionHealth {
 
     private static final long IDLE = Long.MAX_VALUE;
 
+    private final String subject;
+    private final String consequence;
+
     private long beganMicros = IDLE;
     private int failuresInRow;
     private String reason = "";
+
+    DecisionHealth() {
+        this("the policy", "the links stay as they are");
+    }
+
+    /** @param consequence what happens while {@code subject} does not answer */
+    DecisionHealth(String subject, String consequence) {
+        this.subject = subject;
+        this.consequence = consequence;
+    }
 
     synchronized void began(long nowMicros) {
         beganMicros = nowMicros;
@@ -33,12 +46,11 @@ final class DecisionHealth {
     /** Returns one line for the operator, or an empty string if there is nothing to report. */
     synchronized String warning(long nowMicros) {
         if (failuresInRow > 0) {
-            return "the policy failed" + (failuresInRow > 1 ? " " + failuresInRow + " times in a row" : "")
-                    + ", so the links stay as they are: " + reason;
+            return subject + " failed" + (failuresInRow > 1 ? " " + failuresInRow + " times in a row" : "") + ", so "
+                    + consequence + ": " + reason;
         }
         return beganMicros != IDLE && nowMicros - beganMicros >= SLOW_MICROS
-                ? "the policy has not answered for " + (nowMicros - beganMicros) / 1_000_000
-                        + " s, so the links stay as they are"
+                ? subject + " has not answered for " + (nowMicros - beganMicros) / 1_000_000 + " s, so " + consequence
                 : "";
     }
 }

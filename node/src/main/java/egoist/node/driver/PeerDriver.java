@@ -12,6 +12,7 @@ import egoist.protocol.message.LinkClose;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.Pong;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import java.lang.management.ManagementFactory;
@@ -65,6 +66,11 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
     private final CompletableFuture<Void> gone = new CompletableFuture<>();
     private final NodeThreads.Standing thread;
     private final NodeThreads.Standing solver;
+
+    /** Both are null unless the policy has a rule for in-links. */
+    private final @Nullable LinkScreen screen;
+
+    private final NodeThreads.@Nullable Standing screener;
     private volatile long turnMicros;
     private final AtomicLong stalledMicros = new AtomicLong();
     private final FadingPeak late = new FadingPeak(60_000_000);
@@ -139,6 +145,9 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
         this.machine = machines.apply(this);
         this.thread = threads.standing("peer", this::runOnce);
         this.solver = threads.standing("decisions", this::solve);
+        InLinkRule rule = policy.forPeer(0).inLinkRule();
+        this.screen = rule == null ? null : new LinkScreen(rule, clock::micros, this::screened, failed);
+        this.screener = screen == null ? null : threads.standing("in-links", screen::runOnce);
     }
 
     /** Starts the peer. */
@@ -146,6 +155,9 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
         add(machine::start);
         thread.start();
         solver.start();
+        if (screener != null) {
+            screener.start();
+        }
     }
 
     // The input methods below may be called from any thread.
@@ -224,7 +236,8 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
 
     /** Returns why the policy does not choose links at present, or an empty string if it does. */
     public String policyWarning() {
-        return decisions.warning(clock.micros());
+        String warning = decisions.warning(clock.micros());
+        return warning.isEmpty() && screen != null ? screen.warning() : warning;
     }
 
     // The event loop.
@@ -344,6 +357,18 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
         problems.add(problem);
     }
 
+    @Override
+    public boolean screen(WiringProblem problem, int requester) {
+        if (screen != null) {
+            screen.ask(problem, requester);
+        }
+        return screen != null;
+    }
+
+    private void screened(int requester, Wiring closed) {
+        add(() -> machine.screened(requester, closed));
+    }
+
     /** Sets the function that adds the arrivals of real messages to a problem. It runs on the peer's thread. */
     public void addDeliveriesWith(UnaryOperator<WiringProblem> function) {
         deliveries = function;
@@ -363,5 +388,8 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
     public void close() {
         thread.end();
         solver.end();
+        if (screener != null) {
+            screener.end();
+        }
     }
 }

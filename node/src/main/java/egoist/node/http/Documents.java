@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -116,6 +117,7 @@ final class Documents {
         document.put("k", status.degree());
         document.put("epochSeconds", status.epochMicros() / 1e6);
         peer(document, status.peer());
+        document.put("ringLinksOfAll", view.ringLinks());
         cost(document.putObject("cost"));
         traffic(document.putObject("traffic"));
         new ReachDocuments(view.members()).status(document);
@@ -137,6 +139,11 @@ final class Documents {
         document.put("announced", peer.announced());
         document.put("doubtedLinks", peer.doubted());
         document.put("outLinks", peer.wiring().size());
+        document.put(
+                "ringLinks",
+                IntStream.range(0, peer.wiring().size())
+                        .filter(peer.wiring()::donated)
+                        .count());
         document.put("inLinks", peer.inLinks().length);
         document.put("digest", String.format("%016x", peer.digest()));
         PeerStatus.Counts counts = peer.counts();

@@ -32,6 +32,11 @@ public interface NodeView {
     /** Returns the link-state database: the latest announcement of every origin. */
     List<Announced> database();
 
+    /** Returns how many of the announced links belong to the ring, instead of being chosen by a policy. */
+    default int ringLinks() {
+        return 0;
+    }
+
     /**
      * Returns the link costs that members have measured to each other. The first call starts querying the members;
      * call again until {@link Measurements#waiting} is 0.

@@ -9,8 +9,7 @@ import egoist.protocol.message.Message;
 import egoist.protocol.message.MessageCodec;
 import egoist.protocol.message.Signatures;
 import egoist.protocol.overlay.Wiring;
-import egoist.protocol.policy.Memory;
-import egoist.protocol.policy.internal.ObservedDeliveries;
+import egoist.protocol.policy.internal.Arrivals;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -149,7 +148,7 @@ final class JournalText {
     }
 
     /** Formats arrivals as the partners and then each message's lateness, such as {@code 3,7;0,1200;-1,0}. */
-    static String of(ObservedDeliveries observed) {
+    static String of(Arrivals observed) {
         return Stream.concat(Stream.of(observed.peers()), Arrays.stream(observed.lateness()))
                 .map(row -> Arrays.stream(row).mapToObj(Integer::toString).collect(Collectors.joining(",")))
                 .collect(Collectors.joining(";"));
@@ -160,7 +159,7 @@ final class JournalText {
      *
      * @throws IllegalArgumentException if the text is not valid
      */
-    static ObservedDeliveries deliveries(String text) {
+    static Arrivals deliveries(String text) {
         int[][] rows = Arrays.stream(text.split(";", -1))
                 .map(row -> row.isEmpty()
                         ? new int[0]
@@ -171,7 +170,7 @@ final class JournalText {
         if (Arrays.stream(rows).anyMatch(row -> row.length != rows[0].length)) {
             throw new IllegalArgumentException("each message needs one time for each partner");
         }
-        return new ObservedDeliveries(Memory.NONE, rows[0], Arrays.copyOfRange(rows, 1, rows.length));
+        return new Arrivals(rows[0], Arrays.copyOfRange(rows, 1, rows.length));
     }
 
     /**

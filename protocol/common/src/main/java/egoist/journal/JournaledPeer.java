@@ -13,7 +13,7 @@ import egoist.protocol.annotation.Internal;
 import egoist.protocol.message.Message;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringProblem;
-import egoist.protocol.policy.internal.ObservedDeliveries;
+import egoist.protocol.policy.internal.Arrivals;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -61,6 +61,12 @@ public final class JournaledPeer implements Machine, StateMachine {
 
     /** The line with {@link #LINK_LIMITS}. It is the first line of a journal without a header. */
     static final String LINK_LIMITS_LINE = LINK_LIMITS + " enforced";
+
+    /**
+     * The second line of a journal without a header: its scenario may have turned a policy's ring off. Journals up to commit
+     * 4a495154 lack it; their peers had the ring that their policy declares.
+     */
+    static final String RING_LINE = "ring optional";
 
     /** Prefix of a journal line that records a peer's position on the ring, the circular order of all peers. */
     static final String PLACE = "place ";
@@ -147,6 +153,7 @@ public final class JournaledPeer implements Machine, StateMachine {
     public void start() {
         if (!hasHeader) {
             lines.accept(LINK_LIMITS_LINE);
+            lines.accept(RING_LINE);
         }
         input("start", peer::start);
     }
@@ -169,6 +176,11 @@ public final class JournaledPeer implements Machine, StateMachine {
     @Override
     public void decisionFailed(Wiring current) {
         input("failed " + JournalText.of(current), () -> peer.decisionFailed(current));
+    }
+
+    @Override
+    public void screened(int requester, Wiring closed) {
+        input("screened " + requester + " " + JournalText.of(closed), () -> peer.screened(requester, closed));
     }
 
     @Override
@@ -283,12 +295,19 @@ public final class JournaledPeer implements Machine, StateMachine {
             world.solve(problem);
         }
 
+        @Override
+        public boolean screen(WiringProblem problem, int requester) {
+            output(31L * requester + problem.seed());
+            return world.screen(problem, requester);
+        }
+
         /** Passes on only what the journal can record. */
         @Override
         public WiringProblem withDeliveryCosts(WiringProblem problem) {
-            if (world.withDeliveryCosts(problem).memory() instanceof ObservedDeliveries observed) {
+            Arrivals observed = world.withDeliveryCosts(problem).observations().arrivals();
+            if (observed != null) {
                 lines.accept(DELIVERIES + JournalText.of(observed));
-                return ObservedDeliveries.addTo(problem, observed.peers(), observed.lateness());
+                return observed.addTo(problem);
             }
             return problem;
         }

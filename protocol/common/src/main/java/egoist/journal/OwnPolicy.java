@@ -4,6 +4,7 @@ import egoist.config.Program;
 import egoist.program.CheckedPolicy;
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.ForwardingPolicy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +44,8 @@ public record OwnPolicy(String name, List<Path> files, List<String> hashes, Stri
 
     /** Writes the header lines that identify a user-written policy. Writes nothing for a built-in policy. */
     static void write(@Nullable WiringPolicy policy, Consumer<String> lines) {
-        if (!(policy instanceof CheckedPolicy own)) {
+        CheckedPolicy own = policy == null ? null : ForwardingPolicy.find(policy, CheckedPolicy.class);
+        if (own == null) {
             return;
         }
         Program program = own.program();

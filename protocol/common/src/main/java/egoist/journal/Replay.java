@@ -13,8 +13,8 @@ import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.Arrivals;
 import egoist.protocol.policy.internal.ForwardingPolicy;
-import egoist.protocol.policy.internal.ObservedDeliveries;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -39,7 +39,7 @@ public final class Replay {
     private final JournalText text = new JournalText();
     private final ArrayDeque<String> written = new ArrayDeque<>();
     private final Map<Integer, Long> places = new HashMap<>();
-    private final Queue<ObservedDeliveries> deliveries = new ArrayDeque<>();
+    private final Queue<Arrivals> deliveries = new ArrayDeque<>();
     private final Map<Integer, LinkBias> biases = new HashMap<>();
     private @Nullable String peeked;
     private int line;
@@ -98,12 +98,15 @@ public final class Replay {
         PeerConfig recorded = replay.skip(JournaledPeer.LINK_LIMITS_LINE)
                 ? config
                 : config.withPolicy(new WithoutRefusals(config.policy()), config.degree());
+        if (!replay.skip(JournaledPeer.RING_LINE)) {
+            recorded = recorded.withPolicy(new WithOwnRing(recorded.policy()), recorded.degree());
+        }
         return replay.run(new JournaledPeer(id, seed, recorded, world, replay::write), world, recorded);
     }
 
     /** Consumes the next line if it is the expected one, and returns whether it was. */
     private boolean skip(String expected) {
-        peeked = lines.hasNext() ? lines.next() : null;
+        peeked = peeked == null && lines.hasNext() ? lines.next() : peeked;
         boolean found = expected.equals(peeked);
         if (found) {
             next();
@@ -205,7 +208,9 @@ public final class Replay {
     }
 
     private void write(String entry) {
-        if (!isRecordedValue(entry) && !entry.equals(JournaledPeer.LINK_LIMITS_LINE)) {
+        if (!isRecordedValue(entry)
+                && !entry.equals(JournaledPeer.LINK_LIMITS_LINE)
+                && !entry.equals(JournaledPeer.RING_LINE)) {
             written.add(entry);
         }
     }
@@ -271,6 +276,19 @@ public final class Replay {
         @Override
         public int mostLinks(int degree) {
             return TwoWayLinks.ANY_LINKS;
+        }
+    }
+
+    /** Restores the ring that a policy had before {@link JournaledPeer#RING_LINE}. */
+    private record WithOwnRing(WiringPolicy policy) implements ForwardingPolicy {
+        @Override
+        public WiringPolicy around(WiringPolicy other) {
+            return new WithOwnRing(other);
+        }
+
+        @Override
+        public Connectivity connectivity() {
+            return ForwardingPolicy.unwrap(policy).connectivity();
         }
     }
 
@@ -359,6 +377,11 @@ public final class Replay {
                 problem = null;
                 peer.decisionFailed(JournalText.wiring(rest));
             }
+            case "screened" -> {
+                int space = rest.indexOf(' ');
+                peer.screened(
+                        Integer.parseInt(rest.substring(0, space)), JournalText.wiring(rest.substring(space + 1)));
+            }
             case "leave" -> peer.leave(rest.equals("restart"));
             default -> throw new IllegalArgumentException("unknown input '" + kind + "'");
         }
@@ -397,10 +420,16 @@ public final class Replay {
             problem = asked;
         }
 
+        /** The answer is among the inputs. It depends on how fast the rule was, so the rule is not run again. */
+        @Override
+        public boolean screen(WiringProblem asked, int requester) {
+            return true;
+        }
+
         @Override
         public WiringProblem withDeliveryCosts(WiringProblem asked) {
-            ObservedDeliveries recorded = deliveries.poll();
-            return recorded == null ? asked : ObservedDeliveries.addTo(asked, recorded.peers(), recorded.lateness());
+            Arrivals recorded = deliveries.poll();
+            return recorded == null ? asked : recorded.addTo(asked);
         }
 
         @Override

@@ -5,13 +5,22 @@ import egoist.config.Program;
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.overlay.PathSums;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.InLinkRule;
+import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
-import egoist.protocol.policy.internal.Discovering;
-import egoist.protocol.policy.internal.Discovery;
+import egoist.protocol.policy.internal.DeclaredPolicy;
+import egoist.protocol.policy.internal.EntryLimits;
 import egoist.protocol.policy.internal.ForwardingPolicy;
+import egoist.protocol.policy.internal.LinkFacts;
 import java.util.Arrays;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Wraps a user-written policy and checks every decision against the contract of {@link WiringPolicy}. Every hundredth
@@ -20,7 +29,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * @hidden
  */
 @Internal
-public final class CheckedPolicy implements ForwardingPolicy, Discovering, AutoCloseable {
+public final class CheckedPolicy implements ForwardingPolicy, AutoCloseable {
     private static final int ASKED_TWICE = 100;
 
     private final Program program;
@@ -28,15 +37,21 @@ public final class CheckedPolicy implements ForwardingPolicy, Discovering, AutoC
     private final WiringPolicy policy;
     private final AtomicLong decisions = new AtomicLong();
 
-    private CheckedPolicy(Program program, WiringPolicy policy) {
+    /** Whether an applied decision has given up a link that it could have kept. Copies of this wrapper share it. */
+    private final AtomicBoolean replaced;
+
+    private CheckedPolicy(Program program, WiringPolicy policy, AtomicBoolean replaced) {
+        this.replaced = replaced;
         this.program = program;
         this.file = String.valueOf(program.files().get(0).getFileName());
         this.policy = policy;
     }
 
-    /** Returns a copy of the program that wraps each policy it creates. */
+    /** Returns a copy of the program that wraps each policy it creates, and accepts the limits of a comparison. */
     public static Program in(Program program) {
-        return program.with(made -> new CheckedPolicy(program, (WiringPolicy) made));
+        Program checked = program.with(
+                made -> DeclaredPolicy.of(new CheckedPolicy(program, (WiringPolicy) made, new AtomicBoolean())));
+        return new Program(EntryLimits.addToOwn(checked.entry()), program.files(), program.identity(), program.facts());
     }
 
     /** Returns the program that created the policy. */
@@ -54,14 +69,63 @@ public final class CheckedPolicy implements ForwardingPolicy, Discovering, AutoC
         return policy;
     }
 
+    /** A policy without a declaration may read the costs and the links, and gets both with partial views too. */
     @Override
-    public Discovery discovery(int degree) {
-        return Discovery.everything(degree);
+    public Reads reads(int degree) {
+        Reads own = policy.reads(degree);
+        return own.isDeclared() ? own : Reads.of(Input.LINKS);
+    }
+
+    /** Returns whether the policy has so far kept every link that it was able to keep. */
+    public boolean hasKeptItsLinks() {
+        return !replaced.get();
+    }
+
+    @Override
+    public boolean remembers() {
+        return true;
+    }
+
+    @Override
+    public Memory remember(WiringProblem problem, Wiring chosen) {
+        if (!replaced.get() && Arrays.stream(problem.linkableNeighbours()).anyMatch(peer -> !chosen.contains(peer))) {
+            replaced.set(true);
+        }
+        return policy.remembers() ? guarded(problem, () -> policy.remember(problem, chosen)) : Memory.NONE;
+    }
+
+    @Override
+    public @Nullable InLinkRule inLinkRule() {
+        InLinkRule rule = policy.inLinkRule();
+        return rule == null ? null : (problem, requester) -> checked(rule, problem, requester);
+    }
+
+    @SuppressWarnings("NullAway") // user code may return null
+    private int[] checked(InLinkRule rule, WiringProblem problem, int requester) {
+        int[] closed = guarded(problem, () -> rule.close(problem, requester));
+        LinkFacts facts = Objects.requireNonNull(problem.observations().facts());
+        if (closed == null || Arrays.stream(closed).anyMatch(peer -> peer != requester && !facts.linksHere(peer))) {
+            throw new InvalidProgramException(
+                    file + " closed " + Arrays.toString(closed) + " for a request of " + requester + ", but only "
+                            + Arrays.toString(facts.inLinks()) + " have in-links (" + where(problem) + ")");
+        }
+        return Arrays.stream(closed).distinct().toArray();
+    }
+
+    /** Runs the user's code, and adds its line and the problem to any failure. */
+    private <T> T guarded(WiringProblem problem, Supplier<T> code) {
+        try {
+            return code.get();
+        } catch (InvalidProgramException e) {
+            throw e;
+        } catch (RuntimeException | StackOverflowError | LinkageError e) {
+            throw new InvalidProgramException(file + line(e) + ": " + e + " (" + where(problem) + ")");
+        }
     }
 
     @Override
     public WiringPolicy around(WiringPolicy other) {
-        return new CheckedPolicy(program, other);
+        return new CheckedPolicy(program, other, replaced);
     }
 
     /** Every decision must be checked, so a newcomer decides like any other peer. */
@@ -85,14 +149,7 @@ public final class CheckedPolicy implements ForwardingPolicy, Discovering, AutoC
     }
 
     private Wiring checked(WiringProblem problem) {
-        Wiring answer;
-        try {
-            answer = policy.choose(problem);
-        } catch (InvalidProgramException e) {
-            throw e;
-        } catch (RuntimeException | StackOverflowError | LinkageError e) {
-            throw new InvalidProgramException(file + line(e) + ": " + e + " (" + where(problem) + ")");
-        }
+        Wiring answer = guarded(problem, () -> policy.choose(problem));
         String fault = fault(problem, answer);
         if (!fault.isEmpty()) {
             throw new InvalidProgramException(file + " " + fault + " (" + where(problem) + ")");
@@ -137,7 +194,8 @@ public final class CheckedPolicy implements ForwardingPolicy, Discovering, AutoC
         if (links.length > problem.degree()) {
             return chose + "at most " + problem.degree() + " links are allowed";
         }
-        return links.length < linkable && linkable <= problem.degree()
+        boolean declared = problem.observations().access() != null;
+        return !declared && links.length < linkable && linkable <= problem.degree()
                 ? chose + "there are only " + linkable + " peers to link to, and it must take them all"
                 : "";
     }

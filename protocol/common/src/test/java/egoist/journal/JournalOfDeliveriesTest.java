@@ -16,7 +16,7 @@ import egoist.protocol.message.JoinReply;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.Pong;
 import egoist.protocol.policy.WiringProblem;
-import egoist.protocol.policy.internal.ObservedDeliveries;
+import egoist.protocol.policy.internal.Arrivals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,8 +49,8 @@ class JournalOfDeliveriesTest {
         @Override
         public WiringProblem withDeliveryCosts(WiringProblem problem) {
             int[] partners = problem.current().toArray();
-            return ObservedDeliveries.addTo(
-                    problem, partners, partners.length == 2 ? new int[][] {{900, 0}, {-1, 0}} : new int[0][]);
+            return new Arrivals(partners, partners.length == 2 ? new int[][] {{900, 0}, {-1, 0}} : new int[0][])
+                    .addTo(problem);
         }
 
         @Override

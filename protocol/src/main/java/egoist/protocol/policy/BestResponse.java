@@ -91,8 +91,12 @@ public final class BestResponse implements WiringPolicy, CompactReader {
      * @param paths creates the shortest-path search for each thread
      */
     public static BestResponse byDefinition(Supplier<ShortestPaths> paths) {
-        return new BestResponse(
-                SearchRule.PLAIN, ThreadLocal.withInitial(() -> new PlainSwapSearch(paths.get())), LinkUse.ONE_WAY);
+        return new BestResponse().plain(paths);
+    }
+
+    /** Returns this policy with the reference implementation of the search. */
+    BestResponse plain(Supplier<ShortestPaths> paths) {
+        return new BestResponse(rule, ThreadLocal.withInitial(() -> new PlainSwapSearch(paths.get())), use);
     }
 
     @Override

@@ -3,8 +3,7 @@ package egoist.protocol.policy;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
-import egoist.protocol.policy.internal.Discovering;
-import egoist.protocol.policy.internal.Discovery;
+import egoist.protocol.policy.Reads.Input;
 import java.util.Arrays;
 
 /**
@@ -15,7 +14,7 @@ import java.util.Arrays;
  * the load metric, candidates are ranked by their best outgoing link. All peers then choose the least loaded
  * neighbours, as in the paper's figure.
  */
-public final class KClosest implements WiringPolicy, Discovering {
+public final class KClosest implements WiringPolicy {
     @Override
     public Wiring choose(WiringProblem problem) {
         return Wiring.of(best(problem, problem.linkable(), problem.degree()));
@@ -54,7 +53,7 @@ public final class KClosest implements WiringPolicy, Discovering {
 
     /** Returns the rank of a peer's best outgoing link, or the worst rank if it has none. */
     private static long onward(WiringProblem problem, int peer) {
-        Overlay overlay = problem.overlay();
+        Overlay overlay = problem.anyOverlay();
         long best = PathAlgebra.MAX_WIDTH + 1L;
         int first = overlay.first(peer);
         for (int link = first; link < first + overlay.degree(peer); link++) {
@@ -64,8 +63,8 @@ public final class KClosest implements WiringPolicy, Discovering {
     }
 
     @Override
-    public Discovery discovery(int degree) {
-        return Discovery.nearest(degree);
+    public Reads reads(int degree) {
+        return Reads.of().with(Input.NEAREST, degree);
     }
 
     @Override

@@ -2,8 +2,6 @@ package egoist.protocol.policy;
 
 import egoist.protocol.overlay.RandomSample;
 import egoist.protocol.overlay.Wiring;
-import egoist.protocol.policy.internal.Discovering;
-import egoist.protocol.policy.internal.Discovery;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 
@@ -11,7 +9,7 @@ import java.util.Arrays;
  * k-Random: k random neighbours, chosen once. Only neighbours that left are replaced (EGOIST, CoNEXT 2008, sections 3.2 and 4.2:
  * "no re-wiring without churn").
  */
-public final class KRandom implements WiringPolicy, Discovering {
+public final class KRandom implements WiringPolicy {
     @Override
     public Wiring choose(WiringProblem problem) {
         int[] pool = problem.linkable();
@@ -38,8 +36,8 @@ public final class KRandom implements WiringPolicy, Discovering {
     }
 
     @Override
-    public Discovery discovery(int degree) {
-        return Discovery.RANDOM;
+    public Reads reads(int degree) {
+        return Reads.of();
     }
 
     @Override

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * Wraps a policy so that no peer opens a link to one that has reached a limit on its links, counting both directions.
  * Without a limit, well-placed peers would attract any number of links.
  *
- * @param policy a policy whose links carry traffic in both directions
+ * @param policy with one-way links or an {@link InLinkRule}, it cannot tell which peers are full, and the far end refuses
  * @param mostLinks maximum number of links per peer, or {@link TwoWayLinks#ANY_LINKS}
  * @param inLinks maximum number of in-links per link that a peer opens; 0 for no limit
  * @hidden
@@ -42,17 +42,15 @@ public record LimitedLinks(WiringPolicy policy, int mostLinks, double inLinks) i
 
     /** Wraps {@code policy} if the parameters set a limit; otherwise returns it unchanged. */
     public static WiringPolicy of(WiringPolicy policy, Parameters parameters) {
-        return limit(parameters)
+        return parameters.integer("most-links") > 0 || parameters.number("in-links") > 0
                 ? new LimitedLinks(policy, parameters.integer("most-links"), parameters.number("in-links"))
                 : policy;
     }
 
-    /** Returns whether the parameters limit the number of links per peer. */
-    static boolean limit(Parameters parameters) {
-        return parameters.integer("most-links") > 0 || parameters.number("in-links") > 0;
-    }
-
     private WiringProblem limited(WiringProblem problem) {
+        if (policy.inLinkRule() != null) {
+            return problem;
+        }
         WiringProblem limited = TwoWayLinks.withRoom(problem, mostLinks);
         int own = problem.degree();
         return inLinks == 0 ? limited : TwoWayLinks.withRoom(limited, own + (int) Math.floor(inLinks * own));
@@ -97,5 +95,14 @@ public record LimitedLinks(WiringPolicy policy, int mostLinks, double inLinks) i
                 .filter(limit -> limit != TwoWayLinks.ANY_LINKS)
                 .min()
                 .orElse(TwoWayLinks.ANY_LINKS);
+    }
+
+    @Override
+    public int mostInLinks(int degree) {
+        int own = policy.mostInLinks(degree);
+        int most = mostLinks(degree);
+        return own == Integer.MAX_VALUE || most == policy.mostLinks(degree)
+                ? own
+                : Math.min(own, Math.max(degree + 1, most - degree));
     }
 }

@@ -16,15 +16,18 @@ final class LinkRules {
 
     private LinkRules() {}
 
+    /** Returns parameters in which links carry traffic both ways by default. */
+    static List<Parameter> bothWays(List<Parameter> parameters) {
+        return parameters.stream()
+                .map(each -> each.equals(LINKS) ? each.withDefault("both-ways") : each)
+                .toList();
+    }
+
     /**
      * Selects the one-way or two-way policy according to {@code links}, and wraps it as the other parameters require.
      */
     static WiringPolicy apply(WiringPolicy oneWay, WiringPolicy bothWays, Parameters parameters) {
         boolean both = parameters.choice("links").equals("both-ways");
-        if (!both && LimitedLinks.limit(parameters)) {
-            throw new IllegalArgumentException(
-                    "'most-links' and 'in-links' need 'links: both-ways'; capped-best-response limits in-links used one way");
-        }
-        return CountedHops.of(both ? LimitedLinks.of(bothWays, parameters) : oneWay, parameters);
+        return CountedHops.of(LimitedLinks.of(both ? bothWays : oneWay, parameters), parameters);
     }
 }

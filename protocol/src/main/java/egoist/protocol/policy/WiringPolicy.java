@@ -1,9 +1,12 @@
 package egoist.protocol.policy;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.overlay.PathSums;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.internal.Discovery;
 import java.util.Optional;
 import java.util.function.IntBinaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A rule by which a peer chooses its out-neighbours. Implementations must be immutable, thread-safe and pure: the same
@@ -56,6 +59,38 @@ public interface WiringPolicy {
      */
     default Wiring chooseFirst(WiringProblem problem, PathSums others) {
         return choose(problem);
+    }
+
+    /**
+     * Declares the inputs that the policy reads when it opens {@code degree} links. Only their counts may depend on that
+     * number. A user's policy with a declaration gets no other inputs, starts without links, and need not override
+     * {@link #nearestNeeded}, {@link #observesDeliveries} or {@link #choosesFirstLinks}. It may also open fewer links than
+     * there are candidates, and its current links are always among them.
+     */
+    default Reads reads(int degree) {
+        return Reads.UNDECLARED;
+    }
+
+    /** Returns the rule for links that others open to the peer; null to accept all for which its limit has room. */
+    default @Nullable InLinkRule inLinkRule() {
+        return null;
+    }
+
+    /** Returns whether a peer starts without links, instead of with random ones. */
+    default boolean choosesFirstLinks() {
+        return false;
+    }
+
+    /**
+     * Returns the search that {@link #reads} selects with partial views. Released policies have this method.
+     *
+     * @deprecated use {@link #reads}; drivers ignore an override
+     * @hidden
+     */
+    @Internal
+    @Deprecated
+    default Discovery discovery(int degree) {
+        return Discovery.of(this, degree);
     }
 
     /**

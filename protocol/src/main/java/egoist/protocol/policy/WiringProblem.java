@@ -1,8 +1,11 @@
 package egoist.protocol.policy;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Reads.Input;
+import egoist.protocol.policy.internal.Observations;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -106,6 +109,71 @@ public record WiringProblem(
         this(self, degree, algebra, overlay, linkCosts, members, weights, candidates, current, seed, Memory.NONE);
     }
 
+    /** Returns what the policy remembered from earlier decisions. */
+    @Override
+    public Memory memory() {
+        return memory instanceof Observations all ? all.own() : memory;
+    }
+
+    /**
+     * Returns the links of all peers as known to the deciding peer.
+     *
+     * @throws IllegalStateException if the policy has a declaration without {@link Reads.Input#LINKS}
+     */
+    @Override
+    public Overlay overlay() {
+        require(Input.LINKS);
+        return overlay;
+    }
+
+    /**
+     * Returns the cost of a direct link to each peer id.
+     *
+     * @throws IllegalStateException if the policy has a declaration without any link costs
+     */
+    @Override
+    public int[] linkCosts() {
+        require(Input.COSTS);
+        return linkCosts;
+    }
+
+    /**
+     * Returns the weight of each peer id as a target; null if all are 1.
+     *
+     * @throws IllegalStateException if the policy has a declaration without {@link Reads.Input#WEIGHTS}
+     */
+    @Override
+    public int @Nullable [] weights() {
+        require(Input.WEIGHTS);
+        return weights;
+    }
+
+    private void require(Input input) {
+        if (memory instanceof Observations all) {
+            all.require(input);
+        }
+    }
+
+    /** Returns the overlay, for the classes of this package that derive a declared input from it. */
+    Overlay anyOverlay() {
+        return overlay;
+    }
+
+    /** Returns what the deciding peer has observed: its in-links, the deliveries of messages, the time and more. */
+    public Observed observed() {
+        return new Observed(this);
+    }
+
+    /**
+     * Returns the memory together with all that a driver has added.
+     *
+     * @hidden
+     */
+    @Internal
+    public Observations observations() {
+        return Observations.of(memory);
+    }
+
     /** Returns a copy with different candidates. */
     public WiringProblem withCandidates(int @Nullable [] sample) {
         return new WiringProblem(
@@ -138,6 +206,7 @@ public record WiringProblem(
 
     /** Returns a copy with a different current wiring and memory. */
     public WiringProblem after(Wiring wiring, Memory past) {
+        Memory next = memory instanceof Observations all && !(past instanceof Observations) ? all.withOwn(past) : past;
         return new WiringProblem(
                 self,
                 degree,
@@ -150,7 +219,7 @@ public record WiringProblem(
                 candidates,
                 wiring,
                 seed,
-                past,
+                next,
                 ties);
     }
 
@@ -233,5 +302,14 @@ public record WiringProblem(
             }
         }
         return Arrays.copyOf(found, count);
+    }
+
+    /** Returns the current neighbours that the deciding peer may keep, ascending, and at most {@link #degree} of them. */
+    public int[] linkableNeighbours() {
+        int[] linkable = linkable();
+        return Arrays.stream(current.toArray())
+                .filter(peer -> Arrays.binarySearch(linkable, peer) >= 0)
+                .limit(degree)
+                .toArray();
     }
 }

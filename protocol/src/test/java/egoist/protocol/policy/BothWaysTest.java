@@ -1,7 +1,6 @@
 package egoist.protocol.policy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.protocol.metric.PathAlgebra;
@@ -128,8 +127,12 @@ class BothWaysTest {
     }
 
     @Test
-    void aLimitNeedsLinksBothWays() {
-        var entry = WiringPolicies.registry().get("best-response");
-        assertThrows(IllegalArgumentException.class, () -> entry.create(Map.of("most-links", 4)));
+    void oneWayLinksCanHaveALimitToo() {
+        assertEquals(
+                4,
+                WiringPolicies.registry()
+                        .get("best-response")
+                        .create(Map.of("most-links", 4))
+                        .mostLinks(2));
     }
 }

@@ -6,7 +6,10 @@ import com.esotericsoftware.kryo.kryo5.Serializer;
 import com.esotericsoftware.kryo.kryo5.io.Input;
 import com.esotericsoftware.kryo.kryo5.io.Output;
 import com.esotericsoftware.kryo.kryo5.objenesis.strategy.StdInstantiatorStrategy;
+import com.esotericsoftware.kryo.kryo5.serializers.RecordSerializer;
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.Observations;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -39,6 +42,11 @@ public final class GraphCodec {
             kryo.register(object.getClass(), outside);
         }
         types.classes().forEach(kryo::register);
+        if (types.classes().contains(WiringProblem.class)) {
+            kryo.register(WiringProblem.class, new ProblemSerializer());
+            // Only the copy that a policy is reading has this component, but Kryo must know the class of a null too.
+            kryo.register(Observations.Access.class, outside);
+        }
         // Kryo fills a collection through its methods, so its constructor must not be skipped.
         kryo.register(ArrayDeque.class).setInstantiator(ArrayDeque::new);
     }
@@ -108,6 +116,25 @@ public final class GraphCodec {
         @Override
         public Object read(Kryo kryo, Input input, Class<? extends Object> type) {
             return external.get(input.readVarInt(true));
+        }
+    }
+
+    /** Adds a problem's observations, which the accessors of its components leave out. */
+    private static final class ProblemSerializer extends RecordSerializer<WiringProblem> {
+        ProblemSerializer() {
+            super(WiringProblem.class);
+        }
+
+        @Override
+        public void write(Kryo kryo, Output output, WiringProblem problem) {
+            super.write(kryo, output, problem);
+            kryo.writeObject(output, problem.observations());
+        }
+
+        @Override
+        public WiringProblem read(Kryo kryo, Input input, Class<? extends WiringProblem> type) {
+            WiringProblem problem = super.read(kryo, input, type);
+            return kryo.readObject(input, Observations.class).in(problem);
         }
     }
 }

@@ -6,7 +6,7 @@ import egoist.protocol.forwarding.internal.Profiles;
 import egoist.protocol.forwarding.internal.SpreadLimits;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
-import egoist.protocol.policy.internal.ObservedDeliveries;
+import egoist.protocol.policy.internal.Arrivals;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.messages.internal.DeliveryLog;
 import egoist.sim.messages.internal.MessagePlan;
@@ -79,9 +79,7 @@ final class MessageSpreading {
         this.fromMicros = plan.load().fromMicros();
         WiringPolicy policy = setting.config().policy();
         for (int id = 0; index == 0 && policy.observesDeliveries() && id < setting.peers(); id++) {
-            scoring.set(
-                    id,
-                    ObservedDeliveries.areScoredBy(policy, id, setting.config().degree()));
+            scoring.set(id, Arrivals.areScoredBy(policy, id, setting.config().degree()));
         }
         this.rule = plan.load().rule();
         this.limits = plan.load().limits();

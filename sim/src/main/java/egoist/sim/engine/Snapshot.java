@@ -14,7 +14,7 @@ import egoist.protocol.partial.internal.PartialPeer;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.ForwardingPolicy;
-import egoist.protocol.policy.internal.ObservedDeliveries;
+import egoist.protocol.policy.internal.Observations;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.checkpoint.GraphCodec;
 import egoist.sim.checkpoint.GraphTypes;
@@ -130,7 +130,7 @@ public final class Snapshot<T> {
      * policy.
      */
     private GraphTypes types() {
-        List<Class<?>> memories = new ArrayList<>(List.of(ObservedDeliveries.class));
+        List<Class<?>> memories = new ArrayList<>(List.of(Observations.class));
         WiringPolicy policy = setting.config().policy();
         for (WiringPolicy part : MixedPolicy.parts(policy)) {
             for (Class<?> inner : ForwardingPolicy.unwrap(part).getClass().getDeclaredClasses()) {
@@ -144,7 +144,7 @@ public final class Snapshot<T> {
                 .outside(PeerConfig.Joining.class, PeerConfig.Probing.class, PeerConfig.Partnership.class)
                 .outside(
                         PeerConfig.Announcing.class, PeerConfig.Rewiring.class, PeerConfig.Auditing.class, Claims.class)
-                .outside(ForwardingRule.class, PeerConfig.Coordinates.class)
+                .outside(ForwardingRule.class, PeerConfig.Coordinates.class, Observations.Access.class)
                 .stand(Environment.class, List.of(SimEnvironment.class))
                 .stand(OverlayPeer.class, List.of(Peer.class, PartialPeer.class))
                 .stand(SpreadEnvironment.class, List.of(SpreadingPeer.class))

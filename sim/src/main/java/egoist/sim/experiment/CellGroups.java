@@ -1,6 +1,7 @@
 package egoist.sim.experiment;
 
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.DeclaredPolicy;
 import egoist.sim.group.internal.Attacker;
 import egoist.sim.group.internal.Group;
 import egoist.sim.group.internal.GroupShare;
@@ -34,6 +35,14 @@ final class CellGroups {
                                     group.degree(cell.degree()),
                                     other -> other.name().equals(group.name()),
                                     () -> shared));
+        }
+        for (int group = 0; group < own.size(); group++) {
+            Scenario.Chosen<WiringPolicy> choice = RingLinks.byDefault(
+                    scenario, own.get(group), membership.groups().get(group).degree(cell.degree()), cell.peers());
+            own.set(
+                    group,
+                    new Scenario.Chosen<>(
+                            choice.selection(), DeclaredPolicy.withGroups(choice.made(), membership::name)));
         }
         Scenario.Chosen<WiringPolicy> first = own.get(membership.of(0));
         boolean alike = IntStream.range(0, own.size())

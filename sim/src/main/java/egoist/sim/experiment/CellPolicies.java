@@ -3,9 +3,11 @@ package egoist.sim.experiment;
 import egoist.config.Program;
 import egoist.program.CheckedPolicy;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Creates new instances of the user's policies for each single run (cell) of an experiment, so that no state carries
@@ -25,8 +27,9 @@ final class CellPolicies implements AutoCloseable {
     /** Returns a new instance of a user's policy, or the same instance of a built-in one. */
     Scenario.Chosen<WiringPolicy> fresh(Scenario.Chosen<WiringPolicy> choice) {
         Program program = choice.selection().program();
-        if (program != null && program.entry().create(choice.selection().values()) instanceof CheckedPolicy policy) {
-            made.add(policy);
+        if (program != null && program.entry().create(choice.selection().values()) instanceof WiringPolicy policy) {
+            Stream.ofNullable(ForwardingPolicy.find(policy, CheckedPolicy.class))
+                    .forEach(made::add);
             return new Scenario.Chosen<>(choice.selection(), policy);
         }
         return choice;

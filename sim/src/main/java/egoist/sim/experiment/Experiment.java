@@ -161,7 +161,11 @@ public final class Experiment implements CellRun {
     private Scenario prepared(Cell cell, CellPolicies policies) {
         Scenario own = policies.in(grid.scenario(cell));
         Scenario placed = WorldWirings.in(own, cell, () -> worlds.of(cell));
-        Scenario grouped = own.groups().isEmpty() ? placed : CellGroups.in(placed, cell, worlds.of(cell), policies);
+        Scenario grouped = own.groups().isEmpty()
+                ? placed.with(placed.policies().stream()
+                        .map(each -> RingLinks.byDefault(own, each, cell.degree(), cell.peers()))
+                        .toList())
+                : CellGroups.in(placed, cell, worlds.of(cell), policies);
         return CellBaselines.in(grouped, cell, () -> worlds.of(cell));
     }
 
@@ -239,9 +243,13 @@ public final class Experiment implements CellRun {
         if (published == null) {
             return null;
         }
-        List<Measured> ring =
-                RingLinks.measured(scenario, cell, RingLinks.count(cell.peers(), peer -> run.wirings()[peer]));
-        return finished(scenario, run.with(ring).with(published), end, game::finalPaths);
+        List<Measured> ring = RingLinks.measured(
+                scenario,
+                cell,
+                RingLinks.count(cell.peers(), peer -> run.wirings()[peer], true),
+                RingLinks.count(cell.peers(), peer -> run.wirings()[peer], false));
+        List<Measured> start = RandomStart.measured(RandomStart.isKept(scenario, cell));
+        return finished(scenario, run.with(ring).with(start).with(published), end, game::finalPaths);
     }
 
     /**
@@ -319,6 +327,7 @@ public final class Experiment implements CellRun {
         List<ChurnEvent> churn = settings.actual().options().churn();
         Claims claims = settings.actual().options().claims();
         Observations observations = observations(scenario, cell, shared, metric);
+        observations.watchStart(() -> RandomStart.isKept(scenario, cell));
         if (!churn.isEmpty() && !scenario.partialViews()) {
             observations.withViews();
         }
@@ -362,7 +371,11 @@ public final class Experiment implements CellRun {
                             scenario,
                             cell,
                             (double) observations.seen().donatedLinks
+                                    / observations.afterWarmup().size(),
+                            (double) observations.seen().openedLinks
                                     / observations.afterWarmup().size()))
+                    .with(RandomStart.measured(
+                            !observations.seen().leftRandomStart && RandomStart.isKept(scenario, cell)))
                     .with(Distortion.raised(simulator.measures(), baseline))
                     .with(messages.unrepairedMeasures())
                     .routed(relays);

@@ -4,6 +4,7 @@ import egoist.protocol.PeerConfig;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.sim.game.EpochSample;
 import egoist.sim.game.GameResult;
 import egoist.sim.game.GameWatch;
@@ -191,7 +192,7 @@ final class GameRun {
         scenario.policies().stream()
                 // A policy with a fixed list of links has no links for peers that join later, so it cannot be used for
                 // them.
-                .filter(choice -> !(choice.made() instanceof LinksFromFile))
+                .filter(choice -> !(ForwardingPolicy.unwrap(choice.made()) instanceof LinksFromFile))
                 .forEach(choice -> policies.put(choice.label(), choice.made()));
         return study.measure(policies, atMicros);
     }

@@ -21,6 +21,10 @@ final class ObservationState {
      * after the warm-up.
      */
     long donatedLinks;
+    /** The number of links that peers opened, summed over the same samples. */
+    long openedLinks;
+    /** Whether every user's policy has left its random start. A resumed run has new instances of them, which do not know. */
+    boolean leftRandomStart;
     /** The wirings and the overlay at the last sample. */
     Wiring[] wirings;
 

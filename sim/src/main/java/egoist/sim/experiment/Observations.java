@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,7 @@ final class Observations {
     private @Nullable Claims claims;
     private BitSet silent = new BitSet();
     private ObservationState seen;
+    private BooleanSupplier keepsRandomStart = () -> false;
 
     /** Null if the paths of all peers are measured. */
     private @Nullable SampledPaths sampled;
@@ -104,6 +106,11 @@ final class Observations {
     Observations withViews() {
         seen.views = new RoutingViews();
         return this;
+    }
+
+    /** Makes the observer note when the policies have left their random start. */
+    void watchStart(BooleanSupplier kept) {
+        keepsRandomStart = kept;
     }
 
     /** Makes the observer measure paths from only {@code count} sources. */
@@ -171,8 +178,10 @@ final class Observations {
             seen.warmup = running.traffic().copy();
             seen.warmupMessages = running.messages();
         } else {
-            seen.donatedLinks += RingLinks.count(running.peers(), running::wiring);
+            seen.donatedLinks += RingLinks.count(running.peers(), running::wiring, true);
+            seen.openedLinks += RingLinks.count(running.peers(), running::wiring, false);
         }
+        seen.leftRandomStart |= !keepsRandomStart.getAsBoolean();
     }
 
     /**

@@ -1,42 +1,59 @@
 package egoist.sim.experiment;
 
-import egoist.program.CheckedPolicy;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
-import egoist.sim.group.internal.MixedPolicy;
+import egoist.protocol.policy.internal.RingSetting;
 import egoist.sim.measure.Measured;
+import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.scenario.Scenario;
 import java.util.List;
 import java.util.function.IntFunction;
 
-/**
- * Counts the links that peers running a user's policy give up to the ring that keeps the overlay connected. The count
- * is reported because the policy's author may not expect links that the policy did not choose.
- */
+/** Decides which policies run with the ring, and counts the links that it takes from them. */
 final class RingLinks {
     private RingLinks() {}
 
-    static int count(int peers, IntFunction<Wiring> wirings) {
+    /**
+     * Returns a model of another system without the ring, unless its entry sets {@code ring} or its own rules cannot keep
+     * an overlay connected. They can if links are used both ways, and a peer opens at least two, not all to its nearest peers.
+     * With partial views there is no ring, and a peer donates a link only to heal a partition, which no model does itself.
+     */
+    static Scenario.Chosen<WiringPolicy> byDefault(
+            Scenario scenario, Scenario.Chosen<WiringPolicy> choice, int k, int peers) {
+        WiringPolicy policy = choice.made();
+        if (scenario.partialViews()
+                || !PolicyProfile.orOwn(choice.name()).has(PolicyProfile.Trait.OTHER_SYSTEM)
+                || RingSetting.isSet(policy)) {
+            return choice;
+        }
+        int opened = policy.degree(k, peers);
+        boolean connects = policy.linkUse() == WiringPolicy.LinkUse.BOTH_WAYS
+                && opened >= 2
+                && policy.reads(opened).count(Input.NEAREST) < opened;
+        return connects && policy.connectivity() == WiringPolicy.Connectivity.RING
+                ? new Scenario.Chosen<>(choice.selection(), new RingSetting(policy, false))
+                : choice;
+    }
+
+    /** Returns the number of links that peers have opened; if {@code donated}, only of those in the ring. */
+    static int count(int peers, IntFunction<Wiring> wirings, boolean donated) {
         int count = 0;
         for (int peer = 0; peer < peers; peer++) {
             Wiring wiring = wirings.apply(peer);
             for (int link = 0; link < wiring.size(); link++) {
-                count += wiring.donated(link) ? 1 : 0;
+                count += wiring.donated(link) || !donated ? 1 : 0;
             }
         }
         return count;
     }
 
-    /**
-     * Returns the number of links given to the ring as a measure; empty for a built-in policy and for a policy that
-     * does not use the ring.
-     */
-    static List<Measured> measured(Scenario scenario, Cell cell, double count) {
-        Scenario.Chosen<WiringPolicy> policy = scenario.policies().get(cell.policy());
-        return MixedPolicy.parts(policy.made()).stream()
-                        .anyMatch(part ->
-                                part instanceof CheckedPolicy && part.connectivity() == WiringPolicy.Connectivity.RING)
-                ? List.of(new Measured(Measured.RING_LINKS, "all", count))
+    /** Returns the number and the share of the links in the ring; empty if no policy of the cell runs with it. */
+    static List<Measured> measured(Scenario scenario, Cell cell, double donated, double opened) {
+        return scenario.policies().get(cell.policy()).made().connectivity() == WiringPolicy.Connectivity.RING
+                ? List.of(
+                        new Measured(Measured.RING_LINKS, "all", donated),
+                        new Measured(Measured.RING_LINKS, "share", opened == 0 ? 0 : donated / opened))
                 : List.of();
     }
 }

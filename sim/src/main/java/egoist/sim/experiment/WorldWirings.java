@@ -2,6 +2,7 @@ package egoist.sim.experiment;
 
 import egoist.protocol.policy.Preference;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.sim.group.internal.Group;
 import egoist.sim.network.internal.NodePreference;
 import egoist.sim.network.internal.Stakes;
@@ -50,7 +51,7 @@ final class WorldWirings {
             int degree,
             Predicate<Group> follows,
             Supplier<Worlds.Shared> where) {
-        if (!(choice.made() instanceof LinksFromFile wirings)) {
+        if (!(ForwardingPolicy.unwrap(choice.made()) instanceof LinksFromFile wirings)) {
             return choice;
         }
         Worlds.Shared shared = where.get();
@@ -62,6 +63,7 @@ final class WorldWirings {
                 shared.world.resolver(),
                 shared.groups.peersWith(follows, cell.peers()),
                 shared.seeds);
-        return new Scenario.Chosen<>(choice.selection(), wirings.in(request));
+        return new Scenario.Chosen<>(
+                choice.selection(), ForwardingPolicy.mapInner(choice.made(), file -> wirings.in(request)));
     }
 }

@@ -51,15 +51,18 @@ final class FirstWirings {
     }
 
     /**
-     * Removes the first links of attackers, which come to an overlay that exists and open their links in their first turn.
+     * Removes the first links of the peers that choose their own, and of attackers, which come to an overlay that exists and
+     * open their links in their first turn.
      *
      * @param first modified by this method
+     * @param ownChoices false if the links come from another policy's game, which the scenario has asked for
      * @return the number of first links that each peer is to have
      */
-    static int[] withoutAttackers(Wiring[] first, int[] degrees, WiringPolicy policy) {
+    static int[] withoutOwnChoices(Wiring[] first, int[] degrees, WiringPolicy policy, boolean ownChoices) {
         int[] opened = degrees.clone();
         for (int peer = 0; peer < first.length; peer++) {
-            if (Attacker.is(policy.forPeer(peer))) {
+            if (Attacker.is(policy.forPeer(peer))
+                    || (ownChoices && policy.forPeer(peer).choosesFirstLinks())) {
                 first[peer] = Wiring.EMPTY;
                 opened[peer] = 0;
             }

@@ -4,10 +4,14 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.ShortestPaths;
 import egoist.protocol.overlay.Wiring;
-import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.BlockScoring;
+import egoist.protocol.policy.internal.DeclaredPolicy;
 import egoist.protocol.policy.internal.ForwardingPolicy;
+import egoist.protocol.policy.internal.Observations;
+import egoist.protocol.policy.rival.CardanoChurn;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -28,17 +32,24 @@ record FloodedBlocks(WiringPolicy policy, PathAlgebra algebra, int @Nullable [] 
     private record Tally(int peer, int[] hot, int[] inbound, int[] outbound, int[] firsts) {}
 
     /**
-     * Stores the scores of each peer with that policy as its memory.
+     * Stores the scores of each peer with that policy in {@code scores}.
      *
      * @return false if stopped
      */
-    boolean score(Overlay overlay, Wiring[] chosen, Memory[] memories, long seed, BooleanSupplier stopped) {
+    boolean score(
+            Overlay overlay,
+            Wiring[] chosen,
+            Observations.@Nullable Firsts[] scores,
+            int[] degrees,
+            long seed,
+            BooleanSupplier stopped) {
         if (!policy.observesDeliveries()) {
             return true;
         }
         Map<BlockScoring, List<Integer>> users = new LinkedHashMap<>();
         for (int peer = 0; peer < chosen.length; peer++) {
-            if (ForwardingPolicy.unwrap(policy.forPeer(peer)) instanceof BlockScoring rule) {
+            BlockScoring rule = rule(policy.forPeer(peer), degrees[peer]);
+            if (rule != null) {
                 users.computeIfAbsent(rule, key -> new ArrayList<>()).add(peer);
             }
         }
@@ -57,9 +68,18 @@ record FloodedBlocks(WiringPolicy policy, PathAlgebra algebra, int @Nullable [] 
                 search.from(hops, algebra, source, ShortestPaths.NOBODY, arrivals);
                 tallies.stream().filter(tally -> tally.peer != source).forEach(tally -> count(tally, arrivals));
             }
-            tallies.forEach(tally -> memories[tally.peer] = rule.scored(tally.hot, tally.firsts));
+            tallies.forEach(tally -> scores[tally.peer] = new Observations.Firsts(tally.hot, tally.firsts));
         }
         return true;
+    }
+
+    /** A user's policy that reads the firsts gets the same floods as Cardano's. */
+    private static @Nullable BlockScoring rule(WiringPolicy own, int degree) {
+        BlockScoring builtIn = ForwardingPolicy.find(own, BlockScoring.class);
+        Reads reads = own.reads(degree);
+        return builtIn == null && reads.has(Input.FIRSTS)
+                ? new CardanoChurn(0, reads.count(Input.FIRSTS), 0, DeclaredPolicy.isWeighted(own))
+                : builtIn;
     }
 
     /** Returns a row that has the weights of all peers. The row of the heaviest peer lacks that peer's own. */

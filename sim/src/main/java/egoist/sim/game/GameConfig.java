@@ -5,6 +5,8 @@ import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.RingSetting;
+import egoist.sim.group.internal.MixedPolicy;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -181,14 +183,14 @@ public record GameConfig(
      */
     @Nullable
     WiringPolicy predecessor(WiringPolicy next) {
-        String name = predecessorName(List.of(next));
+        String name = predecessorName(MixedPolicy.parts(next));
         return name.isEmpty() ? null : WiringPolicies.registry().get(name).create(Map.of());
     }
 
     /** Returns the name of the policy whose game provides the initial links for the given policies; empty if none does. */
     public String predecessorName(List<WiringPolicy> next) {
         boolean needless = start.equals(SAMPLED) && next.stream().allMatch(WiringPolicy::followsMembershipAlone);
-        boolean ring = next.stream().anyMatch(policy -> policy.connectivity() != WiringPolicy.Connectivity.SELFISH);
+        boolean ring = !next.stream().allMatch(RingSetting::isSelfish);
         if (start.equals(RANDOM) || start.equals(JOINS) || needless || ring) {
             return "";
         }

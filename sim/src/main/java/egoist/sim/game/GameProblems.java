@@ -3,15 +3,19 @@ package egoist.sim.game;
 import egoist.protocol.overlay.PathSums;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.CandidateFilter;
+import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.LinkAcceptance;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.Observations;
+import egoist.protocol.random.SplitMix64;
 import egoist.sim.measure.CostTable;
 import egoist.sim.random.SeedStreams;
 import egoist.sim.wiring.internal.Baselines;
 import egoist.sim.wiring.internal.LinksFromFile;
 import java.util.Arrays;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -38,6 +42,10 @@ final class GameProblems {
     private final int[] accepting;
 
     private final Memory[] memories;
+    private final @Nullable GameInLinks inLinks;
+
+    /** The scores of the floods in this epoch of a large game, for the peers that read them. */
+    private final Observations.@Nullable Firsts[] firsts;
 
     /**
      * @param degrees the number of links that each peer opens
@@ -68,6 +76,9 @@ final class GameProblems {
         this.accepting = LinkAcceptance.accepting(policy, members);
         this.memories = new Memory[members.length];
         Arrays.fill(memories, Memory.NONE);
+        this.inLinks = GameInLinks.of(policy, degrees, links.wirings(), seen);
+        this.firsts = new Observations.@Nullable
+                Firsts[shortlists != null && policy.observesDeliveries() ? members.length : 0];
     }
 
     /** Returns the ids of all peers. It is always the same array, so that it can be recognised by identity. */
@@ -89,18 +100,28 @@ final class GameProblems {
     boolean beginEpoch(int epoch, Wiring[] chosen, BooleanSupplier stopped) {
         return shortlists == null
                 || new FloodedBlocks(policy, seen.algebra(), weights)
-                        .score(links.overlay(), chosen, memories, seeds.seed("blocks", epoch), stopped);
+                        .score(links.overlay(), chosen, firsts, degrees, seeds.seed("blocks", epoch), stopped);
     }
 
     /**
      * Computes a peer's decision on the current links.
      *
      * @param paths the path sums of the peers that have joined, if this peer is joining and they are known
+     * @param refusing the peers whose policies have refused a link in this turn
      */
     TurnsAhead.Decision decide(
-            int peer, Wiring current, int epoch, long nowMicros, int[] present, @Nullable PathSums paths) {
-        long seed = seeds.seed("turn", (long) epoch * members.length + peer);
-        WiringProblem problem = posed(peer, current, present, seed, nowMicros);
+            int peer,
+            Wiring current,
+            int epoch,
+            long nowMicros,
+            int[] present,
+            @Nullable PathSums paths,
+            Set<Integer> refusing) {
+        long seed = seeds.seed("turn", (long) epoch * members.length + peer) + refusing.size();
+        WiringProblem problem = observed(
+                posed(peer, current, present, seed, other -> !refusing.contains(other), nowMicros),
+                refusing,
+                nowMicros);
         WiringProblem asked =
                 findsCandidates(peer) ? problem(peer, NO_COSTS, present, current, seed, nowMicros) : problem;
         Wiring choice = choose(asked, peer, nowMicros, paths);
@@ -110,13 +131,56 @@ final class GameProblems {
         }
         IntPredicate hasRoom = other -> limits.admits(other, problem);
         // The peers that refused took places on the shortlist, which the next nearest ones must fill.
-        WiringProblem again = shortlists == null ? problem : posed(peer, current, present, seed, hasRoom, nowMicros);
+        WiringProblem again = shortlists == null
+                ? problem
+                : observed(posed(peer, current, present, seed, hasRoom, nowMicros), refusing, nowMicros);
         Wiring second = shortlists != null && findsCandidates(peer)
                 ? shortlists.choiceOfBaseline(asked, hasRoom, nowMicros)
                 : policy.choose(limits.withRoom(again));
         // A policy with a fixed pattern may ignore the candidates.
         Wiring admitted = limits.admitted(again, second);
         return new TurnsAhead.Decision(again, admitted, Math.max(0, choice.size() - admitted.size()));
+    }
+
+    /** Adds what the policy observes, and removes the candidates that have refused. */
+    private WiringProblem observed(WiringProblem posed, Set<Integer> refusing, long nowMicros) {
+        int peer = posed.self();
+        WiringProblem problem = firsts.length == 0
+                ? posed
+                : posed.observations().withFirsts(firsts[peer]).in(posed);
+        if (inLinks != null && inLinks.isReadBy(peer)) {
+            problem = problem.observations()
+                    .withFacts(inLinks.facts(peer, GameInLinks.NOBODY, nowMicros))
+                    .in(problem);
+        }
+        return refusing.isEmpty()
+                ? problem
+                : problem.withCandidates(Arrays.stream(problem.linkable())
+                        .filter(other -> !refusing.contains(other))
+                        .toArray());
+    }
+
+    /** Returns the in-links that a peer closes for a request, with the requester if it is refused; none without a rule. */
+    int[] screen(int peer, int requester, long nowMicros) {
+        InLinkRule rule = inLinks == null ? null : policy.forPeer(peer).inLinkRule();
+        if (inLinks == null || rule == null) {
+            return new int[0];
+        }
+        long seed = SplitMix64.mix(seeds.seed("request", (long) requester * members.length + peer) + nowMicros);
+        int[] closed = rule.close(
+                inLinks.facts(peer, requester, nowMicros)
+                        .request(peer, degrees[peer], seen.algebra(), links.wirings()[peer], memories[peer], seed),
+                requester);
+        return inLinks.room(peer) + closed.length > 0
+                ? closed
+                : IntStream.concat(IntStream.of(closed), IntStream.of(requester))
+                        .distinct()
+                        .toArray();
+    }
+
+    /** Returns whether any policy may have a rule for in-links. */
+    boolean screens() {
+        return inLinks != null;
     }
 
     /** Returns whether a peer's policy finds its few candidates itself, among all members. */
@@ -151,7 +215,10 @@ final class GameProblems {
     }
 
     /** Must be called after a peer's wiring has changed in the overlay. */
-    void rewired(int peer, Wiring before, Wiring after) {
+    void rewired(int peer, Wiring before, Wiring after, long nowMicros) {
+        if (inLinks != null) {
+            inLinks.rewired(peer, before, nowMicros);
+        }
         if (shortlists != null) {
             shortlists.rewired(peer, before, after);
         }

@@ -9,9 +9,12 @@ import egoist.protocol.policy.RingDonation;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.sim.engine.TraceHash;
+import egoist.sim.group.internal.Attacker;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
@@ -20,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Takes the turns of a game: applies each peer's decision to the links, records the changes, and maintains the ring. */
 final class GameTurns {
+    /** The number of times that a peer decides again in one turn because the policies of others refused its links. */
+    private static final int MAX_RETRIES = 8;
+
     private final WiringPolicy policy;
     private final GameProblems problems;
     private final GameLinks links;
@@ -82,7 +88,11 @@ final class GameTurns {
 
     /** Returns the number of links that peers would open if no peer were full. */
     int linksWithoutRoom() {
-        return Arrays.stream(withoutRoom).sum();
+        // Attackers ask every peer that has a rule for in-links, and are not meant to succeed.
+        return Arrays.stream(members)
+                .filter(peer -> !(problems.screens() && Attacker.is(policy.forPeer(peer))))
+                .map(peer -> withoutRoom[peer])
+                .sum();
     }
 
     /** Returns the hash of all changes so far. */
@@ -93,9 +103,22 @@ final class GameTurns {
     /** Installs the initial wirings. */
     void startFrom(Wiring[] first) {
         for (int peer : members) {
-            chosen[peer] = first[peer];
+            chosen[peer] = screened(peer, first[peer], new TreeSet<>(), 0);
             install(peer, chosen[peer], Rewiring.Cause.START, members, 0);
         }
+    }
+
+    /** Lets the peers that start without links choose their first ones, before the first epoch; returns false if stopped. */
+    boolean chooseFirstLinks(int[] order, BooleanSupplier stopped) {
+        for (int peer : order) {
+            if (policy.forPeer(peer).choosesFirstLinks()) {
+                if (stopped.getAsBoolean()) {
+                    return false;
+                }
+                adopt(decide(peer, -1, 0, members), -1, 0, members);
+            }
+        }
+        return true;
     }
 
     /** Keeps sums of path costs during the first epoch, which speed up decisions while peers join one by one. */
@@ -122,7 +145,7 @@ final class GameTurns {
             }
             TurnsAhead.Decision decision = ahead.take(i, order.length, decide);
             if (decision != null) {
-                adopt(decision, nowMicros);
+                adopt(decision, epoch, nowMicros, joining ? TurnOrder.presentAfter(order, i) : members);
             }
             reporter.turned(epoch, i + 1);
         }
@@ -132,7 +155,7 @@ final class GameTurns {
             // decide once more. That decision still counts as part of joining.
             for (int peer : order) {
                 if (policy.forPeer(peer).followsMembershipAlone()) {
-                    adopt(decide(peer, epoch, nowMicros, members), nowMicros);
+                    adopt(decide(peer, epoch, nowMicros, members), epoch, nowMicros, members);
                 }
             }
         }
@@ -151,7 +174,10 @@ final class GameTurns {
             int[] order,
             int earlier,
             BooleanSupplier stopped) {
-        ObjIntConsumer<Wiring> adopt = (wiring, peer) -> rewire(peer, wiring, wiring, members, costs.nowMicros());
+        ObjIntConsumer<Wiring> adopt = (wanted, peer) -> {
+            Wiring wiring = screened(peer, wanted, new TreeSet<>(), costs.nowMicros());
+            rewire(peer, wiring, wiring, members, costs.nowMicros());
+        };
         boolean complete = epochs.play(epoch, order, links.wirings(), costs, adopt, taken -> {
             reporter.turned(epoch, earlier + taken);
             return !stopped.getAsBoolean();
@@ -165,20 +191,61 @@ final class GameTurns {
     }
 
     private TurnsAhead.Decision decide(int peer, int epoch, long nowMicros, int[] present) {
-        return problems.decide(peer, chosen[peer], epoch, nowMicros, present, paths);
+        return problems.decide(peer, chosen[peer], epoch, nowMicros, present, paths, Set.of());
     }
 
-    /** Applies a decision. */
-    private void adopt(TurnsAhead.Decision decision, long nowMicros) {
+    /** Applies a decision. A peer whose links are refused decides again, as a real one would. */
+    private void adopt(TurnsAhead.Decision first, int epoch, long nowMicros, int[] present) {
+        int peer = first.problem().self();
+        Set<Integer> refusing = new TreeSet<>();
+        boolean refused = apply(first, refusing, nowMicros);
+        for (int retry = 0; refused && retry < MAX_RETRIES; retry++) {
+            refused = apply(
+                    problems.decide(peer, chosen[peer], epoch, nowMicros, present, null, refusing),
+                    refusing,
+                    nowMicros);
+        }
+    }
+
+    /** Returns a choice without the new links that the rules of their far ends refuse, and closes the in-links that those give up. */
+    private Wiring screened(int peer, Wiring choice, Set<Integer> refusing, long nowMicros) {
+        Wiring accepted = choice;
+        for (int link = 0; problems.screens() && link < choice.size(); link++) {
+            int farEnd = choice.neighbour(link);
+            if (choice.donated(link) || links.wirings()[peer].contains(farEnd)) {
+                continue;
+            }
+            for (int opener : problems.screen(farEnd, peer, nowMicros)) {
+                if (opener == peer) {
+                    accepted = accepted.without(farEnd);
+                    refusing.add(farEnd);
+                } else {
+                    close(opener, farEnd, nowMicros);
+                }
+            }
+        }
+        return accepted;
+    }
+
+    /** Removes a link that its far end closes. */
+    private void close(int opener, int farEnd, long nowMicros) {
+        chosen[opener] = chosen[opener].without(farEnd);
+        withoutRoom[opener]++;
+        install(opener, links.wirings()[opener].without(farEnd), Rewiring.Cause.LIMIT, members, nowMicros);
+    }
+
+    /** Applies a decision, and returns whether any link was refused. */
+    private boolean apply(TurnsAhead.Decision decision, Set<Integer> refusing, long nowMicros) {
         WiringProblem problem = decision.problem();
-        Wiring choice = decision.choice();
         int peer = problem.self();
         problems.remember(decision);
         withoutRoom[peer] = decision.withoutRoom();
         if (!decision.rewires()) {
             settled.set(peer, unchanging && !policy.forPeer(peer).drawsLots() && problem.members() == members);
-            return;
+            return false;
         }
+        Wiring choice = screened(peer, decision.choice(), refusing, nowMicros);
+        withoutRoom[peer] += decision.choice().size() - choice.size();
         rewire(
                 peer,
                 choice,
@@ -188,6 +255,7 @@ final class GameTurns {
         if (paths != null) {
             paths.add(links.overlay(), peer);
         }
+        return choice.size() < decision.choice().size();
     }
 
     /** Records a peer's new choice, and installs the wiring that results from it. */
@@ -207,7 +275,7 @@ final class GameTurns {
         Wiring replaced = links.wirings()[peer];
         RewiringLog.Standing before = log == null ? null : log.standing(peer, replaced, overlay, present);
         links.install(peer, wiring, nowMicros);
-        problems.rewired(peer, replaced, wiring);
+        problems.rewired(peer, replaced, wiring, nowMicros);
         settled.clear();
         if (log != null && before != null && !wiring.equals(before.wiring())) {
             log.add(peer, cause, before, log.standing(peer, wiring, overlay, present));
@@ -228,10 +296,7 @@ final class GameTurns {
         List<LinkLimits.Closed> closable = limits.closable(donated);
         for (LinkLimits.Closed link : closable) {
             if (limits.isExceeded(link.farEnd())) {
-                int peer = link.opener();
-                chosen[peer] = chosen[peer].without(link.farEnd());
-                withoutRoom[peer]++;
-                install(peer, links.wirings()[peer].without(link.farEnd()), Rewiring.Cause.LIMIT, members, nowMicros);
+                close(link.opener(), link.farEnd(), nowMicros);
             }
         }
         return !closable.isEmpty();

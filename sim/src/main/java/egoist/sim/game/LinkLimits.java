@@ -4,6 +4,7 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.InLinkLimit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -14,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Enforces the link limits of a game whose peers differ, by their groups or because k is odd. A policy knows only its own limit, and ignores even that if too few
  * peers have room. Here a full peer refuses links of every kind except those of the ring, and a peer that is over its
- * limit at the end of an epoch closes in-links, those of the ring last.
+ * limit at the end of an epoch closes in-links, those of the ring last. A peer with a rule for in-links keeps its
+ * limit through {@link GameProblems#screen} instead.
  */
 final class LinkLimits {
     /**
@@ -42,7 +44,7 @@ final class LinkLimits {
     /** Returns the limits of a game that has no links yet, or null if no peer has one. */
     static @Nullable LinkLimits of(WiringPolicy policy, int[] degrees, Wiring[] wirings) {
         int[] limits = IntStream.range(0, degrees.length)
-                .map(peer -> policy.forPeer(peer).mostLinks(degrees[peer]))
+                .map(peer -> InLinkLimit.fullAt(policy.forPeer(peer), degrees[peer]))
                 .map(limit -> limit == TwoWayLinks.ANY_LINKS ? Integer.MAX_VALUE : limit)
                 .toArray();
         return Arrays.stream(limits).allMatch(limit -> limit == Integer.MAX_VALUE)

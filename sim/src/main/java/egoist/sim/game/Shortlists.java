@@ -3,9 +3,12 @@ package egoist.sim.game;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.InLinkLimit;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.group.internal.MixedPolicy;
 import egoist.sim.measure.CostTable;
@@ -63,7 +66,7 @@ final class Shortlists {
     }
 
     private static int limit(WiringPolicy policy, int degree) {
-        int most = policy.mostLinks(degree);
+        int most = InLinkLimit.fullAt(policy, degree);
         return most == TwoWayLinks.ANY_LINKS ? Integer.MAX_VALUE : most;
     }
 
@@ -97,7 +100,9 @@ final class Shortlists {
         }
         int self = whole.self();
         Wiring current = whole.current();
-        int[] list = Arrays.copyOf(current.toArray(), current.size() + 2 + nearest + 2 * whole.degree());
+        Reads reads = policy.forPeer(self).reads(whole.degree());
+        int drawn = Math.max(2 * whole.degree(), reads.has(Input.SAMPLE) ? reads.count(Input.SAMPLE) : 0);
+        int[] list = Arrays.copyOf(current.toArray(), current.size() + 2 + nearest + drawn);
         int count = current.size();
         list[count++] = self;
         list[count++] = successor(self, nowMicros);

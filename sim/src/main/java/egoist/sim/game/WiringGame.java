@@ -128,9 +128,10 @@ public final class WiringGame {
                 ? GameLinks.usual(degrees)
                 : policy.degree(configured, members.length);
         GameLinks made = new GameLinks(world, predicted, reserved, policy, claims, layout);
-        // Built-in policies pass over full peers, but a user's policy may only declare its limit.
+        // Built-in policies with two-way links pass over full peers, but a user's policy may only declare its limit.
         if (players.grouped()
-                || policy instanceof CheckedPolicy
+                || ForwardingPolicy.find(policy, CheckedPolicy.class) != null
+                || !bothWays()
                 || Arrays.stream(degrees)
                                 .distinct()
                                 .map(policy::mostLinks)
@@ -337,13 +338,14 @@ public final class WiringGame {
         }
         int[] room = FirstWirings.inLinkLimits(policy, degrees);
         SplitMix64 random = seeds.random("start-limits", 0);
-        int[] opened = FirstWirings.withoutAttackers(unlimited, degrees, policy);
+        int[] opened = FirstWirings.withoutOwnChoices(unlimited, degrees, policy, predecessor == null);
         turns.startFrom(
                 large
                         ? FirstLinks.completed(unlimited, opened, room, seen, links::opensBothWays, random)
                         : FirstWirings.limited(unlimited, room, problems::linkableAtStart, random));
         turns.enforceLimits(false, 0);
-        return true;
+        return predecessor != null
+                || turns.chooseFirstLinks(TurnOrder.of(members, config.randomOrder(), seeds, 0), stopped);
     }
 
     private boolean joining(int epoch) {

@@ -7,10 +7,10 @@ import egoist.protocol.metric.LinkSample;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
-import egoist.protocol.policy.internal.Discovering;
-import egoist.protocol.policy.internal.Discovery;
 import egoist.sim.churn.ChurnEvent;
 import egoist.sim.churn.ChurnModel;
 import egoist.sim.data.FileSummary;
@@ -23,7 +23,7 @@ import java.util.List;
  * Placeholder for a policy, rule, metric or model whose program was not started, so that the rest of the scenario can still
  * be validated.
  */
-record Unstarted(String name) implements WiringPolicy, Discovering, ForwardingRule, Metric, LatencyModel, ChurnModel {
+record Unstarted(String name) implements WiringPolicy, ForwardingRule, Metric, LatencyModel, ChurnModel {
     private IllegalStateException refusal() {
         return new IllegalStateException(name + " was not started");
     }
@@ -34,8 +34,8 @@ record Unstarted(String name) implements WiringPolicy, Discovering, ForwardingRu
     }
 
     @Override
-    public Discovery discovery(int degree) {
-        return Discovery.everything(degree);
+    public Reads reads(int degree) {
+        return Reads.of(Input.LINKS);
     }
 
     @Override

@@ -21,7 +21,7 @@ final class MeasureNotes {
 
     /** Returns the notes that stand beside every answer. Their order does not depend on that of the policies. */
     static List<String> limits(List<MeasureSummary.Row> rows) {
-        return Stream.of(ring(rows), withoutRoom(rows), graphSamples(rows))
+        return Stream.of(ring(rows), randomStart(rows), withoutRoom(rows), graphSamples(rows))
                 .flatMap(List::stream)
                 .sorted()
                 .toList();
@@ -96,26 +96,35 @@ final class MeasureNotes {
                 .toList();
     }
 
-    /**
-     * Returns a note for each user's policy whose links were partly replaced by the ring links that keep the overlay
-     * connected. The note cites the setting with the most replacements.
-     */
+    /** Returns a note on the policies that gave links to the ring, with the share in the setting where it is greatest. */
     private static List<String> ring(List<MeasureSummary.Row> rows) {
-        Map<String, MeasureSummary.Row> worst = new LinkedHashMap<>();
+        Map<String, Double> shares = new TreeMap<>();
         rows.stream()
-                .filter(row ->
-                        row.measure().equals(Measured.RING_LINKS) && row.value().mean() > 0)
-                .forEach(row -> worst.merge(
-                        row.policy(),
-                        row,
-                        (a, b) -> a.value().mean() >= b.value().mean() ? a : b));
-        return worst.values().stream()
-                .map(row -> "the links of " + row.policy() + " left some peers unreachable, so a ring took over "
-                        + Numbers.text(Math.ceil(row.value().mean() * 10) / 10) + " of them (mean at n = "
-                        + row.peers() + ", k = " + row.degree()
-                        + (row.point().values().isEmpty() ? "" : ", " + row.point()) + "; " + Measured.RING_LINKS
-                        + " in measures.csv). To turn the ring off, write 'ring = False' at the top of the script;"
-                        + " in Java, let connectivity() return SELFISH")
+                .filter(row -> row.measure().equals(Measured.RING_LINKS)
+                        && row.at().equals("share")
+                        && row.value().mean() > 0)
+                .forEach(row -> shares.merge(row.policy(), row.value().mean(), Math::max));
+        List<String> taken = new ArrayList<>();
+        shares.forEach((policy, share) ->
+                taken.add(Numbers.text(Math.ceil(1000 * share) / 10) + " % of the links of " + policy));
+        return taken.isEmpty()
+                ? List.of()
+                : List.of("some peers were unreachable, so a ring took over " + String.join(", ", taken)
+                        + " (in the worst setting; " + Measured.RING_LINKS
+                        + " in measures.csv). 'ring: false' in a policy's entry turns it off");
+    }
+
+    /** Returns a note on the user's policies that never left their random start. */
+    private static List<String> randomStart(List<MeasureSummary.Row> rows) {
+        return rows.stream()
+                .filter(row -> row.measure().equals(Measured.KEPT_RANDOM_START))
+                .map(MeasureSummary.Row::policy)
+                .distinct()
+                .sorted()
+                .map(
+                        policy -> "in runs of " + policy
+                                + ", your policy never replaced a link, so it is judged by a random start that it did not choose."
+                                + " Declare its inputs, as with 'reads = [\"costs\"]' or reads() in Java, and it chooses its first links")
                 .toList();
     }
 }

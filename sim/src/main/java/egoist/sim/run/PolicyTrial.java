@@ -5,10 +5,13 @@ import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.KClosest;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.ForwardingPolicy;
+import egoist.protocol.policy.internal.LinkFacts;
 import egoist.protocol.random.SplitMix64;
 import java.time.Duration;
 import java.util.Arrays;
@@ -74,13 +77,14 @@ public final class PolicyTrial {
     }
 
     /**
-     * Returns the links that the policy chooses for a problem. A policy that keeps state between decisions is asked a
-     * second time, with the state that its first decision produced.
+     * Returns the links that the policy chooses for a problem. A policy that keeps state between decisions or
+     * starts without links is asked a second time, with the state and the links that its first decision produced.
      */
     private static Wiring secondAnswer(WiringPolicy policy, WiringProblem problem) {
         Wiring first = policy.choose(problem);
         Memory memory = policy.remember(problem, first);
-        if (memory.equals(Memory.NONE)) {
+        screen(policy, problem, first, memory);
+        if (memory.equals(Memory.NONE) && !policy.choosesFirstLinks()) {
             return first;
         }
         return policy.choose(new WiringProblem(
@@ -95,6 +99,22 @@ public final class PolicyTrial {
                 first,
                 problem.seed() + 1,
                 memory));
+    }
+
+    /** Lets a policy's rule for in-links answer a request, with every second member as an in-link and room for none or one. */
+    private static void screen(WiringPolicy policy, WiringProblem problem, Wiring current, Memory memory) {
+        InLinkRule rule = policy.inLinkRule();
+        int[] others = problem.linkable();
+        if (rule != null && others.length > 0) {
+            LinkFacts.Partner[] partners = IntStream.range(0, others.length)
+                    .filter(at -> at == 0 || at % 2 == 1 || current.contains(others[at]))
+                    .mapToObj(at -> new LinkFacts.Partner(others[at], at % 2 == 1, problem.linkCosts()[others[at]], 0))
+                    .toArray(LinkFacts.Partner[]::new);
+            LinkFacts facts = new LinkFacts(0, (int) (problem.seed() & 1), partners, null, null);
+            rule.close(
+                    facts.request(problem.self(), problem.degree(), problem.algebra(), current, memory, problem.seed()),
+                    others[0]);
+        }
     }
 
     /** Measures the decisions per CPU second, with 5 links per peer, in an overlay that the policy wires itself. */
@@ -170,7 +190,8 @@ public final class PolicyTrial {
     }
 
     private static void close(WiringPolicy policy) {
-        if (policy instanceof AutoCloseable held) {
+        AutoCloseable held = ForwardingPolicy.find(policy, AutoCloseable.class);
+        if (held != null) {
             try {
                 held.close();
             } catch (Exception e) {

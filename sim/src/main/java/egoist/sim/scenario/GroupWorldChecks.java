@@ -4,6 +4,7 @@ import egoist.config.ConfigCodes;
 import egoist.config.Problem;
 import egoist.config.Section;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.sim.churn.ChurnModel;
 import egoist.sim.churn.internal.NodeChurn;
 import egoist.sim.group.internal.Group;
@@ -86,7 +87,8 @@ final class GroupWorldChecks {
     private void world(SeedWorld world) {
         List<Group> groups = scenario.groups().all();
         boolean differs = groups.stream().anyMatch(group -> group.members().listed() || group.churn() != null)
-                || scenario.groups().policies().stream().anyMatch(policy -> policy.made() instanceof LinksFromFile);
+                || scenario.groups().policies().stream()
+                        .anyMatch(policy -> ForwardingPolicy.unwrap(policy.made()) instanceof LinksFromFile);
         if (world.replication > 0 && !differs) {
             return;
         }
@@ -121,7 +123,7 @@ final class GroupWorldChecks {
                     .forEach(policy -> degrees(
                                     world, cell -> cell.policy().label().equals(policy.label()))
                             .forEach(k -> policy.made().admit(world.peers, group.degree(k))));
-        } else if (own.made() instanceof LinksFromFile wirings) {
+        } else if (ForwardingPolicy.unwrap(own.made()) instanceof LinksFromFile wirings) {
             scenario.metrics()
                     .forEach(metric -> degrees(
                                     world, cell -> cell.metric().name().equals(metric.name()))

@@ -16,7 +16,6 @@ import egoist.protocol.parameter.Parameters;
 import egoist.protocol.partial.internal.PartialViews;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.Budgeted;
-import egoist.protocol.policy.internal.Discovering;
 import egoist.sim.engine.FloodWorkload;
 import egoist.sim.engine.Simulator;
 import egoist.sim.fault.FaultModels;
@@ -199,7 +198,8 @@ final class ModeSupport {
                 .refused("the benchmark has the links of " + PolicyProfile.nameOfOnly(Trait.FLOOD_WORKLOAD), FLOOD);
         Row informed = row(
                         "a policy that reads all links or members",
-                        uses -> uses.policies((policy, cell) -> Discovering.in(policy.made()) == null))
+                        uses -> uses.policies((policy, cell) ->
+                                PartialViews.refusal(policy.made()).isPresent()))
                 .within(any)
                 .refused("no peer has link state or a list of all members", PARTIAL);
         row(
@@ -210,10 +210,12 @@ final class ModeSupport {
                 .refused("a node knows only its own delays, not those of all pairs", LIVE);
         row(
                         "a policy that scores deliveries, without `messages` or with `repair: false`",
-                        uses -> uses.policies(
-                                (policy, cell) -> !(uses.scenario().publishes()
+                        uses -> uses.policies((policy, cell) ->
+                                !(uses.scenario().publishes()
                                                 && uses.scenario().messages().repair())
-                                        && scores(policy.made(), cell.degree())))
+                                        && policy.made()
+                                                .reads(policy.made().degree(cell.degree(), cell.peers()))
+                                                .scoresDeliveries()))
                 .within(any)
                 .refused("it scores the messages of nodes, and none are published", PARTIAL)
                 .advice("set 'messages: {rate: 1, sources: 10, forwarding: flood, repair: true}'");
@@ -411,10 +413,5 @@ final class ModeSupport {
 
     private static PolicyProfile profile(Scenario.Chosen<WiringPolicy> policy) {
         return PolicyProfile.orOwn(policy.name());
-    }
-
-    private static boolean scores(WiringPolicy policy, int degree) {
-        Discovering needs = Discovering.in(policy);
-        return needs != null && needs.discovery(degree).deliveries();
     }
 }

@@ -1,6 +1,7 @@
 package egoist.sim.scenario;
 
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.sim.application.propagation.Propagation;
 import egoist.sim.churn.ChurnModel;
 import egoist.sim.churn.internal.NodeChurn;
@@ -161,7 +162,7 @@ final class PeerNotes {
 
     /** @param degree k of the peers that follow the policy; 0 for that of the run */
     private void links(String label, WiringPolicy policy, Predicate<Group> follows, int degree, SeedWorld world) {
-        if (!(policy instanceof LinksFromFile wirings)) {
+        if (!(ForwardingPolicy.unwrap(policy) instanceof LinksFromFile wirings)) {
             return;
         }
         BitSet members = world.peersWith(follows);

@@ -9,6 +9,7 @@ import egoist.protocol.policy.Preference;
 import egoist.protocol.policy.Preferences;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.EntryLimits;
 import egoist.sim.application.Application;
 import egoist.sim.application.Applications;
 import egoist.sim.churn.ChurnModel;
@@ -57,7 +58,8 @@ public record ScenarioRegistries(
     /** Returns the built-in registries, with the given public data sets. */
     public static ScenarioRegistries standard(DataSets sets) {
         return new ScenarioRegistries(
-                EclipseAttacker.addTo(Baselines.addTo(FixedWirings.besides(WiringPolicies.registry()))),
+                EntryLimits.addTo(
+                        EclipseAttacker.addTo(Baselines.addTo(FixedWirings.besides(WiringPolicies.registry())))),
                 Metrics.registry(),
                 Stakes.addTo(Preferences.registry(NumberRows::of)),
                 LatencyModels.registry(sets),

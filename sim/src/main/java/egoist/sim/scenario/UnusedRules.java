@@ -4,6 +4,8 @@ import egoist.config.Setting;
 import egoist.protocol.parameter.Durations;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.Discovery;
+import egoist.protocol.policy.internal.RingSetting;
 import egoist.sim.application.Application;
 import egoist.sim.application.graph.Eclipse;
 import egoist.sim.application.graph.GraphMeasures;
@@ -272,6 +274,15 @@ final class UnusedRules {
     }
 
     private void policies() {
+        for (int i = 0; scenario.partialViews() && i < scenario.policies().size(); i++) {
+            WiringPolicy policy = scenario.policies().get(i).made();
+            int degree = policy.degree(Collections.max(scenario.degrees()), Collections.max(scenario.peers()));
+            unless(
+                    Discovery.of(policy, degree).measures(),
+                    "a policy that measures no links",
+                    Pattern.quote("policies[" + i + "].budget-kbps"),
+                    "it has no searches to save");
+        }
         unless(
                 hasApplication("propagation")
                         || (scenario.publishes() && !scenario.messages().repair())
@@ -282,11 +293,14 @@ final class UnusedRules {
                 "(policies\\[\\d+]|groups\\.[^.]+\\.policy)\\.outburst",
                 "");
         String withRing = scenario.policies().stream()
-                .filter(policy -> policy.made().connectivity() == WiringPolicy.Connectivity.RING)
+                .filter(policy -> !RingSetting.isSelfish(policy.made()))
                 .map(Scenario.Chosen::label)
                 .collect(Collectors.joining(", "));
         if (!is("game.start", "random") && !withRing.isEmpty()) {
-            partly("a policy with the ring", "game.start", "these start from random links: " + withRing);
+            partly(
+                    "a policy that may need the ring",
+                    "game.start",
+                    "these start from random links or their own: " + withRing);
         }
         profiles()
                 .filter(profile -> profile.has(Trait.IGNORES_PREFERENCES))
@@ -326,10 +340,12 @@ final class UnusedRules {
                 "a run in which every group, even others, has a 'k'",
                 "k",
                 "it only labels the results");
-        boolean ring = scenario.groups().policies().stream()
-                .anyMatch(policy -> policy.made().connectivity() == WiringPolicy.Connectivity.RING);
+        boolean ring = scenario.groups().policies().stream().anyMatch(policy -> !RingSetting.isSelfish(policy.made()));
         if (ring && !is("game.start", "random")) {
-            partly("a group whose policy has the ring", "game.start", "all peers then start from random links");
+            partly(
+                    "a group whose policy may need the ring",
+                    "game.start",
+                    "all peers then start from random links or their own");
         }
     }
 

@@ -8,6 +8,7 @@ import egoist.config.Problem;
 import egoist.config.Section;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.policy.Preference;
+import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.sim.application.graph.Eclipse;
 import egoist.sim.application.propagation.Propagation;
 import egoist.sim.churn.ChurnModel;
@@ -126,7 +127,7 @@ final class WorldChecks {
         }
         if (scenario.where() == Condition.ALL) {
             for (int i = 0; i < scenario.policies().size(); i++) {
-                if (scenario.policies().get(i).made() instanceof LinksFromFile wirings) {
+                if (ForwardingPolicy.unwrap(scenario.policies().get(i).made()) instanceof LinksFromFile wirings) {
                     wirings(wirings, section, i, problems);
                 }
             }

@@ -206,7 +206,7 @@ class FairComparisonsTest {
                 "assert=path_cost_mean.best-response + unreachable-share.close-random < path-cost.close-random");
         Summary.Row row = result.row("best-response");
         assertEquals(78.6, row.value(ResultColumn.PATH_COST), 0.2);
-        assertEquals(89.4, result.row("close-random").value(ResultColumn.PATH_COST), 0.2);
+        assertEquals(88.6, result.row("close-random").value(ResultColumn.PATH_COST), 0.2);
         assertTrue(row.cost().mean() > result.row("close-random").cost().mean());
         for (ResultRows.Run run : result.files.runs()) {
             double share = run.value(ResultColumn.UNREACHABLE_SHARE);
@@ -351,7 +351,7 @@ class FairComparisonsTest {
                 .expect(ExitCodes.OK)
                 .out();
         assertTrue(
-                text.contains("the baseline of DGRO") && text.contains("all pairs") && text.contains("It is not DGRO"),
+                text.contains("the baseline of DGRO") && text.contains("all pairs") && text.contains("DGRO itself"),
                 text);
     }
 }

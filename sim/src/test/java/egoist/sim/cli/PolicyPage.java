@@ -76,15 +76,26 @@ final class PolicyPage {
         String all = policies.stream().map(each -> profile(each).differences()).collect(Collectors.joining("\n"));
         Map<String, String> passages = new LinkedHashMap<>();
         PASSAGES.forEach(passage -> passages.put(passage.title, passage.textIn(all)));
+        paragraphs.add("## Parameters of every policy\n");
+        paragraphs.add(KeyRow.table("parameter", common(parameters)));
         paragraphs.add("## Sources, differences and parameters\n");
         for (Registry.Entry<?> policy : policies) {
             paragraphs.add("### " + policy.name() + "\n");
             paragraphs.add("**Source:** " + profile(policy).source() + "\n");
             paragraphs.add("**Differences:** " + withLinks(profile(policy).differences(), passages) + "\n");
-            paragraphs.addAll(shared.describe(link(policy), parameters.getOrDefault(policy.name(), List.of())));
+            paragraphs.addAll(shared.describe(
+                    link(policy),
+                    parameters.getOrDefault(policy.name(), List.of()).stream()
+                            .filter(row -> !common(parameters).contains(row))
+                            .toList()));
         }
         paragraphs.add("## Differences that several policies share\n");
         passages.forEach((title, text) -> paragraphs.add("### " + title + "\n\n" + text + "\n"));
+    }
+
+    /** Returns the limits of a comparison, which are all the parameters of a policy that has none of its own. */
+    private static List<KeyRow> common(Map<String, List<KeyRow>> parameters) {
+        return parameters.get("k-random");
     }
 
     /** Replaces the shared passages in a policy's differences with links to them. */

@@ -103,7 +103,11 @@ class RunCommandTest {
     void setOverridesUnderTheSameChecks() throws IOException {
         Run fine = run(folder.resolve("a"), "--set", "peers=20", "--set", "k=4", "--format", "csv", "--quiet");
         assertEquals(ExitCodes.OK, fine.code(), fine.err());
-        assertTrue(fine.err().matches("note: The policies differ in what a peer knows.*\n(  .*\n)*"), fine.err());
+        assertTrue(
+                fine.err()
+                        .matches(
+                                "note: The policies differ in what a peer knows.*\n(  .*\n)*note: .* a ring took over .*\n(  .*\n)*"),
+                fine.err());
         assertTrue(fine.out().lines().skip(1).allMatch(line -> line.contains(",4,20,delay,3,")), fine.out());
         Run wrong = run(folder.resolve("b"), "--set", "peers=ten", "--set", "polices=k-random");
         assertEquals(ExitCodes.USAGE, wrong.code());

@@ -190,8 +190,8 @@ class SettingsInRunsTest {
                 .filter(link -> link.link().donated())
                 .count();
         assertEquals(30, donated);
-        assertContains(said, "a ring took over 30 of them");
-        assertContains(said, "'ring = False'");
+        assertContains(said, "% of the links of python-links-never-chosen.py");
+        assertContains(said, "'ring: false'");
         assertTrue(PolicyStyle.all(results).get("python-links-never-chosen.py").prominent());
         own.write("python-links-never-chosen.py", "ring = False\n" + script);
         assertFalse(run("python-links-never-chosen", "game.epochs=4").out().contains("a ring"));
@@ -204,7 +204,7 @@ class SettingsInRunsTest {
         own.write("python-best-response-gets-a-ring.py", "def choose(problem):\n    return problem.best_response()\n");
         String said = run("python-best-response-gets-a-ring", "seeds=1", "peers=12", "duration=6m")
                 .out();
-        assertContains(said, "the links of mine left some peers unreachable");
+        assertContains(said, "% of the links of mine");
         assertFalse(PolicyStyle.all(results).get("best-response").prominent());
     }
 

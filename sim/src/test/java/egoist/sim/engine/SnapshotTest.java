@@ -2,15 +2,23 @@ package egoist.sim.engine;
 
 import static egoist.sim.engine.Simulations.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.protocol.PeerConfig;
+import egoist.protocol.overlay.RandomSample;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Observed;
+import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.DeclaredPolicy;
+import egoist.protocol.random.SplitMix64;
 import egoist.sim.Effort;
 import egoist.sim.churn.ChurnModels;
 import egoist.sim.fault.Fault;
@@ -122,6 +130,50 @@ class SnapshotTest {
                 simulator.run(END);
                 assertSame(simulator, copy, "a user's policy");
             }
+        }
+    }
+
+    @Test
+    void keepsTheObservationsOfAPendingDecision() throws IOException {
+        Setting setting = setting(DeclaredPolicy.of(new Ageing()), 1, 1);
+        try (Simulator simulator = new Simulator(setting)) {
+            // Decisions take 0.7 s, so one of these snapshots has one pending.
+            for (long at = END / 2; at < END / 2 + 4 * SECOND; at += 2 * SECOND) {
+                simulator.run(at);
+                try (Simulator copy = resumed(setting, bytes(simulator, setting));
+                        Simulator whole = new Simulator(setting)) {
+                    copy.run(END);
+                    whole.run(END);
+                    assertSame(whole, copy, "observations");
+                }
+            }
+        }
+    }
+
+    /** Links to peers that depend on the time and on the ages of its links, and closes its oldest in-link for a third one. */
+    private record Ageing() implements WiringPolicy {
+        @Override
+        public Reads reads(int degree) {
+            return Reads.of(Input.TIME, Input.LINK_AGES, Input.KNOWN_FOR, Input.IN_LINKS);
+        }
+
+        @Override
+        public Wiring choose(WiringProblem problem) {
+            Observed observed = problem.observed();
+            long seed = observed.nowMicros()
+                    + Arrays.stream(observed.partners())
+                            .mapToLong(observed::linkAgeMicros)
+                            .sum();
+            int[] pool = problem.linkable();
+            int count = Math.min(pool.length, problem.degree());
+            RandomSample.draw(pool, 0, count, pool.length, new SplitMix64(seed));
+            return Wiring.of(Arrays.copyOf(pool, count));
+        }
+
+        @Override
+        public InLinkRule inLinkRule() {
+            return (problem, requester) ->
+                    Arrays.stream(problem.observed().inLinks()).skip(5).toArray();
         }
     }
 

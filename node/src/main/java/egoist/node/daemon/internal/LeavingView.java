@@ -82,6 +82,11 @@ public final class LeavingView implements NodeView {
     }
 
     @Override
+    public int ringLinks() {
+        return node.ringLinks();
+    }
+
+    @Override
     public Measurements measurements() {
         return node.measurements();
     }

@@ -29,7 +29,7 @@ final class EngineAnswers {
                     throw new IllegalArgumentException(
                             "the query must be best-response or distances, not '" + what + "'");
             }
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException | IllegalStateException e) {
             line.clear().put("{\"error\":").put(JsonMapper.shared().writeValueAsString(e.getMessage()));
         }
         return line.put("}\n").bytes();

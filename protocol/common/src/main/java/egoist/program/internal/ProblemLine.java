@@ -2,6 +2,7 @@ package egoist.program.internal;
 
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
+import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +31,12 @@ final class ProblemLine {
         given = parameters;
     }
 
-    /** Encodes a problem, together with the JSON in {@code memory} unless that is null. */
-    byte[] of(int turn, WiringProblem problem, @Nullable String memory) {
+    /**
+     * Encodes a problem, together with the JSON in {@code memory} unless that is null.
+     *
+     * @param requester the peer that requests a link; negative if the script is to choose its links
+     */
+    byte[] of(int turn, WiringProblem problem, @Nullable String memory, int requester) {
         line.clear().put("{\"turn\":").put(turn);
         if (given != null) {
             line.put(",\"given\":").put(given);
@@ -48,20 +53,31 @@ final class ProblemLine {
         if (problem.ties() != problem.self()) {
             line.put(",\"ties\":").put(problem.ties());
         }
-        if (hasEqualCosts(problem)) {
-            line.put(",\"alike\":true");
-        }
-        line.put(",\"costs\":").putCosts(costs(problem));
         if (memory != null) {
             line.put(",\"memory\":").put(memory);
         }
-        links(problem.overlay());
+        if (requester >= 0) {
+            line.put(",\"request\":")
+                    .put(requester)
+                    .put(",\"room\":")
+                    .put(problem.observed().room());
+        }
+        if (problem.observations().access() != null) {
+            DeclaredInputs.put(line, problem);
+        } else {
+            putChangedWeights(problem);
+            line.put(hasEqualCosts(problem) ? ",\"alike\":true" : "");
+            line.put(",\"costs\":").putCosts(costs(problem));
+        }
+        if (problem.observations().allows(Input.LINKS)) {
+            links(problem.overlay());
+        }
         return line.put("}\n").bytes();
     }
 
     /**
-     * Appends the number of links k, the rule for combining link costs into path costs, the member peers and the
-     * preference weights. Each is appended only if it has changed since the last line.
+     * Appends the number of links k, the rule for combining link costs into path costs and the member peers.
+     * Each is appended only if it has changed since the last line.
      */
     private void putChangedSettings(WiringProblem problem) {
         if (degree != problem.degree()) {
@@ -76,6 +92,9 @@ final class ProblemLine {
             members = problem.members().clone();
             line.put(",\"members\":").put(members);
         }
+    }
+
+    private void putChangedWeights(WiringProblem problem) {
         int[] now = problem.weights();
         if (!Arrays.equals(weights, now)) {
             weights = now == null ? null : now.clone();
@@ -106,7 +125,7 @@ final class ProblemLine {
     }
 
     /** Returns whether all possible links of the deciding peer have the same cost, so that cost cannot rank them. */
-    private static boolean hasEqualCosts(WiringProblem problem) {
+    static boolean hasEqualCosts(WiringProblem problem) {
         int cost = PathAlgebra.NO_LINK;
         for (int peer : problem.members()) {
             int other = peer == problem.self() ? PathAlgebra.NO_LINK : problem.linkCosts()[peer];

@@ -2,13 +2,18 @@ package egoist.program.internal;
 
 import egoist.program.CheckedPolicy;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import java.util.Deque;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -21,8 +26,8 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable {
 
     private final ScriptPool pool;
     private final String given;
-    private final boolean ring;
-    private final LinkUse use;
+    private final Traits traits;
+    private final IntFunction<Reads> declaration;
     private final int ticks;
     private final Deque<ScriptProcess> processes = new ConcurrentLinkedDeque<>();
 
@@ -44,29 +49,53 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable {
     private record Decision(long seed, Memory memory) {}
 
     /**
+     * What a script has said about itself.
+     *
+     * @param ring whether Egoist adds ring links when the overlay is disconnected
+     * @param use the direction in which links carry traffic
+     * @param accepts whether it decides about requests for links
+     */
+    record Traits(boolean ring, LinkUse use, boolean accepts) {}
+
+    /**
      * Creates the policy for one cell.
      *
      * @param given the script's parameters as JSON
-     * @param ring whether Egoist adds ring links when the overlay is disconnected
-     * @param use the direction in which links carry traffic
+     * @param declaration returns what the script reads, given the number of links
      * @param ticks timeout of a decision, in units of {@link ScriptPool#TICK_MILLIS}
      */
-    ScriptPolicy(ScriptPool pool, String given, boolean ring, LinkUse use, int ticks) {
+    ScriptPolicy(ScriptPool pool, String given, Traits traits, IntFunction<Reads> declaration, int ticks) {
         this.pool = pool;
         this.given = given;
-        this.ring = ring;
-        this.use = use;
+        this.traits = traits;
+        this.declaration = declaration;
         this.ticks = ticks;
     }
 
     @Override
     public Wiring choose(WiringProblem problem) {
+        return withProcess(process -> choose(process, problem));
+    }
+
+    @Override
+    public Reads reads(int degree) {
+        return declaration.apply(degree);
+    }
+
+    @Override
+    public @Nullable InLinkRule inLinkRule() {
+        return traits.accepts
+                ? (problem, requester) -> withProcess(process -> close(process, problem, requester))
+                : null;
+    }
+
+    private <T> T withProcess(Function<ScriptProcess, T> work) {
         ScriptProcess process = processes.poll();
         if (process == null) {
             process = pool.take();
         }
         try {
-            return choose(process, problem);
+            return work.apply(process);
         } finally {
             if (process.isAlive()) {
                 processes.push(process);
@@ -76,7 +105,7 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable {
         }
     }
 
-    private Wiring choose(ScriptProcess process, WiringProblem problem) {
+    private JsonNode ask(ScriptProcess process, WiringProblem problem, int requester) {
         String where = CheckedPolicy.where(problem);
         process.greet();
         if (process.owner != this) {
@@ -84,10 +113,25 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable {
             process.line.begin(given);
         }
         String memory = problem.memory() instanceof ScriptMemory kept ? kept.json() : null;
-        JsonNode answer = process.ask(process.line.of(++process.turn, problem, memory), ticks, where);
+        JsonNode answer = process.ask(process.line.of(++process.turn, problem, memory, requester), ticks, where);
         while (answer.has("ask")) {
-            answer = process.ask(EngineAnswers.of(answer, problem, use), ticks, where);
+            answer = process.ask(EngineAnswers.of(answer, problem, traits.use), ticks, where);
         }
+        return answer;
+    }
+
+    private int[] close(ScriptProcess process, WiringProblem problem, int requester) {
+        int[] closed = ScriptProcess.peers(ask(process, problem, requester).path("close"));
+        if (closed == null) {
+            throw process.fault(
+                    "answered a request without a list of peers in 'close' (" + CheckedPolicy.where(problem) + ")");
+        }
+        return closed;
+    }
+
+    private Wiring choose(ScriptProcess process, WiringProblem problem) {
+        String where = CheckedPolicy.where(problem);
+        JsonNode answer = ask(process, problem, -1);
         int[] links = ScriptProcess.peers(answer.path("links"));
         String fault =
                 links == null ? "answered without a list of peers in 'links'" : CheckedPolicy.fault(problem, links);
@@ -121,12 +165,12 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable {
 
     @Override
     public Connectivity connectivity() {
-        return ring ? Connectivity.RING : Connectivity.SELFISH;
+        return traits.ring ? Connectivity.RING : Connectivity.SELFISH;
     }
 
     @Override
     public LinkUse linkUse() {
-        return use;
+        return traits.use;
     }
 
     @Override

@@ -10,9 +10,12 @@ import egoist.protocol.parameter.Durations;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.Registry;
+import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.WiringPolicy;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,7 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
+import java.util.zip.DeflaterOutputStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -53,12 +59,13 @@ public final class ScriptProgram {
 
     private static final String DRIVER = "driver.py";
     /**
-     * Python code that runs Egoist's driver script, which is passed in Base64 as the next command line argument.
+     * Python code that runs Egoist's driver script, which is passed in Base64 as the next command line argument,
+     * compressed to fit the limit of Windows.
      * Neither this code nor Base64 contains quotes, which Windows would drop. The code first removes the working
      * directory from the module path, so that the user's files cannot replace standard modules.
      */
     private static final String BOOTSTRAP =
-            "import sys;sys.path[:]=filter(None,sys.path);import binascii;exec(binascii.a2b_base64(sys.argv.pop(1)))";
+            "import sys;sys.path[:]=filter(None,sys.path);import binascii,zlib;exec(zlib.decompress(binascii.a2b_base64(sys.argv.pop(1))))";
 
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -68,6 +75,9 @@ public final class ScriptProgram {
     private final ScriptPool pool;
     private final int ticks;
     private final boolean isRule;
+
+    /** The declaration of a script that computes it, by the request that asks for it. */
+    private final Map<String, Reads> declarations = new ConcurrentHashMap<>();
 
     private ScriptProgram(Path path, boolean isRule, int decisionSeconds, String python, ScriptOutput output) {
         this.python = python;
@@ -139,7 +149,13 @@ public final class ScriptProgram {
     }
 
     static List<String> pythonCommand(String interpreter, Path script) {
-        String driver = Base64.getEncoder().encodeToString(driver().getBytes(StandardCharsets.UTF_8));
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (OutputStream out = new DeflaterOutputStream(packed)) {
+            out.write(driver().getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot compress " + DRIVER, e);
+        }
+        String driver = Base64.getEncoder().encodeToString(packed.toByteArray());
         return List.of(located(interpreter), "-B", "-c", BOOTSTRAP, driver, script.toString());
     }
 
@@ -193,10 +209,15 @@ public final class ScriptProgram {
         }
         List<Parameter> parameters = new ArrayList<>();
         hello.path("parameters").forEach(each -> parameters.add(parameter(each)));
-        boolean ring = hello.path("ring").asBoolean(true);
-        WiringPolicy.LinkUse use = hello.path("both-ways").asBoolean(false)
-                ? WiringPolicy.LinkUse.BOTH_WAYS
-                : WiringPolicy.LinkUse.ONE_WAY;
+        ScriptPolicy.Traits traits = new ScriptPolicy.Traits(
+                hello.path("ring").asBoolean(true),
+                hello.path("both-ways").asBoolean(false)
+                        ? WiringPolicy.LinkUse.BOTH_WAYS
+                        : WiringPolicy.LinkUse.ONE_WAY,
+                hello.path("accepts").asBoolean(false));
+        Reads fixed =
+                hello.path("reads").isObject() ? DeclaredInputs.parse(file, hello.path("reads")) : Reads.UNDECLARED;
+        boolean computed = hello.path("reads").isString();
         String about = hello.path("about").asString("");
         Map<String, String> facts = new TreeMap<>(Map.of("language", by));
         if (isPython()) {
@@ -211,10 +232,36 @@ public final class ScriptProgram {
                         parameters,
                         given -> isRule
                                 ? new ScriptRule(pool, json(parameters, given), hello, ticks)
-                                : new ScriptPolicy(pool, json(parameters, given), ring, use, ticks)),
+                                : new ScriptPolicy(
+                                        pool,
+                                        json(parameters, given),
+                                        traits,
+                                        computed ? declaration(json(parameters, given)) : degree -> fixed,
+                                        ticks)),
                 files,
                 identity,
                 facts);
+    }
+
+    /** Returns the declaration of a script that computes it from its parameters and the number of links. */
+    private IntFunction<Reads> declaration(String given) {
+        Map<Integer, Reads> byDegree = new ConcurrentHashMap<>();
+        return degree -> byDegree.computeIfAbsent(
+                degree,
+                k -> declarations.computeIfAbsent(
+                        ",\"ask\":\"reads\",\"k\":" + k + ",\"parameters\":" + given, this::askReads));
+    }
+
+    private Reads askReads(String question) {
+        ScriptProcess process = pool.take();
+        try {
+            process.greet();
+            byte[] request = ("{\"turn\":" + ++process.turn + question + "}\n").getBytes(StandardCharsets.UTF_8);
+            return DeclaredInputs.parse(
+                    file, process.ask(request, ticks, "in reads").path("reads"));
+        } finally {
+            pool.giveBack(process);
+        }
     }
 
     /** Returns the warnings in the facts of programs, such as those about misspelt variables. */

@@ -12,6 +12,7 @@ import hashlib
 import inspect
 import io
 import json
+import math
 import operator
 import os
 import pickle
@@ -30,6 +31,13 @@ OLDEST = (3, 10)
 NO_LINK_ONWARD = 1 << 62
 MASK = (1 << 64) - 1
 TIES_BY_ID = -(1 << 63)
+
+# The inputs that a script may declare, by how they are converted: lists of peers, and pairs of a peer and a value or a time.
+LISTS = ("in_links", "view")
+PAIRS = ("link_counts", "weights", "partner_costs", "firsts", "keys", "groups")
+TIMES = ("link_ages", "known_for")
+INPUTS = ("costs", "links", "deliveries", "time", *LISTS, *PAIRS, *TIMES)
+NOT_FOR_REQUESTS = ("costs", "links", "deliveries", "view", "link_counts", "weights", "firsts")
 
 # The script may print, and read: both go elsewhere from here on.
 questions = os.fdopen(os.dup(0), "rb")
@@ -62,45 +70,31 @@ def mixed(number: int) -> int:
 class Problem:
     """All that a peer knows when it chooses its links. Read only.
 
-    self, k, seed, current (its links now), members, weights (by peer, or None), memory, paths ("sum" or "narrowest");
-    costs: by peer it may link to, the cost of that link; links: by peer, the costs of the links it has.
+    self, k, seed, current (its links now), members, candidates, memory, paths ("sum" or "narrowest"), and the declared
+    inputs. Without a declaration those are weights (by peer, or None), costs (by candidate) and links (by peer, their costs).
     """
 
-    __slots__ = (
-        "_alike",
-        "_costs",
-        "_ties",
-        "_turn",
-        "costs",
-        "current",
-        "k",
-        "links",
-        "members",
-        "memory",
-        "paths",
-        "seed",
-        "self",
-        "weights",
-    )
-
     _alike: bool
-    _costs: dict[int, int]
+    _order: list[int] | None
     _ties: int
     _turn: int
+    _request: bool
     costs: Mapping[int, int]
-    current: tuple[int, ...]
-    k: int
     links: Mapping[int, Mapping[int, int]]
-    members: tuple[int, ...]
-    memory: Any
     paths: str
     seed: int
-    self: int
-    weights: tuple[int, ...] | None
 
     def __init__(this, **known: Any) -> None:
-        for name, value in known.items():
-            object.__setattr__(this, name, value)
+        this.__dict__.update(known)
+
+    def __getattr__(self, name: str) -> Any:
+        """Called only for an attribute that this problem lacks."""
+        if name in NOT_FOR_REQUESTS and self._request:
+            raise AttributeError(f"accept cannot read problem.{name}; let choose keep what it needs in the memory")
+        if name in INPUTS:
+            raise AttributeError(f'problem.{name} is not declared; add "{name}" to the script\'s reads')
+        near = difflib.get_close_matches(name, [*INPUTS, *(known for known in self.__dict__ if known[0] != "_")], n=1)
+        raise AttributeError(f"a problem has no attribute '{name}'" + "".join(f"; did you mean '{each}'?" for each in near))
 
     def __setattr__(self, name: str, value: object) -> None:
         raise TypeError(f"a problem can only be read; problem.{name} cannot be set")
@@ -108,7 +102,9 @@ class Problem:
     def nearest(self) -> list[int]:
         """The peers it may link to, best link first: least delay or load, most bandwidth."""
         sign = 1 if self.paths == "sum" else -1
-        ranks = self._costs
+        ranks = dict(self.costs)
+        if self._order is not None:
+            return list(self._order)
         if self._alike:  # then the best link onward ranks them, as under load
             worst = sign * NO_LINK_ONWARD
             onward = {peer: self.links[peer].values() for peer in ranks}
@@ -147,11 +143,43 @@ class Problem:
         return rows
 
     def _ask(self, question: dict[str, Any]) -> Any:
+        _ = self.links  # the engine reads them, so they must be declared
         say({"turn": self._turn, **question})
         answer = json.loads(questions.readline())
         if "error" in answer:
             raise ValueError(answer["error"])
         return answer["answer"]
+
+
+class Deliveries(dict[int, tuple[float, ...]]):
+    """By partner, the lateness of each recent message. A peer that is not listed has delivered none."""
+
+    def __init__(self, messages: int, rows: list[tuple[int, list[int | None]]]) -> None:
+        super().__init__((peer, tuple(math.inf if time is None else time for time in row)) for peer, row in rows)
+        self.never = (math.inf,) * messages
+
+    def __missing__(self, peer: int) -> tuple[float, ...]:
+        return self.never
+
+
+def declared_inputs(asked: dict[str, Any]) -> dict[str, Any]:
+    """Converts the inputs of a script with a declaration, apart from the links."""
+    inputs: dict[str, Any] = {"candidates": tuple(asked["candidates"])}
+    for name in asked.keys() & LISTS:
+        inputs[name] = tuple(asked[name])
+    for name in asked.keys() & PAIRS:
+        inputs[name] = types.MappingProxyType(dict(asked[name]))
+    for name in asked.keys() & TIMES:
+        inputs[name] = types.MappingProxyType({peer: micros / 1e6 for peer, micros in asked[name]})
+    if "costs" in asked:
+        inputs["costs"] = types.MappingProxyType(dict(zip(asked["candidates"], asked["costs"], strict=True)))
+    if "deliveries" in asked:
+        inputs["deliveries"] = types.MappingProxyType(Deliveries(asked["messages"], asked["deliveries"]))
+    if "time" in asked:
+        inputs["time"] = asked["time"] / 1e6
+    if "room" in asked:
+        inputs["room"] = asked["room"]
+    return inputs
 
 
 class Message(NamedTuple):
@@ -347,13 +375,44 @@ def described(name: str, parameter: inspect.Parameter, about: str) -> dict[str, 
     return {**entry, "kind": kind}
 
 
-def misspelt(module: types.ModuleType, role: str) -> list[str]:
-    """Warns of each name that the script sets but never uses, and that resembles a variable which Egoist would read."""
-    valid = ["ring", "both_ways"] if role == "choose" else ["needs_overlay", "mesh_degree", "forwards_chunks", "wait_micros", "piece_settings"]
-    unset = [name for name in valid if not hasattr(module, name)]
+def syntax() -> tuple[list[ast.AST], set[str]]:
+    """The nodes of the script's syntax tree, and the names that it reads."""
     with open(path, "rb") as file:
         nodes = list(ast.walk(ast.parse(file.read())))
-    used = {node.id for node in nodes if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Load)}
+    return nodes, {node.id for node in nodes if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Load)}
+
+
+def called(function: Any, values: Mapping[str, Any]) -> Any:
+    """Calls a function with those of the values that it names."""
+    return function(**{name: values[name] for name in inspect.signature(function).parameters if name in values})
+
+
+def declaration(value: Any) -> dict[str, Any]:
+    """The value of reads as a dictionary."""
+    if isinstance(value, dict):
+        return value
+    if isinstance(value, (list, tuple, set, frozenset)) and all(isinstance(name, str) for name in value):
+        return dict.fromkeys(sorted(value), True)
+    raise TypeError('reads must be a list such as ["costs"], a dictionary such as {"nearest": 2}, or a function that returns one')
+
+
+def policy_traits(module: types.ModuleType) -> tuple[dict[str, Any], list[str]]:
+    """What a policy says about itself, and warnings. Older scripts may use the names reads and accept for their own ends."""
+    traits: dict[str, Any] = {"ring": bool(getattr(module, "ring", True)), "both-ways": bool(getattr(module, "both_ways", False))}
+    used = syntax()[1]
+    accepts = callable(getattr(module, "accept", None))
+    if hasattr(module, "reads") and "reads" not in used:
+        return {**traits, "reads": "ask" if callable(module.reads) else declaration(module.reads), "accepts": accepts}, []
+    if hasattr(module, "reads"):
+        return traits, ["uses 'reads' itself, so Egoist does not take it as a declaration"]
+    return traits, ["defines 'accept', which Egoist calls only if the script declares 'reads'"] if accepts and "accept" not in used else []
+
+
+def misspelt(module: types.ModuleType, role: str) -> list[str]:
+    """Warns of each name that the script sets but never uses, and that resembles a variable which Egoist would read."""
+    valid = ["ring", "both_ways", "reads"] if role == "choose" else ["needs_overlay", "mesh_degree", "forwards_chunks", "wait_micros", "piece_settings"]
+    unset = [name for name in valid if not hasattr(module, name)]
+    nodes, used = syntax()
     names = {node.id for node in nodes if isinstance(node, ast.Name)}
     names |= {node.name for node in nodes if isinstance(node, ast.FunctionDef) and node.name.startswith("piece")}
     warnings = []
@@ -386,8 +445,9 @@ def describe(module: types.ModuleType, role: str) -> dict[str, Any]:
         with open(name, "rb") as file:
             beside[os.path.relpath(name, folder)] = hashlib.sha256(file.read()).hexdigest()
     if role == "choose":
-        traits: dict[str, Any] = {"ring": bool(getattr(module, "ring", True)), "both-ways": bool(getattr(module, "both_ways", False))}
+        traits, warnings = policy_traits(module)
     else:
+        warnings = []
         traits = {
             "role": role,
             "needs-overlay": bool(getattr(module, "needs_overlay", False)),
@@ -400,7 +460,7 @@ def describe(module: types.ModuleType, role: str) -> dict[str, Any]:
         "egoist": WIRE,
         "about": text.strip().split("\n")[0].rstrip("."),
         **traits,
-        "warnings": misspelt(module, role),
+        "warnings": warnings + misspelt(module, role),
         "by": "python " + sys.version.split()[0],
         "executable": sys.executable,
         "beside": dict(sorted(beside.items())),
@@ -423,37 +483,45 @@ class Cell:
         self.given = given
         self.module = load("choose")
         self.links: dict[int, Mapping[int, int]] = {}
-        self.standing: dict[str, Any] = {"weights": None}
+        self.standing: dict[str, Any] = {}
 
     def answer(self, asked: dict[str, Any]) -> dict[str, Any]:
         """The answer of the script to one problem."""
         me = asked["self"]
-        for peer, *row in asked["links"]:
+        for peer, *row in asked.get("links", ()):
             self.links[peer] = types.MappingProxyType(dict(zip(row[::2], row[1::2], strict=True)))
         if "ids" in asked:  # this problem has fewer ids than the last one
             self.links = {peer: links for peer, links in self.links.items() if peer < asked["ids"]}
-        for name in ("k", "paths", "members", "weights"):
+        declared = "candidates" in asked
+        for name in ("k", "paths", "members") if declared else ("k", "paths", "members", "weights"):
             if name in asked:
                 self.standing[name] = tuple(asked[name]) if isinstance(asked[name], list) else asked[name]
-        costs = {peer: cost for peer, cost in enumerate(asked["costs"]) if cost is not None}
+        if declared:
+            inputs = declared_inputs(asked)
+        else:
+            costs = {peer: cost for peer, cost in enumerate(asked["costs"]) if cost is not None}
+            inputs = {"weights": self.standing.get("weights"), "costs": types.MappingProxyType(costs), "candidates": tuple(costs)}
+        if "links" in asked:
+            inputs["links"] = types.MappingProxyType(self.links)
         own = self.links.get(me, {})
         self.links[me] = types.MappingProxyType({})
         problem = Problem(
-            **self.standing,
+            **(self.standing | inputs),
             self=me,
             seed=asked["seed"],
             current=tuple(asked["current"]),
-            costs=types.MappingProxyType(costs),
-            links=types.MappingProxyType(self.links),
             memory=unpacked(asked.get("memory")),
-            _costs=costs,
             _turn=asked["turn"],
             _ties=asked.get("ties", me),
             _alike=asked.get("alike", False),
+            _order=asked.get("order"),
+            _request="request" in asked,
         )
         reseed(problem.seed)
         reads.during = "choose"
         try:
+            if "request" in asked:
+                return {"turn": asked["turn"], "close": self.closed(problem, asked["request"])}
             chosen = self.module.choose(problem, **self.given)
         finally:
             reads.during = ""
@@ -467,6 +535,16 @@ class Cell:
             raise TypeError("choose returned nothing; it must return the peers to link to")
         answer["links"] = [operator.index(peer) for peer in chosen]
         return answer
+
+    def closed(self, problem: Problem, requester: int) -> list[int]:
+        """The in-links that the script closes for a request. The requester stands for a refusal."""
+        names = list(inspect.signature(self.module.accept).parameters)[2:]
+        answer = self.module.accept(problem, requester, **{name: self.given[name] for name in names if name in self.given})
+        if isinstance(answer, Iterable):
+            return [operator.index(peer) for peer in answer]
+        if type(answer).__name__ not in ("bool", "bool_"):  # the second is NumPy's
+            raise TypeError(f"accept must return True, False or a list of in-links to close, not {answer!r}")
+        return [] if answer else [requester]
 
 
 class Rule:
@@ -483,7 +561,7 @@ class Rule:
         """The script's piece_settings: a dictionary, or the result of a function of any of the rule's parameters."""
         settings = self.module.piece_settings
         if callable(settings):
-            settings = settings(**{name: self.given[name] for name in inspect.signature(settings).parameters if name in self.given})
+            settings = called(settings, self.given)
         if settings is not None and not isinstance(settings, dict):
             raise TypeError('piece_settings must be a dictionary such as {"count": 16}, or a function that returns one')
         return settings
@@ -550,6 +628,10 @@ def main() -> None:
                     raise RuntimeError("it needs Python 3.10 or newer, and this is " + sys.version.split()[0])
                 role = asked.get("role", role)
                 say({"turn": turn, **describe(load(role), role)})
+                continue
+            if asked.get("ask") == "reads":
+                value = called(sys.modules["policy"].reads, {**asked["parameters"], "k": asked["k"]})
+                say({"turn": turn, "reads": declaration(value)})
                 continue
             if "given" in asked or cell is None:
                 cell = (Cell if role == "choose" else Rule)(asked.get("given", {}))

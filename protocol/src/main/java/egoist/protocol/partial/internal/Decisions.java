@@ -35,6 +35,9 @@ final class Decisions {
     private final @Nullable DistanceVector vector;
     private final Workspace workspace;
 
+    /** Whether the policy may change its links, or leave some unused, although it has learned nothing new. */
+    private final boolean explores;
+
     private @Nullable Inquiry inquiry;
     private @Nullable VectorSearch landmarkSearch;
     private long deadlineMicros;
@@ -59,6 +62,7 @@ final class Decisions {
             NearestPeers nearest,
             Linker linker,
             ArrivalLog arrivals,
+            LocalProblems problems,
             Discovery needs,
             @Nullable DistanceVector vector,
             Workspace workspace) {
@@ -68,7 +72,8 @@ final class Decisions {
         this.linker = linker;
         this.arrivals = arrivals;
         this.needs = needs;
-        this.policySearch = new PolicySearch(self, table, nearest, arrivals, needs);
+        this.policySearch = new PolicySearch(self, table, nearest, problems, needs);
+        this.explores = vector == null && self.policy().explores();
         this.vector = vector;
         this.workspace = workspace;
     }
@@ -86,7 +91,7 @@ final class Decisions {
         long jitter = (long) (epoch * self.config.rewiring().epochJitter());
         self.environment.wake(Timer.REWIRE, epoch - jitter + self.random.nextLong(2 * jitter + 1));
         // A policy that only draws random peers has nothing to decide while it has all its links.
-        epochDue = needs.measures() || needs.deliveries();
+        epochDue = needs.measures() || needs.deliveries() || explores;
         slowestMicros -= slowestMicros / 4;
         if (self.budget != null) {
             self.budget.nextEpoch();
@@ -270,7 +275,7 @@ final class Decisions {
         }
         cancel();
         // A user's policy may want fewer links than it is allowed. It is asked again in the next epoch.
-        unused = needs.links() && policySearch.hadChoice() ? degree() - next.size() : 0;
+        unused = (needs.links() || explores) && policySearch.hadChoice() ? degree() - next.size() : 0;
         linker.rewire(next, height());
         if (lacksLinks() && !linker.isOpening()) {
             // Without candidates, the next attempt waits for the next keep-alive. A hurried one may have been too

@@ -55,8 +55,20 @@ final class Linker {
 
     /** Returns whether this peer would accept another link. */
     boolean hasRoom(boolean donated) {
+        return room(donated) > 0;
+    }
+
+    /** Returns the number of further links that this peer would accept. */
+    int room(boolean donated) {
         int limit = self.config.partnership().maxInLinks();
-        return self.listed && table.count(INCOMING) < (donated ? limit : Math.min(limit, policyInLinks));
+        return self.listed ? (donated ? limit : Math.min(limit, policyInLinks)) - table.count(INCOMING) : 0;
+    }
+
+    /** Closes a peer's in-link, or refuses its request if it has none. */
+    void evict(int peer) {
+        boolean open = table.has(table.find(peer), INCOMING);
+        self.send(peer, open ? new LinkClose(false) : new Nack(Nack.Reason.FULL, ""));
+        onLinkClose(peer, new LinkClose(true));
     }
 
     boolean isOpening() {

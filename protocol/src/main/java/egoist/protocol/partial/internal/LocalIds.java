@@ -1,6 +1,7 @@
 package egoist.protocol.partial.internal;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * Gives the peers of a decision small ids, so that a problem's arrays do not grow with the overlay. The deciding peer is
@@ -55,6 +56,16 @@ final class LocalIds {
 
     int peer(int id) {
         return peers[id];
+    }
+
+    /**
+     * Returns the peer of each id, followed by those of the given peers that have no id. It assigns none, because a policy
+     * would not see that an id was freed in between its decisions.
+     */
+    int[] peersWith(int... more) {
+        return IntStream.concat(
+                        IntStream.of(peers), IntStream.of(more).distinct().filter(peer -> id(peer) < 0))
+                .toArray();
     }
 
     /** Returns the ids of those peers that have one, in the same order. */

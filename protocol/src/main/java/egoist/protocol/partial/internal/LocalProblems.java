@@ -6,15 +6,21 @@ import egoist.protocol.message.ViewMessage.SurveyReply;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.ArrivalLog;
-import egoist.protocol.policy.internal.Discovering;
+import egoist.protocol.policy.internal.Arrivals;
 import egoist.protocol.policy.internal.Discovery;
-import egoist.protocol.policy.internal.ObservedDeliveries;
+import egoist.protocol.policy.internal.Observations;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a policy on what a peer has found out. The members of the problem are the peer, its partners and its candidates,
@@ -35,9 +41,12 @@ final class LocalProblems {
     private final NearestPeers nearest;
     private final ArrivalLog arrivals;
     private final LocalIds ids;
+    private final @Nullable LocalFacts facts;
     private Memory memory = Memory.NONE;
 
-    LocalProblems(Self self, PartnerTable table, NearestPeers nearest, ArrivalLog arrivals) {
+    LocalProblems(
+            Self self, PartnerTable table, NearestPeers nearest, ArrivalLog arrivals, @Nullable LocalFacts facts) {
+        this.facts = facts;
         this.self = self;
         this.table = table;
         this.nearest = nearest;
@@ -79,7 +88,7 @@ final class LocalProblems {
                 union(ids.ids(candidates), Self.NO_PEERS),
                 Wiring.of(ids.ids(current)),
                 inquiry.seed,
-                recall(policy, needs),
+                observed(policy.reads(degree), needs, known),
                 self.id);
         Wiring chosen = policy.choose(problem);
         memory = policy.remembers() ? policy.remember(problem, chosen) : Memory.NONE;
@@ -88,16 +97,40 @@ final class LocalProblems {
         return Wiring.of(peers);
     }
 
-    private Memory recall(WiringPolicy policy, Discovery needs) {
-        Memory own = Objects.requireNonNull(Discovering.in(policy)).recall(memory, ids.ids(nearest.peers()));
+    /** Returns the partners whose in-links a rule closes for a request; they include the requester if it is refused. */
+    int[] screen(InLinkRule rule, int requester) {
+        int[] peers =
+                ids.peersWith(union(table.peers(PartnerTable.OPEN | PartnerTable.INCOMING), new int[] {requester}));
+        IntUnaryOperator id = peer -> IntStream.range(0, peers.length)
+                .filter(at -> peers[at] == peer)
+                .findFirst()
+                .orElseThrow();
+        Wiring current =
+                Wiring.of(Arrays.stream(table.peers(PartnerTable.OPEN)).map(id).toArray());
+        WiringProblem problem = Objects.requireNonNull(facts)
+                .of(peers, requester)
+                .request(0, self.config.degree(), PathAlgebra.ADDITIVE, current, memory, self.random.nextLong());
+        return Arrays.stream(rule.close(problem, id.applyAsInt(requester)))
+                .map(at -> peers[at])
+                .toArray();
+    }
+
+    /** Returns the policy's memory with the observations that it reads. */
+    private Observations observed(Reads reads, Discovery needs, int[] known) {
+        Observations all = Observations.of(memory);
+        all = reads.has(Input.VIEW) ? all.withView(ids.ids(nearest.peers())) : all;
+        if (facts != null) {
+            facts.know(known);
+            all = all.withFacts(facts.of(ids.peersWith(), -1));
+        }
         if (!needs.deliveries()) {
-            return own;
+            return all;
         }
         int[] partners = table.peers(PartnerTable.OPEN | PartnerTable.INCOMING);
         // A decision that only fills a gap leaves the messages to the end of the epoch.
         boolean scores = table.count(PartnerTable.OPEN) >= self.config.degree();
         int[][] lateness = scores ? arrivals.take(partners, self.now()) : new int[0][];
-        return new ObservedDeliveries(own, ids.ids(partners), lateness);
+        return all.withArrivals(new Arrivals(ids.ids(partners), lateness));
     }
 
     /** Returns the best estimate of the cost of a link to a peer, or {@link PathAlgebra#NO_LINK}. */

@@ -21,12 +21,13 @@ import egoist.protocol.message.ViewMessage.Shuffle;
 import egoist.protocol.message.ViewMessage.Survey;
 import egoist.protocol.message.ViewMessage.SurveyReply;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.ArrivalLog;
-import egoist.protocol.policy.internal.Discovering;
 import egoist.protocol.policy.internal.Discovery;
 import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.protocol.policy.internal.LandmarkRule;
+import egoist.protocol.policy.internal.LinkFacts;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,14 @@ public final class PartialPeer implements OverlayPeer {
     private final Roots roots;
     private final @Nullable DistanceVector vector;
     private final Decisions decisions;
+    private final LocalProblems problems;
+
+    /** Null unless the policy reads them. */
+    private final @Nullable LocalFacts facts;
+
+    /** Whether the policy has a rule for in-links, and so may accept a link although this peer is full. */
+    private final boolean screens;
+
     private final boolean donates;
     private final boolean observes;
     private int donatedEpochs;
@@ -71,13 +80,13 @@ public final class PartialPeer implements OverlayPeer {
             int id, PeerConfig config, Environment environment, RandomGenerator random, Workspace workspace) {
         this.self = new Self(id, config, environment, random, table);
         WiringPolicy policy = self.policy();
-        Discovering discovering = Discovering.in(policy);
-        if (discovering == null || PartialViews.refusal(config).isPresent()) {
+        if (PartialViews.refusal(policy).isPresent()
+                || PartialViews.refusal(config).isPresent()) {
             throw new IllegalArgumentException(PartialViews.refusal(config)
                     .orElseGet(
                             () -> "the policy " + PartialViews.refusal(policy).orElseThrow()));
         }
-        Discovery needs = discovering.discovery(config.degree());
+        Discovery needs = Discovery.of(policy, config.degree());
         MemberSample view = new MemberSample(id, config.viewing().size());
         this.shuffler = new Shuffler(self, view);
         this.nearest = new NearestPeers(needs.kept());
@@ -86,7 +95,11 @@ public final class PartialPeer implements OverlayPeer {
         this.vector = ForwardingPolicy.unwrap(policy) instanceof LandmarkRule rule
                 ? new DistanceVector(self, table, rule.landmarks())
                 : null;
-        this.decisions = new Decisions(self, view, table, nearest, linker, arrivals, needs, vector, workspace);
+        this.facts = LinkFacts.areReadBy(policy, config.degree()) ? new LocalFacts(self, table, linker) : null;
+        this.screens = self.listed && policy.inLinkRule() != null;
+        this.problems = new LocalProblems(self, table, nearest, arrivals, facts);
+        this.decisions =
+                new Decisions(self, view, table, nearest, linker, arrivals, problems, needs, vector, workspace);
         this.donates = vector != null || policy.connectivity() == WiringPolicy.Connectivity.RING;
         this.observes = needs.deliveries();
     }
@@ -144,7 +157,7 @@ public final class PartialPeer implements OverlayPeer {
     private void onLinkMessage(int from, Message message) {
         boolean linked = false;
         if (message instanceof LinkOpen request) {
-            linked = linker.onLinkOpen(from, request, decisions.height());
+            linked = passesRule(from, request) && linker.onLinkOpen(from, request, decisions.height());
         } else if (message instanceof LinkAccept accept) {
             linked = linker.onLinkAccept(from, accept);
             if (linked) {
@@ -159,9 +172,23 @@ public final class PartialPeer implements OverlayPeer {
         } else if (message instanceof Pong pong) {
             linker.onPong(from, pong);
         }
+        if (linked && facts != null) {
+            facts.opened(from);
+        }
         if (linked && vector != null) {
             vector.greet(from);
         }
+    }
+
+    /** Closes the in-links that the policy's rule names, and returns whether it has not refused the request. */
+    private boolean passesRule(int from, LinkOpen request) {
+        InLinkRule rule = screens ? self.policy().inLinkRule() : null;
+        if (rule == null || request.donated() || table.has(table.find(from), PartnerTable.INCOMING)) {
+            return true;
+        }
+        int[] closed = problems.screen(rule, from);
+        Arrays.stream(closed).forEach(linker::evict);
+        return Arrays.stream(closed).noneMatch(peer -> peer == from);
     }
 
     private void onShuffle(int from, Shuffle shuffle) {
@@ -202,7 +229,7 @@ public final class PartialPeer implements OverlayPeer {
                         survey.sentMicros(),
                         wanted,
                         partners.length,
-                        linker.hasRoom(false),
+                        screens || linker.hasRoom(false),
                         sent == null ? partners.length > 1 : sent.descendsWithout(from),
                         (wanted & Survey.PARTNERS) == 0 ? Self.NO_PEERS : partners,
                         (wanted & Survey.COSTS) == 0
@@ -224,7 +251,7 @@ public final class PartialPeer implements OverlayPeer {
                         survey.sentMicros(),
                         survey.wanted(),
                         links,
-                        linker.hasRoom(false),
+                        screens || linker.hasRoom(false),
                         vector == null ? links > 1 : vector.descendsWithout(from),
                         table.draw(survey.wantedPartners(), from, self.random),
                         vector == null || !survey.wantsVector() ? null : vector.packedFor(survey.digest())));

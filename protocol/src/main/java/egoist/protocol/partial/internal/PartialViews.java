@@ -5,7 +5,7 @@ import egoist.protocol.message.KeepAlive;
 import egoist.protocol.message.MessageCodec;
 import egoist.protocol.message.ViewMessage.Shuffle;
 import egoist.protocol.policy.WiringPolicy;
-import egoist.protocol.policy.internal.Discovering;
+import egoist.protocol.policy.internal.DeclaredPolicy;
 import java.util.Optional;
 
 /** What cannot run on a peer with a partial view, and why. */
@@ -14,7 +14,7 @@ public final class PartialViews {
 
     /** Returns why a policy cannot run, as text that continues its name; empty if it can. */
     public static Optional<String> refusal(WiringPolicy policy) {
-        return Discovering.in(policy) == null
+        return !policy.reads(DeclaredPolicy.ANY_DEGREE).isDeclared()
                 ? Optional.of("needs link state or a list of all members, and a peer with a partial view has neither")
                 : Optional.empty();
     }

@@ -3,13 +3,11 @@ package egoist.protocol.partial.internal;
 import egoist.protocol.message.ViewMessage.Survey;
 import egoist.protocol.message.ViewMessage.SurveyReply;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
-import egoist.protocol.policy.internal.ArrivalLog;
-import egoist.protocol.policy.internal.Discovering;
 import egoist.protocol.policy.internal.Discovery;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,11 +32,11 @@ final class PolicySearch {
     private int nearestBefore;
     private boolean hadChoice;
 
-    PolicySearch(Self self, PartnerTable table, NearestPeers nearest, ArrivalLog arrivals, Discovery needs) {
+    PolicySearch(Self self, PartnerTable table, NearestPeers nearest, LocalProblems problems, Discovery needs) {
         this.self = self;
         this.table = table;
         this.nearest = nearest;
-        this.problems = new LocalProblems(self, table, nearest, arrivals);
+        this.problems = problems;
         this.needs = needs;
     }
 
@@ -142,9 +140,7 @@ final class PolicySearch {
                 .toArray();
         if (needs.close() > 0) {
             // A donated link leaves the policy fewer links, and so perhaps fewer close ones.
-            int close = Objects.requireNonNull(Discovering.in(policy))
-                    .discovery(degree)
-                    .close();
+            int close = policy.reads(degree).count(Input.NEAREST);
             if (current.length == 0) {
                 // The random links are drawn first. If the nearest of the sample were excluded, they would be too long.
                 int[] random = Arrays.copyOf(drawn, Math.min(drawn.length, degree - close));

@@ -6,7 +6,8 @@
  *
  * <ol>
  *   <li>{@code MemberSample} and {@code Shuffler}: the view, and the exchanges that keep it random.
- *   <li>{@code PartnerTable} and {@code Linker}: the links, their handshakes and their keep-alives.
+ *   <li>{@code PartnerTable} and {@code Linker}: the links, their handshakes and their keep-alives. {@code LocalFacts}
+ *       keeps their ages for a policy that reads them.
  *   <li>{@code Budget}: the account of a peer that limits its traffic.
  *   <li>{@code Roots}: detects that the overlay has split.
  *   <li>{@code DistanceVector}: the distances to the landmarks, for bounded best response. {@code PackedVectors} shortens them.

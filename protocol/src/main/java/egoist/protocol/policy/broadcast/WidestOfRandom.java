@@ -4,10 +4,10 @@ import egoist.protocol.overlay.RandomSample;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.KClosest;
 import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
-import egoist.protocol.policy.internal.Discovering;
-import egoist.protocol.policy.internal.Discovery;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  * Rand k-Widest (INFOCOM 2008): the k widest links to a random subset of 2k peers. The subset is chosen once. Only peers that
  * left are replaced.
  */
-public final class WidestOfRandom implements WiringPolicy, Discovering {
+public final class WidestOfRandom implements WiringPolicy {
     /** The random subset of peers from which the links are chosen, kept between decisions in the order drawn. */
     private record Subset(int[] peers) implements Memory {}
 
@@ -46,8 +46,8 @@ public final class WidestOfRandom implements WiringPolicy, Discovering {
     }
 
     @Override
-    public Discovery discovery(int degree) {
-        return Discovery.sampling(0);
+    public Reads reads(int degree) {
+        return Reads.of().with(Input.SAMPLE, 0);
     }
 
     @Override

@@ -6,7 +6,7 @@ import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.OptionalLong;
 
-/** When the copies of the latest messages arrived from each partner; the source of {@link ObservedDeliveries}. */
+/** When the copies of the latest messages arrived from each partner; the source of {@link Arrivals}. */
 public final class ArrivalLog {
     /** The number of messages that are remembered. */
     private static final int MESSAGES = 200;
@@ -49,7 +49,7 @@ public final class ArrivalLog {
     /** Returns a problem with the messages that have not been scored yet. They wait while the peer lacks links. */
     public WiringProblem addTo(WiringProblem problem, int[] peers, long now) {
         boolean complete = problem.current().size() >= problem.degree();
-        return ObservedDeliveries.addTo(problem, peers, complete ? take(peers, now) : new int[0][]);
+        return new Arrivals(peers, complete ? take(peers, now) : new int[0][]).addTo(problem);
     }
 
     /** Records a copy of a message. Only the first copy from each partner counts. */
@@ -63,7 +63,7 @@ public final class ArrivalLog {
             message = logged - 1;
         }
         int at = index(message);
-        if (message >= unscored && lateness(at, from) == ObservedDeliveries.NEVER) {
+        if (message >= unscored && lateness(at, from) == Arrivals.NEVER) {
             int[] more = Arrays.copyOf(copies[at], copies[at].length + 2);
             more[more.length - 2] = from;
             more[more.length - 1] = (int) Math.min(now - firstMicros[at], Integer.MAX_VALUE);
@@ -98,7 +98,7 @@ public final class ArrivalLog {
                 return copies[at][i + 1];
             }
         }
-        return ObservedDeliveries.NEVER;
+        return Arrivals.NEVER;
     }
 
     /** Skips the messages so far, because a new neighbour had no chance to deliver them. */

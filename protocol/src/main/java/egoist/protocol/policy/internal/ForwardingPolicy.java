@@ -2,12 +2,15 @@ package egoist.protocol.policy.internal;
 
 import egoist.protocol.overlay.PathSums;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import java.util.Optional;
 import java.util.function.IntBinaryOperator;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The base of all wrappers. It forwards every method to the wrapped policy, so a wrapper overrides only what it
@@ -23,6 +26,14 @@ public interface ForwardingPolicy extends WiringPolicy {
     /** Returns the policy inside all wrappers. */
     static WiringPolicy unwrap(WiringPolicy policy) {
         return policy instanceof ForwardingPolicy wrapper ? unwrap(wrapper.policy()) : policy;
+    }
+
+    /** Returns the outermost of a policy's wrappers, or the policy inside them, that has a type; null if none has. */
+    static <T> @Nullable T find(WiringPolicy policy, Class<T> type) {
+        if (type.isInstance(policy)) {
+            return type.cast(policy);
+        }
+        return policy instanceof ForwardingPolicy wrapper ? find(wrapper.policy(), type) : null;
     }
 
     /** Applies a change to the policy inside all wrappers, and keeps the wrappers. */
@@ -60,6 +71,28 @@ public interface ForwardingPolicy extends WiringPolicy {
     @Override
     default Memory remember(WiringProblem problem, Wiring chosen) {
         return policy().remember(problem, chosen);
+    }
+
+    @Override
+    default Reads reads(int degree) {
+        return policy().reads(degree);
+    }
+
+    @Override
+    default @Nullable InLinkRule inLinkRule() {
+        return policy().inLinkRule();
+    }
+
+    /** @deprecated as in {@link WiringPolicy} */
+    @Deprecated
+    @Override
+    default Discovery discovery(int degree) {
+        return policy().discovery(degree);
+    }
+
+    @Override
+    default boolean choosesFirstLinks() {
+        return policy().choosesFirstLinks();
     }
 
     @Override

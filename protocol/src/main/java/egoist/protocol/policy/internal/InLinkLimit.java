@@ -18,4 +18,9 @@ public final class InLinkLimit {
                 ? declared
                 : Math.max(degree + 1, most - degree);
     }
+
+    /** Returns the number of links at which others need not ask a peer for one. A full peer with a rule may make room. */
+    public static int fullAt(WiringPolicy policy, int degree) {
+        return policy.inLinkRule() == null ? policy.mostLinks(degree) : TwoWayLinks.ANY_LINKS;
+    }
 }

@@ -1,6 +1,8 @@
 /**
  * What drivers need from policies beyond {@link egoist.protocol.policy.WiringPolicy}. {@code ForwardingPolicy} is the
- * base of all wrappers. The other interfaces are abilities that a policy declares, so that no driver tests its class.
+ * base of all wrappers. {@code Observations} carries a policy's inputs from a driver, and {@code DeclaredPolicy} hides the
+ * undeclared ones. {@code EntryLimits} applies the limits of a comparison. The other interfaces mark work that a driver
+ * can share between peers.
  */
 @NullMarked
 package egoist.protocol.policy.internal;

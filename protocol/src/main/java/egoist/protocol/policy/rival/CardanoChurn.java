@@ -4,12 +4,13 @@ import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Deliveries;
 import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.BlockScoring;
-import egoist.protocol.policy.internal.Discovering;
-import egoist.protocol.policy.internal.Discovery;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Optional;
@@ -29,13 +30,12 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public record CardanoChurn(double churn, int blocks, int validationMicros, boolean weighted)
-        implements WiringPolicy, Discovering, BlockScoring {
+        implements WiringPolicy, BlockScoring {
     /** Keeps a product such as 0.29 * 100 from being rounded down to 28. */
     private static final double ROUNDING = 1e-9;
 
     /**
-     * Scores that a driver has counted by flooding each block once for all peers. A problem must have them as its memory
-     * if its members are only a {@linkplain #nearestNeeded shortlist}.
+     * Scores that the caller has counted. As the memory of a problem, they replace its deliveries.
      *
      * @param hot the neighbours, ascending
      * @hidden
@@ -48,7 +48,7 @@ public record CardanoChurn(double churn, int blocks, int validationMicros, boole
         }
     }
 
-    @Override
+    /** Returns the memory of a peer whose neighbours, ascending, delivered the given numbers of blocks first. */
     public Memory scored(int[] neighbours, int[] firsts) {
         return new Scores(neighbours, firsts);
     }
@@ -80,14 +80,14 @@ public record CardanoChurn(double churn, int blocks, int validationMicros, boole
 
     @Override
     public Wiring choose(WiringProblem problem) {
-        int[] hot = Neighbours.present(problem);
+        int[] hot = problem.linkableNeighbours();
         Neighbours next = new Neighbours(problem);
         if (hot.length < problem.degree()) {
             return next.add(hot).fill().wiring();
         }
         int[] scores = problem.memory() instanceof Scores counted
                 ? Arrays.stream(hot).map(counted::of).toArray()
-                : scores(problem);
+                : problem.observations().firsts() != null ? problem.observed().firsts() : scores(problem);
         long[] ties = IntStream.range(0, hot.length)
                 .mapToLong(index -> next.random().nextLong())
                 .toArray();
@@ -105,16 +105,7 @@ public record CardanoChurn(double churn, int blocks, int validationMicros, boole
 
     /** Counts the blocks that each hot peer delivers before the other hot peers. Peers that link here do not compete. */
     int[] scores(WiringProblem problem) {
-        Deliveries heard = Deliveries.of(withValidation(problem), blocks, weighted);
-        int[] scores = new int[heard.own];
-        for (int block = 0; block < heard.blocks; block++) {
-            int first = 0;
-            for (int peer = 1; peer < heard.own; peer++) {
-                first = heard.arrival(peer, block) < heard.arrival(first, block) ? peer : first;
-            }
-            scores[first] += heard.arrival(first, block) == Deliveries.NEVER ? 0 : 1;
-        }
-        return scores;
+        return Deliveries.of(withValidation(problem), blocks, weighted).firstsAmongNeighbours();
     }
 
     @Override
@@ -128,8 +119,8 @@ public record CardanoChurn(double churn, int blocks, int validationMicros, boole
     }
 
     @Override
-    public Discovery discovery(int degree) {
-        return Discovery.RANDOM.withDeliveries();
+    public Reads reads(int degree) {
+        return Reads.of(Input.IN_LINKS).with(Input.FIRSTS, blocks);
     }
 
     @Override

@@ -2,11 +2,11 @@ package egoist.protocol.policy.rival;
 
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.KClosest;
+import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
-import egoist.protocol.policy.internal.Discovering;
-import egoist.protocol.policy.internal.Discovery;
 import java.util.Optional;
 
 /**
@@ -16,7 +16,7 @@ import java.util.Optional;
  * a peer's number of links, counting both directions, is not in the paper: without it, peers that are closest to many
  * would get any number of in-links.
  */
-public final class CloseAndRandom implements WiringPolicy, Discovering {
+public final class CloseAndRandom implements WiringPolicy {
     private final double close;
     private final int mostLinks;
 
@@ -41,14 +41,14 @@ public final class CloseAndRandom implements WiringPolicy, Discovering {
         Neighbours next = new Neighbours(problem);
         int count = (int) Math.round(close * problem.degree());
         return next.add(KClosest.best(problem, next.acquaintable(), count))
-                .add(Neighbours.present(problem))
+                .add(problem.linkableNeighbours())
                 .fill()
                 .wiring();
     }
 
     @Override
-    public Discovery discovery(int degree) {
-        return Discovery.nearest(nearestNeeded(degree));
+    public Reads reads(int degree) {
+        return Reads.of(Input.IN_LINKS).with(Input.NEAREST, nearestNeeded(degree));
     }
 
     @Override

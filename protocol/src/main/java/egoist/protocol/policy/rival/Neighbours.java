@@ -2,7 +2,6 @@ package egoist.protocol.policy.rival;
 
 import egoist.protocol.overlay.RandomSample;
 import egoist.protocol.overlay.Wiring;
-import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
@@ -22,17 +21,8 @@ final class Neighbours {
     Neighbours(WiringProblem problem) {
         this.random = new SplitMix64(problem.seed());
         this.linkable = problem.linkable();
-        this.linksHere = peer -> TwoWayLinks.linksHere(problem, peer);
+        this.linksHere = problem.observed()::linksHere;
         this.picked = new int[Math.min(problem.degree(), linkable.length)];
-    }
-
-    /** Returns the deciding peer's current neighbours that it can still link to, in ascending order. */
-    static int[] present(WiringProblem problem) {
-        int[] linkable = problem.linkable();
-        return Arrays.stream(problem.current().toArray())
-                .filter(peer -> Arrays.binarySearch(linkable, peer) >= 0)
-                .limit(problem.degree())
-                .toArray();
     }
 
     /** Returns those of the given peers that the deciding peer can link to. */

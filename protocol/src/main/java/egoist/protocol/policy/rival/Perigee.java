@@ -2,12 +2,12 @@ package egoist.protocol.policy.rival;
 
 import egoist.protocol.overlay.SortedLinks;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Deliveries;
 import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
-import egoist.protocol.policy.internal.Discovering;
-import egoist.protocol.policy.internal.Discovery;
-import egoist.protocol.policy.internal.ObservedDeliveries;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -28,7 +28,7 @@ import java.util.Optional;
  * 125 is in ms, and the history holds the last {@value #HISTORY} blocks. The limit of 20 incoming links is a setting of the
  * protocol.
  */
-public final class Perigee implements WiringPolicy, Discovering {
+public final class Perigee implements WiringPolicy {
     /** How neighbours are scored. */
     public enum Score {
         VANILLA,
@@ -77,7 +77,7 @@ public final class Perigee implements WiringPolicy, Discovering {
         static final Heard NOTHING = new Heard(new int[0], new long[0][]);
 
         static Heard in(WiringProblem problem) {
-            return ObservedDeliveries.ownMemory(problem) instanceof Heard heard ? heard : NOTHING;
+            return problem.memory() instanceof Heard heard ? heard : NOTHING;
         }
 
         /**
@@ -100,7 +100,7 @@ public final class Perigee implements WiringPolicy, Discovering {
 
     @Override
     public Wiring choose(WiringProblem problem) {
-        int[] present = Neighbours.present(problem);
+        int[] present = problem.linkableNeighbours();
         Neighbours next = new Neighbours(problem);
         if (present.length < problem.degree()) {
             return next.add(present).fill().wiring();
@@ -145,7 +145,7 @@ public final class Perigee implements WiringPolicy, Discovering {
      * neighbours before it.
      */
     private int[] greedy(Deliveries heard, int[] present) {
-        long[] soFar = new long[heard.blocks];
+        long[] soFar = new long[heard.messages()];
         Arrays.fill(soFar, Deliveries.NEVER);
         boolean[] taken = new boolean[present.length];
         int[] order = new int[present.length];
@@ -206,7 +206,7 @@ public final class Perigee implements WiringPolicy, Discovering {
             return Memory.NONE;
         }
         Heard memory = Heard.in(problem);
-        int[] present = Neighbours.present(problem);
+        int[] present = problem.linkableNeighbours();
         Deliveries heard = Deliveries.of(problem, blocks, weighted);
         long[][] lateness = new long[chosen.size()][];
         for (int i = 0; i < lateness.length; i++) {
@@ -222,8 +222,8 @@ public final class Perigee implements WiringPolicy, Discovering {
     }
 
     @Override
-    public Discovery discovery(int degree) {
-        return Discovery.RANDOM.withDeliveries();
+    public Reads reads(int degree) {
+        return Reads.of(Input.IN_LINKS).with(Input.DELIVERIES, blocks);
     }
 
     @Override

@@ -1,12 +1,12 @@
 package egoist.protocol.policy.rival;
 
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Deliveries;
 import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
-import egoist.protocol.policy.internal.Discovering;
-import egoist.protocol.policy.internal.Discovery;
-import egoist.protocol.policy.internal.ObservedDeliveries;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -21,7 +21,7 @@ import java.util.Optional;
  * nothing and have no score. The other scores (time in the mesh, invalid messages, shared addresses) are left out,
  * because they are equal for all peers here.
  */
-public final class ScoredGossip implements WiringPolicy, Discovering {
+public final class ScoredGossip implements WiringPolicy {
     /**
      * The policy's memory: the scores that neighbours have earned by delivering messages first. Peers that are not
      * listed have a score of 0.
@@ -30,7 +30,7 @@ public final class ScoredGossip implements WiringPolicy, Discovering {
         private static final Scores NONE = new Scores(new int[0], new long[0]);
 
         static Scores in(WiringProblem problem) {
-            return ObservedDeliveries.ownMemory(problem) instanceof Scores scores ? scores : NONE;
+            return problem.memory() instanceof Scores scores ? scores : NONE;
         }
 
         /** Returns the remembered score of a peer, or 0 if it has none. */
@@ -81,7 +81,7 @@ public final class ScoredGossip implements WiringPolicy, Discovering {
 
     @Override
     public Wiring choose(WiringProblem problem) {
-        int[] mesh = Neighbours.present(problem);
+        int[] mesh = problem.linkableNeighbours();
         Neighbours next = new Neighbours(problem);
         if (mesh.length < problem.degree()) {
             return next.add(mesh).fill().wiring();
@@ -89,7 +89,7 @@ public final class ScoredGossip implements WiringPolicy, Discovering {
         Deliveries heard = Deliveries.of(problem, blocks, weighted);
         Scores scores = scores(problem, heard, mesh);
         long[] values = Arrays.stream(mesh).mapToLong(scores::of).toArray();
-        if (Deliveries.quantile(values, 0.5) >= threshold * heard.blocks * POINT) {
+        if (Deliveries.quantile(values, 0.5) >= threshold * heard.messages() * POINT) {
             return next.add(mesh).wiring();
         }
         int[] grafted = new Neighbours(problem.withDegree(mesh.length + GRAFTED))
@@ -108,8 +108,8 @@ public final class ScoredGossip implements WiringPolicy, Discovering {
         long[] values = new long[peers.length];
         for (int i = 0; i < peers.length; i++) {
             values[i] = (long) (decay * before.of(peers[i]));
-            for (int partner = 0; partner < heard.partners.length; partner++) {
-                values[i] += heard.partners[partner] == peers[i] ? heard.firsts(partner) * POINT : 0;
+            for (int partner = 0; partner < heard.partners().length; partner++) {
+                values[i] += heard.partners()[partner] == peers[i] ? heard.firsts(partner) * POINT : 0;
             }
         }
         return new Scores(peers, values);
@@ -121,8 +121,8 @@ public final class ScoredGossip implements WiringPolicy, Discovering {
     }
 
     @Override
-    public Discovery discovery(int degree) {
-        return Discovery.RANDOM.withDeliveries();
+    public Reads reads(int degree) {
+        return Reads.of(Input.IN_LINKS).with(Input.DELIVERIES, blocks);
     }
 
     @Override

@@ -1,11 +1,12 @@
 package egoist.protocol.policy.rival;
 
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Deliveries;
 import egoist.protocol.policy.KClosest;
+import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
-import egoist.protocol.policy.internal.Discovering;
-import egoist.protocol.policy.internal.Discovery;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -18,7 +19,7 @@ import java.util.Optional;
  * <p>This follows descriptions of the paper. Here a round is an epoch, R / 2 is rounded up, and a neighbour earns
  * nothing if there is no second one.
  */
-public final class Scramble implements WiringPolicy, Discovering {
+public final class Scramble implements WiringPolicy {
     private final double close;
     private final double random;
     private final int blocks;
@@ -57,14 +58,14 @@ public final class Scramble implements WiringPolicy, Discovering {
         Neighbours next = new Neighbours(problem);
         int[] closest = KClosest.best(problem, next.acquaintable(), (int) Math.round(close * problem.degree()));
         next.add(closest);
-        int[] scored = Arrays.stream(Neighbours.present(problem))
+        int[] scored = Arrays.stream(problem.linkableNeighbours())
                 .filter(peer -> !next.contains(peer))
                 .toArray();
         if (closest.length + scored.length < problem.degree()) {
             return next.add(scored).fill().wiring();
         }
         Deliveries heard = Deliveries.of(problem, blocks, weighted);
-        if (heard.blocks == 0) {
+        if (heard.messages() == 0) {
             return next.add(scored).wiring();
         }
         long[] earned = earned(heard, scored, problem.overlay().peers());
@@ -91,19 +92,19 @@ public final class Scramble implements WiringPolicy, Discovering {
      */
     private static long[] earned(Deliveries heard, int[] scored, int peers) {
         long[] earned = new long[peers];
-        for (int block = 0; block < heard.blocks; block++) {
+        for (int block = 0; block < heard.messages(); block++) {
             int winner = -1;
             long first = Deliveries.NEVER;
             long second = Deliveries.NEVER;
-            for (int i = 0; i < heard.own; i++) {
-                if (Arrays.binarySearch(scored, heard.partners[i]) < 0) {
+            for (int i = 0; i < heard.neighbours(); i++) {
+                if (Arrays.binarySearch(scored, heard.partners()[i]) < 0) {
                     continue;
                 }
                 long time = heard.arrival(i, block);
                 if (time < first) {
                     second = first;
                     first = time;
-                    winner = heard.partners[i];
+                    winner = heard.partners()[i];
                 } else {
                     second = Math.min(second, time);
                 }
@@ -121,8 +122,10 @@ public final class Scramble implements WiringPolicy, Discovering {
     }
 
     @Override
-    public Discovery discovery(int degree) {
-        return Discovery.nearest((int) Math.round(close * degree)).withDeliveries();
+    public Reads reads(int degree) {
+        return Reads.of(Input.IN_LINKS)
+                .with(Input.NEAREST, (int) Math.round(close * degree))
+                .with(Input.DELIVERIES, blocks);
     }
 
     @Override

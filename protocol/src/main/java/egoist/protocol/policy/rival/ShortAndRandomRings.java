@@ -58,7 +58,7 @@ public final class ShortAndRandomRings implements WiringPolicy {
         if (nearest != null) {
             // If two rings give this peer the same successor, one link is left over. Keep a current neighbour for that
             // link instead of drawing a new random peer in every decision.
-            next.add(Neighbours.present(problem));
+            next.add(problem.linkableNeighbours());
         }
         return next.fill().wiring();
     }

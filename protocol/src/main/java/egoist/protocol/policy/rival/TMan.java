@@ -4,10 +4,10 @@ import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.KClosest;
 import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
-import egoist.protocol.policy.internal.Discovering;
-import egoist.protocol.policy.internal.Discovery;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  * <p>Here a cycle is an epoch. The other peer's view is represented by its announced links, and it merges this peer's
  * view in its own cycle. Links carry traffic one way, as views do.
  */
-public final class TMan implements WiringPolicy, Discovering {
+public final class TMan implements WiringPolicy {
     /** The policy's memory: the best peers that the deciding peer knows, which T-Man calls its view. */
     private record View(int[] peers) implements Memory {}
 
@@ -56,10 +56,11 @@ public final class TMan implements WiringPolicy, Discovering {
     private int[] merged(WiringProblem problem) {
         SplitMix64 random = new SplitMix64(problem.seed() + 1);
         int[] linkable = problem.linkable();
-        int[] known =
-                problem.memory() instanceof View before ? Neighbours.linkable(problem, before.peers()) : new int[0];
+        int[] found = problem.observed().view();
+        Memory memory = found == null ? problem.memory() : recall(problem.memory(), found);
+        int[] known = memory instanceof View before ? Neighbours.linkable(problem, before.peers()) : new int[0];
         if (known.length == 0) {
-            known = Neighbours.present(problem);
+            known = problem.linkableNeighbours();
         }
         int[] lots = random.ints(linkable.length == 0 ? 0 : strangers, 0, Math.max(1, linkable.length))
                 .map(at -> linkable[at])
@@ -84,11 +85,11 @@ public final class TMan implements WiringPolicy, Discovering {
 
     /** A peer with a partial view exchanges the ranked views themselves. */
     @Override
-    public Discovery discovery(int degree) {
-        return new Discovery(true, strangers, Math.max(view, degree), foremost, 0, false, false);
+    public Reads reads(int degree) {
+        return Reads.of().with(Input.VIEW, view).with(Input.FOREMOST, foremost).with(Input.SAMPLE, strangers);
     }
 
-    @Override
+    /** Returns the memory that stands for the view that a peer with a partial view has found, nearest first. */
     public Memory recall(Memory memory, int[] nearest) {
         return new View(nearest);
     }

@@ -4,11 +4,11 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.KClosest;
 import egoist.protocol.policy.Memory;
-import egoist.protocol.policy.TwoWayLinks;
+import egoist.protocol.policy.Observed;
+import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
-import egoist.protocol.policy.internal.Discovering;
-import egoist.protocol.policy.internal.Discovery;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.Optional;
@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
  * epoch. The links never optimised are the costliest ones. A shuffle brings uniformly random peers, and each epoch has one
  * exchange.
  */
-public final class XBot implements WiringPolicy, Discovering {
+public final class XBot implements WiringPolicy {
     /** The policy's memory: the passive view, a changing set of random peers that are candidates for new links. */
     private record Passive(int[] peers) implements Memory {}
 
@@ -55,17 +55,17 @@ public final class XBot implements WiringPolicy, Discovering {
 
     @Override
     public Wiring choose(WiringProblem problem) {
-        int[] active = Neighbours.present(problem);
+        int[] active = problem.linkableNeighbours();
         Neighbours next = new Neighbours(problem);
         if (active.length < problem.degree()) {
             return next.add(active).fill().wiring();
         }
         int[] byCost = KClosest.best(problem, active, active.length);
         int optimised = active.length - (int) Math.round(untouched * active.length);
-        boolean[] linksHere = TwoWayLinks.linksHere(problem);
+        Observed observed = problem.observed();
         int[] tried = Arrays.stream(passive(problem))
-                .filter(peer -> !problem.current().contains(peer) && !linksHere[peer])
-                .filter(peer -> problem.overlay().degree(peer) < POPULAR * problem.degree())
+                .filter(peer -> !problem.current().contains(peer) && !observed.linksHere(peer))
+                .filter(peer -> observed.linkCount(peer) < POPULAR * problem.degree())
                 .limit(candidates)
                 .toArray();
         if (optimised > 0 && tried.length > 0) {
@@ -109,8 +109,8 @@ public final class XBot implements WiringPolicy, Discovering {
 
     /** The peer's own partial view is the passive view. */
     @Override
-    public Discovery discovery(int degree) {
-        return Discovery.sampling(candidates);
+    public Reads reads(int degree) {
+        return Reads.of(Input.IN_LINKS, Input.LINK_COUNTS).with(Input.SAMPLE, candidates);
     }
 
     @Override

@@ -15,10 +15,10 @@ import egoist.protocol.message.Message.Kind;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.KRandom;
 import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
-import egoist.protocol.policy.internal.Discovering;
-import egoist.protocol.policy.internal.Discovery;
 import egoist.protocol.policy.internal.ForwardingPolicy;
 import java.util.Arrays;
 import java.util.Map;
@@ -193,15 +193,15 @@ class PartialPoliciesTest {
     }
 
     /** Remembers the cost of each id, and fails if an id that was in the last problem has come to name another peer. */
-    private static final class Remembering implements WiringPolicy, Discovering {
+    private static final class Remembering implements WiringPolicy {
         private record Costs(int[] byId) implements Memory {}
 
         private int compared;
         private int mostIds;
 
         @Override
-        public Discovery discovery(int degree) {
-            return Discovery.everything(degree);
+        public Reads reads(int degree) {
+            return Reads.of(Input.LINKS);
         }
 
         @Override

@@ -8,6 +8,7 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.PrimitiveDijkstra;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Deliveries;
 import egoist.protocol.policy.KRandom;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringProblem;
@@ -74,8 +75,8 @@ class ScoringRivalsTest {
         Overlay without = problem.overlay().copy();
         without.clear(7);
         int checked = 0;
-        for (int partner = 0; partner < heard.partners.length; partner++) {
-            int hop = heard.partners[partner];
+        for (int partner = 0; partner < heard.partners().length; partner++) {
+            int hop = heard.partners()[partner];
             boolean announced = problem.overlay().cost(hop, 7) != PathAlgebra.NO_LINK;
             int last = announced ? problem.overlay().cost(hop, 7) : problem.linkCosts()[hop];
             long[] possible = new long[25];
@@ -83,7 +84,7 @@ class ScoringRivalsTest {
                 long path = new PrimitiveDijkstra().from(without, PathAlgebra.ADDITIVE, source)[hop];
                 possible[source] = path == Long.MAX_VALUE ? Deliveries.NEVER : path + last;
             }
-            for (int block = 0; block < heard.blocks; block++) {
+            for (int block = 0; block < heard.messages(); block++) {
                 long arrival = heard.arrival(partner, block);
                 assertTrue(Arrays.stream(possible).anyMatch(time -> time == arrival), "seed " + seed);
                 assertTrue(heard.lateness(partner, block) >= 0, "seed " + seed);

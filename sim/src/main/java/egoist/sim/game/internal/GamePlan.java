@@ -3,6 +3,7 @@ package egoist.sim.game.internal;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.protocol.policy.internal.LandmarkRule;
+import egoist.protocol.policy.internal.RingSetting;
 import egoist.sim.game.GameConfig;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -40,7 +41,7 @@ public record GamePlan(boolean grows, boolean sharesVectors, boolean shortlists)
         boolean large = config.large(players.peers);
         List<WiringPolicy> all = players.policies;
         boolean grows = config.growByJoins()
-                && all.stream().allMatch(policy -> policy.connectivity() == WiringPolicy.Connectivity.SELFISH)
+                && all.stream().allMatch(RingSetting::isSelfish)
                 && all.stream().anyMatch(policy -> policy.nearestNeeded(players.mostOpened) == WiringPolicy.ALL_PEERS);
         boolean sharesVectors = all.stream().anyMatch(GamePlan::hasLandmarks)
                 && config.filter() == 0

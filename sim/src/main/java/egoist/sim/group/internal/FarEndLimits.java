@@ -3,6 +3,7 @@ package egoist.sim.group.internal;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.InLinkLimit;
 import java.util.Arrays;
 
 /**
@@ -14,7 +15,7 @@ final class FarEndLimits {
 
     FarEndLimits(MixedPolicy all, int peers) {
         this.limits = new int[peers];
-        Arrays.setAll(limits, peer -> all.forPeer(peer).mostLinks(all.degree(0, peers, peer)));
+        Arrays.setAll(limits, peer -> InLinkLimit.fullAt(all.forPeer(peer), all.degree(0, peers, peer)));
     }
 
     /** Returns the problem without the candidates that are full, as {@link TwoWayLinks#withRoom} does for equal limits. */

@@ -7,6 +7,7 @@ import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.ForwardingPolicy;
+import egoist.protocol.policy.internal.InLinkLimit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -54,8 +55,8 @@ public final class MixedPolicy implements WiringPolicy {
                 .mapToInt(group -> membership.ids(group).length)
                 .sum();
         IntStream most = described.stream()
-                .mapToInt(group ->
-                        policies.get(group).mostLinks(policies.get(group).degree(configured(group), peers)));
+                .mapToInt(group -> InLinkLimit.fullAt(
+                        policies.get(group), policies.get(group).degree(configured(group), peers)));
         boolean limitsDiffer =
                 most.distinct().count() > 1 || described.stream().anyMatch(group -> Attacker.is(policies.get(group)));
         this.limits = limitsDiffer ? new FarEndLimits(this, peers) : null;

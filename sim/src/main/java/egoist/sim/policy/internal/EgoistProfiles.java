@@ -24,31 +24,33 @@ final class EgoistProfiles {
                                 "k-random",
                                 EGOIST,
                                 Knowledge.MEMBERS,
-                                "If the overlay is disconnected, each peer gives one link to a ring."
-                                        + " The paper does not say which; Egoist takes the costliest.")
+                                "The paper does not say which link a peer gives to the ring; Egoist takes the costliest.")
                         .style(1)
                         .has(Trait.FLOOD_WORKLOAD),
                 profile(
                                 "k-closest",
                                 EGOIST,
                                 Knowledge.OWN_COSTS,
-                                "If the overlay is disconnected, each peer gives one link to a ring."
-                                        + " The paper does not say which; Egoist takes the costliest.")
+                                "The paper does not say which link a peer gives to the ring; Egoist takes the costliest.")
                         .style(2),
                 profile("k-regular", EGOIST, Knowledge.MEMBERS, "None known.").style(3),
                 profile(
                                 "best-response",
                                 EGOIST,
                                 Knowledge.LINK_STATE,
-                                "Egoist's version swaps one link at a time and stops at a local optimum, where no single swap lowers the "
-                                        + "peer's cost. It adds options that the original does not have: links can carry traffic in both directions,"
-                                        + " and the number of such links at a peer can be limited.")
+                                "It swaps one link at a time and stops at a local optimum. Two-way links and limits on links are additions.")
                         .style(0)
                         .decision(Decision.EXACT)
                         .referenceRank(1)
                         .fasterVariant(
                                 "'sampled-best-response' with 'sample: 300' takes about half the time for 0 to 1 % more path cost,"
                                         + " see three-thousand.yaml"),
+                profile(
+                                "best-response-both-ways",
+                                EGOIST,
+                                Knowledge.LINK_STATE,
+                                "It is best-response with 'links: both-ways', which the original does not have.")
+                        .decision(Decision.EXACT),
                 profile("best-response-one-swap", "the EGOIST client of 2009", Knowledge.LINK_STATE, "None known.")
                         .style(20)
                         .decision(Decision.EXACT)
@@ -72,17 +74,14 @@ final class EgoistProfiles {
                                 "optimal",
                                 "the definition of a best response in EGOIST (Smaragdakis et al., CoNEXT 2008)",
                                 Knowledge.LINK_STATE,
-                                "Egoist's version finds the best set of links by exhaustive search. The paper approximates that set by "
-                                        + "local search.")
+                                "The paper approximates this optimum by local search.")
                         .style(21)
                         .decision(Decision.EXACT),
                 profile(
                                 "full-mesh",
                                 EGOIST,
                                 Knowledge.MESH,
-                                "None known. The policy ignores k and links to every "
-                                        + "peer, so it shows the best result that an overlay can reach. Do not read it as a competitor of the "
-                                        + "policies that have only k links.")
+                                "None known. It ignores k, so it is a bound and not a competitor.")
                         .has(Trait.BOUND),
                 profile(
                                 "one-relay",
@@ -104,7 +103,7 @@ final class EgoistProfiles {
                                 "direct",
                                 "no overlay: the underlying network",
                                 Knowledge.MESH,
-                                "This policy is a baseline, so there is no original to differ from. The policy ignores k.")
+                                "It is a baseline, and ignores k.")
                         .style(28)
                         .traffic(Traffic.NONE),
                 profile(
@@ -119,15 +118,10 @@ final class EgoistProfiles {
                                 "bounded-best-response",
                                 "this project",
                                 Knowledge.LANDMARKS,
-                                "This policy was designed for Egoist, so there is no original to differ from. A game elects the landmarks"
-                                        + " and draws the random peers, for which real peers would need messages. With full views in mode protocol,"
-                                        + " and on real nodes, a peer computes the distances to the landmarks from its link-state database, so it sends as "
-                                        + "much as under best-response. There a peer also refuses in-links beyond most-links, so newcomers cannot "
-                                        + "exceed the limit. A peer has more links only while it opens a new link before closing the old one, for "
-                                        + "links of the ring, or if most-links is at most twice the links that it opens: it always accepts one "
-                                        + "in-link more than it opens, so that newcomers find room. "
-                                        + "The policy gives all targets the same weight. Under the metric bandwidth, "
-                                        + "it minimises sums of inverse bandwidths.")
+                                "It was designed for Egoist. A game elects the landmarks and draws the random peers, for which real peers"
+                                        + " need messages. With full views, a peer computes the distances from its link state, so it sends as much as"
+                                        + " under best-response. All targets have the same weight. Under the metric bandwidth, it minimises sums of"
+                                        + " inverse bandwidths.")
                         .style(37)
                         .decision(Decision.SAMPLED)
                         .has(Trait.IGNORES_PREFERENCES),
@@ -146,15 +140,14 @@ final class EgoistProfiles {
                                 "social-best-response",
                                 "this project",
                                 Knowledge.LINK_STATE,
-                                "This policy was designed for Egoist, so there is no original to differ from. Its search stops at a local "
-                                        + "optimum, which need not be the best possible overlay.")
+                                "It was designed for Egoist. The search stops at a local optimum.")
                         .style(19)
                         .decision(Decision.EXACT),
                 profile(
                                 "variable-degree",
                                 "Smaragdakis's PhD thesis, section 2.7",
                                 Knowledge.LINK_STATE,
-                                "In Egoist's version, k is an upper limit: a peer never opens more than k links.")
+                                "A peer never opens more than k links.")
                         .style(22)
                         .decision(Decision.EXACT),
                 profile(
@@ -176,8 +169,7 @@ final class EgoistProfiles {
                                 "widest-of-random",
                                 BROADCAST,
                                 Knowledge.SAMPLED_COSTS,
-                                "In Egoist's version, a peer chooses its links from a random subset that holds two candidates for each "
-                                        + "link that the peer opens." + RING)
+                                "The random subset holds two candidates for each link that a peer opens." + RING)
                         .style(25),
                 profile(
                                 "eclipse-attacker",
@@ -187,10 +179,6 @@ final class EgoistProfiles {
                                         + " victims have room. They do not falsify lists of members, create identities or restart their victims."
                                         + " To let them announce false costs or drop traffic, give their group a misbehaviour.")
                         .style(38),
-                profile(
-                        "wirings",
-                        "your file",
-                        Knowledge.FILE,
-                        "The links come from your file, so there is no original to differ from. They never change during a run."));
+                profile("wirings", "your file", Knowledge.FILE, "The links never change during a run."));
     }
 }

@@ -39,10 +39,9 @@ final class RivalProfiles {
                                 "close-random",
                                 "CougaR (Kolyvas and Voulgaris, DEBS 2022, arXiv 2207.04911)",
                                 Knowledge.OWN_COSTS,
-                                "Egoist's version is based on the paper's abstract and on later descriptions. In this version, a peer "
+                                "It is based on the paper's abstract and on later descriptions. Here, a peer "
                                         + "knows from the start which of all members are closest to it. In the original, a peer finds the closest "
-                                        + "peers in a sample."
-                                        + RING)
+                                        + "peers in a sample.")
                         .style(10)
                         .knowsOnlyMembersIf(
                                 values -> values.get("close") instanceof Number close && close.doubleValue() == 0),
@@ -50,33 +49,28 @@ final class RivalProfiles {
                                 "x-bot",
                                 "X-BOT (Leitao et al., SRDS 2009) over HyParView (DSN 2007)",
                                 Knowledge.SAMPLED_COSTS,
-                                "In Egoist's version, a peer changes only the links that it opened itself. In the original, four peers "
-                                        + "exchange links in one step, so that each of them keeps the same number of links."
-                                        + RING)
+                                "Here, a peer changes only the links that it opened itself. In the original, four peers "
+                                        + "exchange links in one step, so that each of them keeps the same number of links.")
                         .style(7),
                 profile(
                                 "t-man",
                                 "T-Man (Jelasity et al., Computer Networks 2009)",
                                 Knowledge.SAMPLED_COSTS,
-                                "In T-Man, each peer keeps a view, which is a list of the best peers that it knows, and regularly picks a "
-                                        + "partner from that list. In the original, the peer learns the partner's whole view. In Egoist's version, "
-                                        + "it learns only which peers the partner links to. Egoist's version ranks peers by delay, so over time it "
-                                        + "chooses the same links as the policy k-closest."
+                                "The original learns a partner's whole view, and this model only the partner's links."
+                                        + " It ranks peers by delay, so in time it chooses the links of k-closest."
                                         + RING)
                         .style(8),
                 profile(
                                 "short-random-rings",
                                 "the baseline of DGRO (Wu et al., 2024, arXiv 2410.11142)",
                                 Knowledge.ALL_COSTS,
-                                "Egoist's version is a baseline. It is not DGRO itself, which builds its rings by machine learning. This "
-                                        + "version is based on the paper's abstract. The simulator builds the short rings from the link costs at the"
-                                        + " start of a run. A real Egoist node does not know the delays between all pairs of peers, so it builds its"
-                                        + " ring from the announced links, and that ring is longer.")
+                                "It is based on the paper's abstract; DGRO itself builds its rings by machine learning. The simulator builds"
+                                        + " the short rings from the link costs at the start. A node knows only the announced links, so its ring is longer.")
                         .style(13),
-                profile("perigee-vanilla", PERIGEE, Knowledge.DELIVERIES, ROUNDS + RING)
+                profile("perigee-vanilla", PERIGEE, Knowledge.DELIVERIES, ROUNDS)
                         .style(15)
                         .decision(Decision.SAMPLED),
-                profile("perigee-subset", PERIGEE, Knowledge.DELIVERIES, ROUNDS + RING)
+                profile("perigee-subset", PERIGEE, Knowledge.DELIVERIES, ROUNDS)
                         .style(9)
                         .decision(Decision.SAMPLED),
                 profile(
@@ -84,30 +78,24 @@ final class RivalProfiles {
                                 PERIGEE,
                                 Knowledge.DELIVERIES,
                                 ROUNDS
-                                        + " Egoist's version chooses links after each round of blocks, whereas the authors' code chooses them after "
-                                        + "every block. To do the same in Egoist, set the parameter blocks to 1."
-                                        + RING)
+                                        + " The authors' code chooses links after every block, as this model does with blocks: 1.")
                         .style(14)
                         .decision(Decision.SAMPLED),
                 profile(
                                 "scramble",
                                 "SCRamble (Kolyvas et al., ICDCN 2026, arXiv 2601.10277)",
                                 Knowledge.DELIVERIES_AND_OWN_COSTS,
-                                "Egoist's version is based on descriptions of the paper. In this version, a peer knows from the start "
-                                        + "which of all members are closest to it. In the original, a peer starts with random neighbours. A round is one epoch."
-                                        + RING)
+                                "It is based on descriptions of the paper. Here, a peer knows from the start "
+                                        + "which of all members are closest to it. In the original, a peer starts with random neighbours. A round is one epoch.")
                         .style(12)
                         .decision(Decision.SAMPLED),
                 profile(
                                 "gossipsub",
                                 "GossipSub 1.1 (libp2p specifications) with first-delivery scores",
                                 Knowledge.DELIVERIES,
-                                "Egoist's version is a tuned variant of GossipSub. Deployed routers score their neighbours' deliveries "
-                                        + "only if they are configured to. To improve a mesh, they add (graft) only peers whose score is above the "
-                                        + "median, and they remove (prune) neighbours only when they have more than D_hi, the maximum mesh size. "
-                                        + "Egoist's version always scores deliveries, adds random peers, and removes surplus neighbours at once. It "
-                                        + "implements neither gossip nor flood publishing. For the default behaviour of deployed routers, see the "
-                                        + "policy gossipsub-unscored.")
+                                "Deployed routers score deliveries only if configured to; gossipsub-unscored is their default. They add only"
+                                        + " peers whose score is above the median, and remove neighbours only above the maximum mesh size D_hi. This"
+                                        + " model adds random peers, removes surplus neighbours at once, and has neither gossip nor flood publishing.")
                         .style(11)
                         .decision(Decision.SAMPLED)
                         .note(values ->
@@ -117,7 +105,7 @@ final class RivalProfiles {
                         "gossipsub-unscored",
                         "GossipSub 1.1 (libp2p specifications) without topic scores, the default of deployed routers",
                         Knowledge.MEMBERS,
-                        "In Egoist's version, a peer opens k / 2 links and has at most 1.5 k links, including those that other "
+                        "Here, a peer opens k / 2 links and has at most 1.5 k links, including those that other "
                                 + "peers open to it. A deployed router with the target mesh size D = k adds (grafts) neighbours whenever it "
                                 + "has fewer than the minimum, D_lo, and ends up with more links. For example, the JavaScript router has 9.3"
                                 + " links on average for D = 8. Egoist's version implements neither gossip nor flood publishing."),
@@ -130,8 +118,7 @@ final class RivalProfiles {
                                         + "tables, no limit for each network group, no feeler connections and no periodic replacement of a block-"
                                         + "relay peer. A peer with 125 links gets no new ones unless all others are full too, whereas Bitcoin Core "
                                         + "evicts an inbound peer."
-                                        + " Two peers may draw each other as initial neighbours, and then share one link."
-                                        + RING)
+                                        + " Two peers may draw each other as initial neighbours, and then share one link.")
                         .style(29),
                 profile(
                                 "cardano",
@@ -139,13 +126,12 @@ final class RivalProfiles {
                                 Knowledge.DELIVERIES,
                                 "One churn interval of about an hour corresponds to one epoch in Egoist. A peer opens k / 2 links to its "
                                         + "hot peers, so k = 40 gives 20 of them. In the original, blocks flow only from a hot peer to the peer that"
-                                        + " chose it; in Egoist's version they flow both ways. The original adds the points for first headers and "
+                                        + " chose it; here they flow both ways. The original adds the points for first headers and "
                                         + "for first block bodies, and lets the newer of two peers with equal scores stay. Egoist's version counts "
                                         + "first arrivals and breaks ties at random. It draws new neighbours uniformly from all members, and has no "
                                         + "warm or cold peers, no local roots, and no ledger peers drawn by stake."
                                         + " In a small game and in mode protocol, each decision draws its own blocks on the current links. In a"
-                                        + " large game, all peers score the same blocks, flooded at the start of the epoch."
-                                        + RING)
+                                        + " large game, all peers score the same blocks, flooded at the start of the epoch.")
                         .style(30)
                         .decision(Decision.SAMPLED),
                 profile(

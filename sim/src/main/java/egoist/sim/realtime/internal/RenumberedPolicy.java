@@ -3,13 +3,14 @@ package egoist.sim.realtime.internal;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.PathSums;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.ForwardingPolicy;
-import egoist.protocol.policy.internal.ObservedDeliveries;
 import egoist.sim.engine.internal.LocalIds;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Poses a node's problems to a policy with the ids of the scenario. Groups, keys on a ring and links from files all
@@ -51,14 +52,14 @@ record RenumberedPolicy(WiringPolicy policy, LocalIds ids) implements Forwarding
         return around(policy.forPeer(ids.toScenario(peer)));
     }
 
-    /** The partners keep their order, which is that of the times. The policy's own memory needs no conversion. */
-    private Memory inScenario(Memory memory) {
-        return memory instanceof ObservedDeliveries observed
-                ? new ObservedDeliveries(
-                        observed.own(),
-                        Arrays.stream(observed.peers()).map(ids::toScenario).toArray(),
-                        observed.lateness())
-                : memory;
+    @Override
+    public @Nullable InLinkRule inLinkRule() {
+        InLinkRule rule = policy.inLinkRule();
+        return rule == null
+                ? null
+                : (problem, requester) -> Arrays.stream(rule.close(inScenario(problem), ids.toScenario(requester)))
+                        .map(ids::toLocal)
+                        .toArray();
     }
 
     private WiringProblem inScenario(WiringProblem problem) {
@@ -77,7 +78,7 @@ record RenumberedPolicy(WiringPolicy policy, LocalIds ids) implements Forwarding
                 candidates == null ? null : ids.toScenario(candidates),
                 ids.toScenario(problem.current()),
                 problem.seed(),
-                inScenario(problem.memory()),
+                problem.observations().renumbered(ids::toScenario, size),
                 problem.ties());
     }
 }

@@ -3,6 +3,8 @@ package egoist.sim.recording.internal;
 import egoist.protocol.parameter.Durations;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.EntryLimits;
+import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.report.Numbers;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -52,6 +54,11 @@ final class RecordedScenario {
         lines.add("k: " + degree());
         Map<String, String> chosen = new LinkedHashMap<>(Map.of("policy", setup.policy()));
         chosen.putAll(setup.policyValues());
+        if (PolicyProfile.orOwn(setup.policy()).has(PolicyProfile.Trait.OTHER_SYSTEM)
+                && policy.orElseThrow().connectivity() == WiringPolicy.Connectivity.RING) {
+            // A node keeps the ring that the simulator would leave out.
+            chosen.put(EntryLimits.RING.name(), "true");
+        }
         lines.add("policies: [" + flow(chosen) + "]");
         lines.add("seeds: 5");
         lines.add("network:");
@@ -134,6 +141,10 @@ final class RecordedScenario {
         }
         notes.addAll(setup.notes());
         addPolicyNotes(notes);
+        if (recording.ringShare() > 0) {
+            notes.add("the ring held about " + (int) Math.ceil(100 * recording.ringShare()) + " % of the links, which "
+                    + setup.policy() + " did not choose");
+        }
         long unknown = IntStream.range(0, names.size())
                 .mapToLong(a -> IntStream.range(0, a)
                         .filter(b -> delays[a][b] == MeasuredDelays.UNKNOWN)

@@ -122,6 +122,7 @@ public final class Recorder {
                     + " changed its policy or k during the recording; the scenario has those of the start");
         }
         recording.add(at, api.get("/v1/members"), api.get("/v1/lsdb"));
+        recording.addRing(status);
         long step = Math.max(recording.sampleMicros, durationMicros / SURVEYS);
         if (at % step < recording.sampleMicros) {
             progress.accept(Durations.text(at) + " of " + Durations.text(durationMicros) + ": "

@@ -35,6 +35,12 @@ public final class Recording {
     private int departures;
     private int failures;
 
+    /** The members, and those of them that gave a link to the ring, summed over the samples. */
+    private long memberSamples;
+
+    private long ringSamples;
+    private int mostOpened;
+
     record Member(String id, String name, boolean hidden) {}
 
     /** @param links for each live member, the live members to which it has announced a link, ascending */
@@ -76,6 +82,18 @@ public final class Recording {
                     .count();
         }
         samples.add(new Sample(atMicros, links));
+    }
+
+    /** Counts the ring's links in the document {@code /v1/status}. Members before version 0.7 report none. */
+    void addRing(JsonNode status) {
+        memberSamples += last().links.size();
+        ringSamples += status.path("ringLinksOfAll").asInt(0);
+        mostOpened = Math.max(mostOpened, status.path("outLinks").asInt(0));
+    }
+
+    /** Returns the mean share of the links that belong to the ring, if all members open as many as the recorded one. */
+    double ringShare() {
+        return ringSamples == 0 ? 0 : Math.min(1, (double) ringSamples / memberSamples / Math.max(1, mostOpened));
     }
 
     /** A link that its far end denies is counted with a cost of -1. */

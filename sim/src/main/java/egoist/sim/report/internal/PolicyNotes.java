@@ -13,9 +13,7 @@ import egoist.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -50,9 +48,7 @@ public final class PolicyNotes {
                     "The policies differ in direction. These use a link both ways, so it counts twice and a peer opens half as many: "
                             + bothWays + ". The others open k links and use them one way.");
         }
-        if (!scenario.partialViews()) {
-            addKnowledge(scenario, notes);
-        }
+        notes.addAll(KnowledgeNotes.of(scenario));
         return notes;
     }
 
@@ -133,21 +129,6 @@ public final class PolicyNotes {
         return limited.isEmpty() || ignoring.isEmpty()
                 ? List.of()
                 : List.of("The limit on relays of " + limited + " applies to the costs, but not to " + ignoring + ".");
-    }
-
-    private static void addKnowledge(Scenario scenario, List<String> notes) {
-        Map<Knowledge, String> groups = new LinkedHashMap<>();
-        for (Knowledge knows : Knowledge.values()) {
-            String labels = labels(scenario, policy -> knowledge(policy) == knows);
-            if (knows != Knowledge.MESH && !labels.isEmpty()) {
-                groups.put(knows, labels);
-            }
-        }
-        if (groups.size() > 1) {
-            notes.add(groups.entrySet().stream()
-                    .map(group -> " " + group.getValue() + ": " + group.getKey())
-                    .collect(Collectors.joining(";", "The policies differ in what a peer knows.", ".")));
-        }
     }
 
     private static void addWarnings(

@@ -44,6 +44,7 @@ class NetworkXTest {
             "directed-links",
             "in-degree",
             "links-without-room",
+            "ring-links",
             "path-cost",
             "stretch",
             "graph-sample",

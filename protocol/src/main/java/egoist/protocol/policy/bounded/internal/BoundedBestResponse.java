@@ -4,11 +4,11 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
-import egoist.protocol.policy.internal.Discovering;
-import egoist.protocol.policy.internal.Discovery;
 import egoist.protocol.policy.internal.LandmarkRule;
 import java.util.List;
 
@@ -27,7 +27,7 @@ import java.util.List;
  *     half of all peers without in-links, and those are the ones that crashes cut off
  */
 public record BoundedBestResponse(int landmarks, int probes, int limit, double epsilon, double redundancy)
-        implements WiringPolicy, Discovering, LandmarkRule {
+        implements WiringPolicy, LandmarkRule {
     /** The limit that lets a peer accept 2.5 links for each link that it opens. */
     public static final int BY_DEGREE = -1;
 
@@ -94,10 +94,8 @@ public record BoundedBestResponse(int landmarks, int probes, int limit, double e
 
     /** The nearest peers are needed only among peers that send no vectors. */
     @Override
-    public Discovery discovery(int degree) {
-        Discovery near = Discovery.nearest((degree + 1) / 2);
-        return new Discovery(
-                true, Math.max(1, 3 * probes / 10), near.kept(), near.foremost(), near.close(), false, false);
+    public Reads reads(int degree) {
+        return Reads.of().with(Input.NEAREST, (degree + 1) / 2).with(Input.SAMPLE, Math.max(1, 3 * probes / 10));
     }
 
     @Override

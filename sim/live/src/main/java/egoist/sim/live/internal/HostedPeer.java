@@ -205,6 +205,11 @@ final class HostedPeer implements Harness, StateMachine {
     }
 
     @Override
+    public void screened(int requester, Wiring closed) {
+        input(() -> machine().screened(requester, closed));
+    }
+
+    @Override
     public void adopt(Wiring wiring) {
         input(() -> {
             Wiring before = machine().peer().chosen();
@@ -300,6 +305,11 @@ final class HostedPeer implements Harness, StateMachine {
             long due = context.clock().nowMicros()
                     + context.cell().scenario().timing().decisionMicros();
             context.clock().at(due, () -> peerThread.execute(() -> driver.solve(problem)));
+        }
+
+        @Override
+        public boolean screen(WiringProblem problem, int requester) {
+            return driver.screen(problem, requester);
         }
 
         @Override

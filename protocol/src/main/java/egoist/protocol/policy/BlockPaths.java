@@ -1,10 +1,9 @@
-package egoist.protocol.policy.rival;
+package egoist.protocol.policy;
 
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.PrimitiveDijkstra;
 import egoist.protocol.overlay.Wiring;
-import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 
 /**

@@ -1,19 +1,17 @@
 package egoist.protocol.policy.internal;
 
-import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 
 /**
- * The times at which real messages arrived through each partner. A peer passes them to a policy whose {@link Discovery}
- * asks for them, as the memory of a problem. The policy then does not compute such times from link state.
+ * The times at which real messages arrived through each partner. With them, a policy's deliveries are not estimated from
+ * link state.
  *
- * @param own the memory that the policy returned last
  * @param peers the partners, in any order
  * @param lateness for each message, oldest first, and each partner: the microseconds since the first copy, or
  *     {@link #NEVER}
  */
-public record ObservedDeliveries(Memory own, int[] peers, int[][] lateness) implements Memory {
+public record Arrivals(int[] peers, int[][] lateness) {
     /** The lateness of a message that a partner did not deliver. */
     public static final int NEVER = -1;
 
@@ -31,10 +29,9 @@ public record ObservedDeliveries(Memory own, int[] peers, int[][] lateness) impl
         return times;
     }
 
-    /** Returns a problem with these deliveries. Without any, a peer has nothing to score and may only keep its links. */
-    public static WiringProblem addTo(WiringProblem problem, int[] peers, int[][] lateness) {
-        WiringProblem scored =
-                problem.after(problem.current(), new ObservedDeliveries(problem.memory(), peers, lateness));
+    /** Returns a problem with these arrivals. Without any, a peer has nothing to score and may only keep its links. */
+    public WiringProblem addTo(WiringProblem problem) {
+        WiringProblem scored = problem.observations().withArrivals(this).in(problem);
         boolean complete = problem.current().size() >= problem.degree();
         return complete && lateness.length == 0
                 ? scored.withCandidates(problem.current().toArray())
@@ -43,12 +40,6 @@ public record ObservedDeliveries(Memory own, int[] peers, int[][] lateness) impl
 
     /** Returns whether a peer's policy scores real deliveries if it gets them. */
     public static boolean areScoredBy(WiringPolicy policy, int peer, int degree) {
-        Discovering needs = policy.observesDeliveries() ? Discovering.in(policy.forPeer(peer)) : null;
-        return needs != null && needs.discovery(degree).deliveries();
-    }
-
-    /** Returns the memory that the policy returned last, whether or not the problem has observed deliveries. */
-    public static Memory ownMemory(WiringProblem problem) {
-        return problem.memory() instanceof ObservedDeliveries observed ? observed.own : problem.memory();
+        return policy.observesDeliveries() && policy.forPeer(peer).reads(degree).scoresDeliveries();
     }
 }

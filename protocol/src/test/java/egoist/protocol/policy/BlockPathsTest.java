@@ -1,4 +1,4 @@
-package egoist.protocol.policy.rival;
+package egoist.protocol.policy;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -7,8 +7,6 @@ import egoist.protocol.Effort;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.JGraphTDijkstra;
 import egoist.protocol.overlay.Overlay;
-import egoist.protocol.policy.RandomProblems;
-import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;

@@ -1,35 +1,36 @@
-package egoist.protocol.policy.rival;
+package egoist.protocol.policy;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
-import egoist.protocol.policy.TwoWayLinks;
-import egoist.protocol.policy.WiringProblem;
-import egoist.protocol.policy.internal.ObservedDeliveries;
+import egoist.protocol.policy.Reads.Input;
+import egoist.protocol.policy.internal.Arrivals;
+import egoist.protocol.policy.internal.Observations;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The times at which flooded blocks (the messages of a block chain) would reach a peer through each of its
- * <em>partners</em>, the peers linked with it in either direction. The wiring policies of block-chain overlays learn
- * only from these times. A block from source s arrives through partner u after it has travelled the best path from s
- * to u that avoids the peer itself, and then the link from u. Sources are random. Processing takes no time.
+ * The times at which recent messages reached the deciding peer through each of its <em>partners</em>, the peers linked
+ * with it in either direction. Methods take a partner's index in {@link #partners}. Not thread-safe.
  *
- * <p>If the problem has {@link ObservedDeliveries}, the times are those of real messages instead.
+ * <p>If no real messages are published, the times are those of flooded blocks from random sources. A block from source s
+ * arrives through partner u after it has travelled the best path from s to u that avoids the peer itself, and then the
+ * link from u. Processing takes no time.
  */
-final class Deliveries {
+public final class Deliveries {
     /** The arrival time that stands for a block that never arrives through a given linked peer. */
-    static final long NEVER = Long.MAX_VALUE / 4;
+    public static final long NEVER = Long.MAX_VALUE / 4;
 
     /**
      * The peers linked with the deciding peer: first its out-neighbours in ascending order, then the peers that only
      * link to it, also in ascending order.
      */
-    final int[] partners;
+    private final int[] partners;
     /** Number of entries at the start of {@link #partners} that are the deciding peer's out-neighbours. */
-    final int own;
+    private final int own;
     /** Number of flooded blocks whose arrival times are computed. */
-    final int blocks;
+    private final int blocks;
 
     private final PathAlgebra algebra;
     /** Null if the times were observed. */
@@ -56,7 +57,7 @@ final class Deliveries {
         }
     }
 
-    private Deliveries(int[] partners, int own, ObservedDeliveries observed) {
+    private Deliveries(int[] partners, int own, Arrivals observed) {
         this.partners = partners;
         this.own = own;
         this.blocks = observed.lateness().length;
@@ -80,14 +81,23 @@ final class Deliveries {
      *
      * @param weighted whether sources are drawn by their weights in the problem instead of uniformly
      */
-    static Deliveries of(WiringProblem problem, int blocks, boolean weighted) {
-        int[] own = Neighbours.present(problem);
-        boolean[] linksHere = TwoWayLinks.linksHere(problem);
-        int[] others =
-                Arrays.stream(problem.members()).filter(peer -> linksHere[peer]).toArray();
+    public static Deliveries of(WiringProblem given, int blocks, boolean weighted) {
+        Observations all = given.observations();
+        if (!all.allows(Input.FIRSTS)) {
+            all.require(Input.DELIVERIES);
+        }
+        Arrivals observed = all.arrivals();
+        // An estimate can use only the in-links that are announced with a cost.
+        WiringProblem problem = all.withAccess(null)
+                .withFacts(observed == null ? null : all.facts())
+                .in(given);
+        int[] own = problem.linkableNeighbours();
+        int[] others = Arrays.stream(problem.observed().inLinks())
+                .filter(peer -> !problem.current().contains(peer))
+                .toArray();
         int[] partners = Arrays.copyOf(own, own.length + others.length);
         System.arraycopy(others, 0, partners, own.length, others.length);
-        return problem.memory() instanceof ObservedDeliveries observed
+        return observed != null
                 ? new Deliveries(partners, own.length, observed)
                 : new Deliveries(problem, partners, own.length, sources(problem, blocks, weighted));
     }
@@ -99,8 +109,13 @@ final class Deliveries {
         return draw(others, weighted ? problem.weights() : null, blocks, problem.seed());
     }
 
-    /** Draws the sources of blocks from the given peers, by their weights if there are any. */
-    static int[] draw(int[] others, int @Nullable [] weights, int blocks, long seed) {
+    /**
+     * Draws the sources of blocks from the given peers, by their weights if there are any.
+     *
+     * @hidden
+     */
+    @Internal
+    public static int[] draw(int[] others, int @Nullable [] weights, int blocks, long seed) {
         SplitMix64 random = new SplitMix64(seed ^ 0x5DEECE66DL);
         int[] sources = new int[others.length == 0 ? 0 : blocks];
         int[] holders = weights == null
@@ -130,6 +145,34 @@ final class Deliveries {
         return announced == PathAlgebra.NO_LINK ? problem.linkCosts()[partner] : announced;
     }
 
+    /** Returns the neighbours, ascending, followed by the other partners, ascending. The caller must not modify the array. */
+    public int[] partners() {
+        return partners;
+    }
+
+    /** Returns the number of neighbours at the start of {@link #partners}. */
+    public int neighbours() {
+        return own;
+    }
+
+    /** Returns the number of messages, which is 0 if none has arrived since the last decision. */
+    public int messages() {
+        return blocks;
+    }
+
+    /** Counts the messages that each neighbour delivers before the other neighbours. Other partners do not compete. */
+    public int[] firstsAmongNeighbours() {
+        int[] counts = new int[own];
+        for (int block = 0; block < blocks && own > 0; block++) {
+            int first = 0;
+            for (int partner = 1; partner < own; partner++) {
+                first = arrival(partner, block) < arrival(first, block) ? partner : first;
+            }
+            counts[first] += arrival(first, block) == NEVER ? 0 : 1;
+        }
+        return counts;
+    }
+
     private long[] row(int partner) {
         long[] row = arrival[partner];
         if (row == null) {
@@ -150,7 +193,7 @@ final class Deliveries {
     }
 
     /** Returns the time at which a block arrives through the given linked peer. */
-    long arrival(int partner, int block) {
+    public long arrival(int partner, int block) {
         return row(partner)[block];
     }
 
@@ -158,7 +201,7 @@ final class Deliveries {
      * Returns how much later a block arrives through the given linked peer than through the fastest one, or
      * {@link #NEVER}.
      */
-    long lateness(int partner, int block) {
+    public long lateness(int partner, int block) {
         long time = arrival(partner, block);
         return time == NEVER ? NEVER : time - arrival(partners.length, block);
     }
@@ -166,7 +209,7 @@ final class Deliveries {
     /**
      * Returns, for each block, how much later it arrives through the given linked peer than through the fastest one.
      */
-    long[] lateness(int partner) {
+    public long[] lateness(int partner) {
         long[] late = new long[blocks];
         for (int block = 0; block < blocks; block++) {
             late[block] = lateness(partner, block);
@@ -178,7 +221,7 @@ final class Deliveries {
      * Returns the number of blocks that the given linked peer delivers first. On a tie, the block counts for the peer
      * that comes first in {@link #partners}.
      */
-    int firsts(int partner) {
+    public int firsts(int partner) {
         int firsts = 0;
         for (int block = 0; block < blocks; block++) {
             boolean first = lateness(partner, block) == 0;
@@ -194,7 +237,7 @@ final class Deliveries {
      * Returns a quantile: the smallest value such that at least the fraction {@code share} of all values are less than
      * or equal to it. Returns 0 if there are no values.
      */
-    static long quantile(long[] values, double share) {
+    public static long quantile(long[] values, double share) {
         if (values.length == 0) {
             return 0;
         }

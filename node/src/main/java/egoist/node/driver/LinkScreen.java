@@ -1,0 +1,79 @@
+package egoist.node.driver;
+
+import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.InLinkRule;
+import egoist.protocol.policy.WiringProblem;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Runs a policy's rule for in-links on a thread of its own. A request that the rule has not answered in time is decided
+ * by the limit on links alone, so a slow or broken rule delays no handshake for longer.
+ */
+final class LinkScreen {
+    /** Well below the time after which a peer repeats its request. */
+    private static final long DEADLINE_MILLIS = 250;
+
+    /** Beyond this many waiting requests, the rule is not asked. */
+    private static final int MAX_WAITING = 32;
+
+    private final InLinkRule rule;
+    private final LongSupplier micros;
+    private final BiConsumer<Integer, Wiring> answers;
+    private final Consumer<RuntimeException> failed;
+    private final BlockingQueue<Request> requests = new ArrayBlockingQueue<>(MAX_WAITING);
+    private final DecisionHealth health =
+            new DecisionHealth("the policy's rule for in-links", "only the limit decides about new ones");
+
+    /** @param answered completes at the first answer, which is the rule's or that of the deadline */
+    private record Request(WiringProblem problem, int requester, CompletableFuture<Wiring> answered) {}
+
+    /** @param answers receives the requester and the in-links to close; called twice if the rule is late */
+    LinkScreen(
+            InLinkRule rule,
+            LongSupplier micros,
+            BiConsumer<Integer, Wiring> answers,
+            Consumer<RuntimeException> failed) {
+        this.rule = rule;
+        this.micros = micros;
+        this.answers = answers;
+        this.failed = failed;
+    }
+
+    /** Queues a request without blocking. */
+    void ask(WiringProblem problem, int requester) {
+        CompletableFuture<Wiring> answered = new CompletableFuture<>();
+        var unused = answered.completeOnTimeout(Wiring.EMPTY, DEADLINE_MILLIS, TimeUnit.MILLISECONDS)
+                .thenAccept(closed -> answers.accept(requester, closed));
+        if (!requests.offer(new Request(problem, requester, answered))) {
+            answered.complete(Wiring.EMPTY);
+        }
+    }
+
+    /** Waits for the next request, and runs the rule on it. */
+    void runOnce() throws InterruptedException {
+        Request request = requests.take();
+        try {
+            health.began(micros.getAsLong());
+            Wiring closed = Wiring.of(rule.close(request.problem, request.requester));
+            health.succeeded();
+            if (!request.answered.complete(closed)) {
+                answers.accept(request.requester, closed);
+            }
+        } catch (RuntimeException e) {
+            health.failed(e);
+            request.answered.complete(Wiring.EMPTY);
+            failed.accept(e);
+        }
+    }
+
+    /** Returns why the rule does not decide at present, or an empty string if it does. */
+    String warning() {
+        return health.warning(micros.getAsLong());
+    }
+}

@@ -1,0 +1,159 @@
+package egoist.program.internal;
+
+import egoist.config.InvalidProgramException;
+import egoist.config.Nearest;
+import egoist.protocol.metric.PathAlgebra;
+import egoist.protocol.policy.Deliveries;
+import egoist.protocol.policy.KClosest;
+import egoist.protocol.policy.Observed;
+import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.Reads.Input;
+import egoist.protocol.policy.WiringProblem;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.IntToLongFunction;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Parses a script's declaration, and encodes the inputs that it names. An input with a value for each peer is a list of
+ * pairs, so that a line takes time only for the members of its problem.
+ */
+final class DeclaredInputs {
+    private final LineBuffer line;
+    private final WiringProblem problem;
+    private final Observed observed;
+
+    private DeclaredInputs(LineBuffer line, WiringProblem problem) {
+        this.line = line;
+        this.problem = problem;
+        this.observed = problem.observed();
+    }
+
+    /**
+     * Parses an object such as {@code {"nearest": 2, "in_links": true}}.
+     *
+     * @throws InvalidProgramException if a name or a value is invalid
+     */
+    static Reads parse(String file, JsonNode declared) {
+        List<String> names = Arrays.stream(Input.values()).map(Input::label).toList();
+        Reads reads = Reads.of();
+        try {
+            for (Map.Entry<String, JsonNode> entry : declared.properties()) {
+                int at = names.indexOf(entry.getKey());
+                JsonNode value = entry.getValue();
+                if (at < 0) {
+                    throw new IllegalArgumentException("there is no input '" + entry.getKey() + "'; "
+                            + Nearest.of(entry.getKey(), names)
+                                    .map(near -> "did you mean '" + near + "'?")
+                                    .orElse("inputs are " + String.join(", ", names)));
+                } else if (value.isIntegralNumber() && value.canConvertToInt()) {
+                    reads = reads.with(Input.values()[at], value.intValue());
+                } else if (!value.isBoolean()) {
+                    throw new IllegalArgumentException(
+                            "'" + entry.getKey() + "' must be true, false or a whole number, not " + value);
+                } else if (value.booleanValue()) {
+                    reads = reads.with(Input.values()[at]);
+                }
+            }
+        } catch (IllegalArgumentException e) {
+            throw new InvalidProgramException(file + ": reads: " + e.getMessage());
+        }
+        return reads;
+    }
+
+    /** Appends the candidates and every input that the script may read, apart from the links of other peers. */
+    static void put(LineBuffer line, WiringProblem problem) {
+        DeclaredInputs inputs = new DeclaredInputs(line, problem);
+        line.put(",\"candidates\":").put(problem.linkable());
+        for (Input input : Input.values()) {
+            if (problem.observations().allows(input)) {
+                inputs.put(input);
+            }
+        }
+    }
+
+    private void put(Input input) {
+        int[] members = problem.members();
+        switch (input) {
+            case COSTS -> putCosts();
+            case VIEW -> name(input).put(Objects.requireNonNullElse(observed.view(), new int[0]));
+            case LINK_COUNTS -> pairs(input, members, observed::linkCount);
+            case WEIGHTS -> {
+                int[] weights = problem.weights();
+                pairs(input, members, peer -> weights == null ? 1 : weights[peer]);
+            }
+            case IN_LINKS -> name(input).put(observed.inLinks());
+            case PARTNER_COSTS ->
+                pairs(
+                        input,
+                        Arrays.stream(observed.partners())
+                                .filter(peer -> observed.partnerCost(peer) >= 0)
+                                .toArray(),
+                        observed::partnerCost);
+            case DELIVERIES -> putDeliveries(observed.deliveries());
+            case FIRSTS -> {
+                int[] neighbours = problem.linkableNeighbours();
+                int[] firsts = observed.firsts();
+                pairs(input, neighbours, peer -> firsts[Arrays.binarySearch(neighbours, peer)]);
+            }
+            case TIME -> name(input).put(observed.nowMicros());
+            case LINK_AGES -> pairs(input, observed.partners(), observed::linkAgeMicros);
+            case KNOWN_FOR -> pairs(input, members, observed::knownForMicros);
+            // JavaScript integers have only 53 bits.
+            case KEYS -> pairs(input, members, peer -> observed.key(peer) & ((1L << 53) - 1));
+            case GROUPS ->
+                name(input)
+                        .put(JsonMapper.shared()
+                                .writeValueAsString(Arrays.stream(members)
+                                        .mapToObj(peer -> List.of(peer, observed.group(peer)))
+                                        .toList()));
+            case NEAREST, SAMPLE, FOREMOST, LINKS -> {}
+        }
+    }
+
+    private LineBuffer name(Input input) {
+        return line.put(",\"").put(input.label()).put("\":");
+    }
+
+    private void pairs(Input input, int[] peers, IntToLongFunction values) {
+        name(input).put("[");
+        for (int i = 0; i < peers.length; i++) {
+            line.put(i == 0 ? "[" : ",[")
+                    .put(peers[i])
+                    .put(",")
+                    .put(values.applyAsLong(peers[i]))
+                    .put("]");
+        }
+        line.put("]");
+    }
+
+    /** If all links cost the same, their order depends on links that the script may not see, so it is sent too. */
+    private void putCosts() {
+        int[] candidates = problem.linkable();
+        int[] costs = problem.linkCosts();
+        name(Input.COSTS).put(Arrays.stream(candidates).map(peer -> costs[peer]).toArray());
+        if (ProblemLine.hasEqualCosts(problem)) {
+            line.put(",\"order\":").put(KClosest.best(problem, candidates, candidates.length));
+        }
+    }
+
+    private void putDeliveries(Deliveries deliveries) {
+        line.put(",\"messages\":").put(deliveries.messages());
+        name(Input.DELIVERIES).put("[");
+        for (int partner = 0; partner < deliveries.partners().length; partner++) {
+            int[] lateness = Arrays.stream(deliveries.lateness(partner))
+                    .mapToInt(time ->
+                            time == Deliveries.NEVER ? PathAlgebra.NO_LINK : (int) Math.min(time, Integer.MAX_VALUE))
+                    .toArray();
+            line.put(partner == 0 ? "[" : ",[")
+                    .put(deliveries.partners()[partner])
+                    .put(",")
+                    .putCosts(lateness)
+                    .put("]");
+        }
+        line.put("]");
+    }
+}

@@ -1,0 +1,60 @@
+package egoist.protocol;
+
+import egoist.protocol.message.LinkOpen;
+import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.InLinkRule;
+import egoist.protocol.policy.WiringProblem;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+
+/** Lets the policy's {@link InLinkRule}, if it has one, decide about the links that other peers request. */
+final class LinkRequests {
+    private final int self;
+    private final PeerConfig config;
+    private final Environment environment;
+    private final RandomGenerator random;
+    private final Partners partners;
+    private final OwnFacts facts;
+    private final Rewirer rewirer;
+
+    /** The digest of each request for which the driver is running the rule, by requester. */
+    private final TreeMap<Integer, Long> waiting = new TreeMap<>();
+
+    LinkRequests(PeerContext context, Partners partners, OwnFacts facts, Rewirer rewirer) {
+        this.self = context.id();
+        this.config = context.config();
+        this.environment = context.environment();
+        this.random = context.random();
+        this.partners = partners;
+        this.facts = facts;
+        this.rewirer = rewirer;
+    }
+
+    void onLinkOpen(int from, LinkOpen open) {
+        InLinkRule rule = config.policy().forPeer(self).inLinkRule();
+        if (rule == null || open.donated() || partners.linksHere(from)) {
+            partners.onLinkOpen(from, open);
+        } else if (waiting.put(from, open.digest()) == null) {
+            WiringProblem problem = facts.request(from, rewirer.memory(), random.nextLong());
+            if (!environment.screen(problem, from)) {
+                screened(from, Wiring.of(rule.close(problem, from)));
+            }
+        }
+    }
+
+    /** Closes in-links and answers a request. If that was already accepted, the rule was late, and may still close it. */
+    void screened(int requester, Wiring closed) {
+        Long digest = waiting.remove(requester);
+        if (digest == null && !partners.linksHere(requester)) {
+            return;
+        }
+        for (int peer : closed.toArray()) {
+            partners.evict(peer);
+        }
+        if (digest != null && closed.contains(requester)) {
+            partners.refuse(requester);
+        } else if (digest != null) {
+            partners.onLinkOpen(requester, new LinkOpen(false, digest));
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package egoist.protocol.partial.internal;
+
+import egoist.protocol.metric.PathAlgebra;
+import egoist.protocol.policy.internal.LinkFacts;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.TreeMap;
+
+/** Keeps the times that a policy may read, and takes snapshots of a peer's links under the ids of a problem. */
+final class LocalFacts {
+    private static final int LINKED = PartnerTable.OPEN | PartnerTable.INCOMING;
+
+    private final Self self;
+    private final PartnerTable table;
+    private final Linker linker;
+    private final TreeMap<Integer, Long> linkedSince = new TreeMap<>();
+
+    /** Since when each peer has been in every problem. */
+    private final TreeMap<Integer, Long> knownSince = new TreeMap<>();
+
+    LocalFacts(Self self, PartnerTable table, Linker linker) {
+        this.self = self;
+        this.table = table;
+        this.linker = linker;
+    }
+
+    /** Must be called after a link in either direction has opened. */
+    void opened(int partner) {
+        int row = table.find(partner);
+        if (!table.has(row, PartnerTable.OPEN) || !table.has(row, PartnerTable.INCOMING)) {
+            linkedSince.put(partner, self.now());
+        }
+        linkedSince.keySet().removeIf(peer -> !table.has(table.find(peer), LINKED));
+    }
+
+    /** Notes the other members of a decision, which must be ascending, and forgets all other peers. */
+    void know(int[] peers) {
+        knownSince.keySet().removeIf(peer -> Arrays.binarySearch(peers, peer) < 0);
+        for (int peer : peers) {
+            knownSince.putIfAbsent(peer, linkedSince.getOrDefault(peer, self.now()));
+        }
+    }
+
+    /**
+     * Returns a snapshot.
+     *
+     * @param peers the peer of each id; negative for an unused id
+     * @param requester a peer that requests a link; negative for none
+     */
+    LinkFacts of(int[] peers, int requester) {
+        List<LinkFacts.Partner> partners = new ArrayList<>();
+        long[] since = new long[peers.length];
+        for (int id = 0; id < peers.length; id++) {
+            int row = table.find(peers[id]);
+            long linked = table.has(row, LINKED) ? linkedSince.getOrDefault(peers[id], self.now()) : self.now();
+            since[id] = knownSince.getOrDefault(peers[id], linked);
+            if (table.has(row, LINKED) || (requester >= 0 && peers[id] == requester)) {
+                partners.add(new LinkFacts.Partner(
+                        id,
+                        table.has(row, PartnerTable.INCOMING),
+                        row < 0 ? PathAlgebra.NO_LINK : table.cost(row),
+                        linked));
+            }
+        }
+        return new LinkFacts(
+                self.now(),
+                linker.room(false),
+                partners.toArray(LinkFacts.Partner[]::new),
+                since,
+                Arrays.stream(peers).asLongStream().toArray());
+    }
+}

@@ -1,0 +1,143 @@
+package egoist.protocol.policy;
+
+import egoist.protocol.metric.PathAlgebra;
+import egoist.protocol.policy.Reads.Input;
+import egoist.protocol.policy.internal.LinkFacts;
+import egoist.protocol.policy.internal.Observations;
+import java.util.Arrays;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the deciding peer of a {@link WiringProblem} has observed. Each method needs the {@linkplain Reads.Input input}
+ * of the same name, and throws {@link IllegalStateException} if the policy has not declared it. A <em>partner</em> is
+ * the peer at the other end of a link in either direction.
+ */
+public final class Observed {
+    private final WiringProblem problem;
+    private final Observations all;
+
+    Observed(WiringProblem problem) {
+        this.problem = problem;
+        this.all = problem.observations();
+    }
+
+    /** Returns the peers that have opened a link to the deciding peer, ascending. */
+    public int[] inLinks() {
+        all.require(Input.IN_LINKS);
+        LinkFacts facts = all.facts();
+        return facts != null
+                ? facts.inLinks()
+                : Arrays.stream(problem.members()).filter(this::linksHere).toArray();
+    }
+
+    /** Returns whether a peer has opened a link to the deciding peer, which has opened none to it. */
+    public boolean linksHere(int peer) {
+        all.require(Input.IN_LINKS);
+        LinkFacts facts = all.facts();
+        return facts == null
+                ? peer != problem.self() && announcesLink(peer)
+                : !problem.current().contains(peer) && facts.linksHere(peer);
+    }
+
+    /** Returns the number of links that carry a member's traffic. With partial views, it is known for those just measured. */
+    public int linkCount(int member) {
+        all.require(Input.LINK_COUNTS);
+        return problem.anyOverlay().degree(member);
+    }
+
+    /** Returns the partners, ascending. For an {@link InLinkRule} they include the requester. Needs no input. */
+    public int[] partners() {
+        return facts().peers();
+    }
+
+    /** Returns the cost of the link to a partner, or {@link PathAlgebra#NO_LINK} if it has not been measured. */
+    public int partnerCost(int partner) {
+        all.require(Input.PARTNER_COSTS);
+        return facts().partner(partner).cost();
+    }
+
+    /** Returns the age of the link with a partner. */
+    public long linkAgeMicros(int partner) {
+        all.require(Input.LINK_AGES);
+        return facts().nowMicros() - facts().partner(partner).sinceMicros();
+    }
+
+    /** Returns how long the deciding peer has known a member without interruption. */
+    public long knownForMicros(int member) {
+        all.require(Input.KNOWN_FOR);
+        return facts().knownForMicros(member);
+    }
+
+    /** Returns the time since the start of a simulation, or since 1970 on a real node. */
+    public long nowMicros() {
+        all.require(Input.TIME);
+        return facts().nowMicros();
+    }
+
+    /** Returns a number that identifies a member at all peers and times, which its id in a problem does not. */
+    public long key(int member) {
+        all.require(Input.KEYS);
+        return facts().key(member);
+    }
+
+    /** Returns the name of a member's group. Only a simulation has groups. */
+    public String group(int member) {
+        all.require(Input.GROUPS);
+        return all.group(facts().key(member));
+    }
+
+    /** Returns the number of further in-links that the deciding peer's limit allows. Only for an {@link InLinkRule}. */
+    public int room() {
+        return facts().room();
+    }
+
+    /** Returns when each partner delivered each message since the last decision. */
+    public Deliveries deliveries() {
+        return deliveries(Input.DELIVERIES);
+    }
+
+    private Deliveries deliveries(Input input) {
+        all.require(input);
+        Observations.Access access = all.access();
+        return Deliveries.of(
+                problem,
+                (access == null ? Reads.UNDECLARED : access.reads()).count(input),
+                access != null && access.weighted());
+    }
+
+    /** Returns, for each of the current neighbours in ascending order, how many messages it delivered before the others. */
+    public int[] firsts() {
+        all.require(Input.FIRSTS);
+        Observations.Firsts flooded = all.firsts();
+        return flooded == null
+                ? deliveries(Input.FIRSTS).firstsAmongNeighbours()
+                : Arrays.stream(problem.linkableNeighbours()).map(flooded::of).toArray();
+    }
+
+    /** Returns the near peers that a peer with a partial view has found, nearest first; null with full views. */
+    public int @Nullable [] view() {
+        all.require(Input.VIEW);
+        return all.view();
+    }
+
+    /** A problem that no driver has posed stands for time 0, and its links are read from the overlay. */
+    private LinkFacts facts() {
+        LinkFacts given = all.facts();
+        if (given != null) {
+            return given;
+        }
+        IntPredicate incoming = peer -> peer != problem.self() && announcesLink(peer);
+        WiringProblem open = all.withAccess(null).in(problem);
+        LinkFacts.Partner[] partners = Arrays.stream(problem.members())
+                .filter(incoming.or(problem.current()::contains))
+                .mapToObj(peer -> new LinkFacts.Partner(peer, incoming.test(peer), open.linkCosts()[peer], 0))
+                .toArray(LinkFacts.Partner[]::new);
+        return new LinkFacts(0, 0, partners, null, null);
+    }
+
+    private boolean announcesLink(int peer) {
+        return !problem.current().contains(peer)
+                && problem.anyOverlay().cost(peer, problem.self()) != PathAlgebra.NO_LINK;
+    }
+}

@@ -1,0 +1,146 @@
+package egoist.protocol.policy.internal;
+
+import egoist.protocol.overlay.PathSums;
+import egoist.protocol.overlay.RandomSample;
+import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.InLinkRule;
+import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.Reads.Input;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.random.SplitMix64;
+import java.util.Arrays;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds a user's policy to its declaration: it hides all other inputs, and derives the answers that drivers would
+ * otherwise ask the policy's author for.
+ *
+ * @param weighted whether the sources of assumed messages are drawn by their weights
+ * @param groups the name of each peer's group
+ */
+public record DeclaredPolicy(WiringPolicy policy, boolean weighted, IntFunction<String> groups)
+        implements ForwardingPolicy {
+    /** The number of links for which the declaration is read when none is given. Only counts may depend on it. */
+    public static final int ANY_DEGREE = 4;
+
+    /** Wraps a user's policy if it has a declaration; otherwise returns it unchanged. */
+    public static WiringPolicy of(WiringPolicy policy) {
+        if (ForwardingPolicy.unwrap(policy).reads(ANY_DEGREE).isDeclared()) {
+            return new DeclaredPolicy(policy, false, peer -> "others");
+        }
+        if (policy.inLinkRule() != null) {
+            throw new IllegalArgumentException("a policy with an inLinkRule() must also override reads()");
+        }
+        return policy;
+    }
+
+    /** Returns a policy that sees the given groups if it has a declaration. */
+    public static WiringPolicy withGroups(WiringPolicy policy, IntFunction<String> groups) {
+        if (policy instanceof DeclaredPolicy declared) {
+            return new DeclaredPolicy(declared.policy, declared.weighted, groups);
+        }
+        return policy instanceof ForwardingPolicy wrapper && ForwardingPolicy.find(policy, DeclaredPolicy.class) != null
+                ? wrapper.around(withGroups(wrapper.policy(), groups))
+                : policy;
+    }
+
+    /** Returns whether a user's policy draws the sources of assumed messages by their weights. */
+    public static boolean isWeighted(WiringPolicy policy) {
+        DeclaredPolicy declared = ForwardingPolicy.find(policy, DeclaredPolicy.class);
+        return declared != null && declared.weighted;
+    }
+
+    @Override
+    public WiringPolicy around(WiringPolicy other) {
+        return new DeclaredPolicy(other, weighted, groups);
+    }
+
+    @Override
+    public WiringPolicy withWeightedSources() {
+        return new DeclaredPolicy(policy.withWeightedSources(), true, groups);
+    }
+
+    @Override
+    public Wiring choose(WiringProblem problem) {
+        return policy.choose(restricted(problem));
+    }
+
+    /** The path sums of the other members are not an input that a policy can declare. */
+    @Override
+    public Wiring chooseFirst(WiringProblem problem, PathSums others) {
+        return choose(problem);
+    }
+
+    @Override
+    public Memory remember(WiringProblem problem, Wiring chosen) {
+        return remembers() ? policy.remember(restricted(problem), chosen) : Memory.NONE;
+    }
+
+    @Override
+    public @Nullable InLinkRule inLinkRule() {
+        InLinkRule rule = policy.inLinkRule();
+        return rule == null ? null : (problem, requester) -> rule.close(withAccess(problem, true), requester);
+    }
+
+    private WiringProblem restricted(WiringProblem problem) {
+        Reads reads = policy.reads(problem.degree());
+        WiringProblem posed = problem.after(Wiring.of(problem.linkableNeighbours()), problem.memory());
+        boolean onlySample =
+                reads.has(Input.SAMPLE) && !reads.hasAny(Input.COSTS, Input.NEAREST, Input.VIEW, Input.LINKS);
+        return withAccess(onlySample ? sampled(posed, reads.count(Input.SAMPLE)) : posed, false);
+    }
+
+    /** Keeps the neighbours and a random sample as candidates. A peer that lacks links needs enough to fill them. */
+    private static WiringProblem sampled(WiringProblem problem, int count) {
+        Wiring current = problem.current();
+        int[] others = Arrays.stream(problem.linkable())
+                .filter(peer -> !current.contains(peer))
+                .toArray();
+        int drawn = Math.min(others.length, Math.max(count, problem.degree() - current.size()));
+        RandomSample.draw(others, 0, drawn, others.length, new SplitMix64(SplitMix64.mix(problem.seed())));
+        return problem.withCandidates(IntStream.concat(Arrays.stream(others, 0, drawn), IntStream.of(current.toArray()))
+                .sorted()
+                .toArray());
+    }
+
+    private WiringProblem withAccess(WiringProblem problem, boolean request) {
+        Reads reads = policy.reads(problem.degree());
+        if (reads.scoresDeliveries() != observesDeliveries()) {
+            throw new IllegalArgumentException("a policy must read deliveries for every number of links or for none");
+        }
+        return problem.observations()
+                .withAccess(new Observations.Access(reads, request, weighted, groups))
+                .in(problem);
+    }
+
+    /** Announced links lag behind, and hide who opened a two-way link, so in-links must come from the driver's snapshot. */
+    @Override
+    public Reads reads(int degree) {
+        Reads reads = policy.reads(degree);
+        return reads.has(Input.IN_LINKS) ? reads.with(Input.PARTNER_COSTS) : reads;
+    }
+
+    @Override
+    public boolean choosesFirstLinks() {
+        return true;
+    }
+
+    @Override
+    public boolean observesDeliveries() {
+        return policy.reads(ANY_DEGREE).scoresDeliveries();
+    }
+
+    @Override
+    public int nearestNeeded(int degree) {
+        Reads reads = policy.reads(degree);
+        // A flood over the overlay reaches a peer only over those of its own links that are used both ways.
+        boolean floods = reads.has(Input.FIRSTS) && linkUse() == LinkUse.ONE_WAY;
+        return floods || reads.hasAny(Input.COSTS, Input.VIEW, Input.LINKS, Input.DELIVERIES)
+                ? ALL_PEERS
+                : reads.count(Input.NEAREST);
+    }
+}

@@ -1,0 +1,118 @@
+package egoist.protocol.policy.internal;
+
+import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.Reads.Input;
+import egoist.protocol.policy.WiringProblem;
+import java.util.Arrays;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a driver adds to a problem, for {@link egoist.protocol.policy.Observed}. A released record cannot get more
+ * components, so this travels in the place of the memory, and {@link WiringProblem#memory} returns {@code own}.
+ *
+ * @param own the memory that the policy returned last
+ * @param arrivals null if deliveries are to be estimated from the links
+ * @param view the near peers that a peer with a partial view has found
+ * @param firsts the result of flooding messages once for all peers of a large game
+ * @param access null if the policy may read everything
+ */
+public record Observations(
+        Memory own,
+        @Nullable LinkFacts facts,
+        @Nullable Arrivals arrivals,
+        int @Nullable [] view,
+        @Nullable Firsts firsts,
+        @Nullable Access access)
+        implements Memory {
+    /** The inputs that are too costly to prepare for each request for a link. */
+    private static final Set<Input> NOT_FOR_REQUESTS = Set.of(
+            Input.COSTS, Input.VIEW, Input.LINKS, Input.LINK_COUNTS, Input.WEIGHTS, Input.DELIVERIES, Input.FIRSTS);
+
+    /** For each of a peer's neighbours, ascending, the number of messages that it delivered before the others. */
+    public record Firsts(int[] neighbours, int[] counts) {
+        public int of(int peer) {
+            int at = Arrays.binarySearch(neighbours, peer);
+            return at < 0 ? 0 : counts[at];
+        }
+    }
+
+    /**
+     * What a user's policy may read.
+     *
+     * @param request whether the problem is that of a request for a link
+     * @param weighted whether the sources of assumed messages are drawn by their weights
+     * @param groups the name of each peer's group
+     */
+    public record Access(Reads reads, boolean request, boolean weighted, IntFunction<String> groups) {}
+
+    /** Returns the observations that a problem's memory component holds, which are empty if it is a plain memory. */
+    public static Observations of(Memory memory) {
+        return memory instanceof Observations all ? all : new Observations(memory, null, null, null, null, null);
+    }
+
+    /** Returns a problem with these observations in place of its own. */
+    public WiringProblem in(WiringProblem problem) {
+        return problem.after(problem.current(), this);
+    }
+
+    public Observations withOwn(Memory other) {
+        return new Observations(other, facts, arrivals, view, firsts, access);
+    }
+
+    public Observations withFacts(@Nullable LinkFacts other) {
+        return new Observations(own, other, arrivals, view, firsts, access);
+    }
+
+    public Observations withArrivals(Arrivals other) {
+        return new Observations(own, facts, other, view, firsts, access);
+    }
+
+    public Observations withView(int[] other) {
+        return new Observations(own, facts, arrivals, other, firsts, access);
+    }
+
+    public Observations withFirsts(@Nullable Firsts other) {
+        return new Observations(own, facts, arrivals, view, other, access);
+    }
+
+    public Observations withAccess(@Nullable Access other) {
+        return new Observations(own, facts, arrivals, view, firsts, other);
+    }
+
+    /** Returns the observations of a peer with a full view under other ids. The policy's memory needs no conversion. */
+    public Observations renumbered(IntUnaryOperator ids, int size) {
+        Observations moved = withFacts(facts == null ? null : facts.renumbered(ids, size));
+        return arrivals == null
+                ? moved
+                : moved.withArrivals(
+                        new Arrivals(Arrays.stream(arrivals.peers()).map(ids).toArray(), arrivals.lateness()));
+    }
+
+    /** Returns whether the policy may read an input now. */
+    public boolean allows(Input input) {
+        return access == null || (access.reads.allows(input) && !(access.request && NOT_FOR_REQUESTS.contains(input)));
+    }
+
+    /** @throws IllegalStateException if the policy may not read the input; the message says what to do */
+    public void require(Input input) {
+        if (!allows(input)) {
+            throw new IllegalStateException(
+                    access != null && access.request && NOT_FOR_REQUESTS.contains(input)
+                            ? "an InLinkRule cannot read " + input + "; keep what it needs in the policy's memory"
+                            : "the policy has not declared this input; let reads() return Reads.Input." + input
+                                    + " too");
+        }
+    }
+
+    /** Returns the name of the group of the peer with a key. */
+    public String group(long key) {
+        if (access == null) {
+            throw new IllegalStateException("only a simulation has groups");
+        }
+        return access.groups.apply(Math.toIntExact(key));
+    }
+}

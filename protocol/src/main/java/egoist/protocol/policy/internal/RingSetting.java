@@ -1,0 +1,30 @@
+package egoist.protocol.policy.internal;
+
+import egoist.protocol.policy.WiringPolicy;
+
+/** Turns the ring on or off, whatever the policy's own {@link WiringPolicy#connectivity}. */
+public record RingSetting(WiringPolicy policy, boolean ring) implements ForwardingPolicy {
+    /**
+     * Returns whether a policy keeps the overlay connected by its own choices. One that merely runs without the ring
+     * does not, so it cannot grow an overlay from nothing, and its choices are not judged by path costs.
+     */
+    public static boolean isSelfish(WiringPolicy policy) {
+        return policy.connectivity() == Connectivity.SELFISH
+                && ForwardingPolicy.unwrap(policy).connectivity() == Connectivity.SELFISH;
+    }
+
+    /** Returns whether the ring of a policy has been turned on or off. */
+    public static boolean isSet(WiringPolicy policy) {
+        return ForwardingPolicy.find(policy, RingSetting.class) != null;
+    }
+
+    @Override
+    public WiringPolicy around(WiringPolicy other) {
+        return new RingSetting(other, ring);
+    }
+
+    @Override
+    public Connectivity connectivity() {
+        return ring ? Connectivity.RING : Connectivity.SELFISH;
+    }
+}

@@ -1,0 +1,36 @@
+package egoist.sim.experiment;
+
+import egoist.program.CheckedPolicy;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.ForwardingPolicy;
+import egoist.protocol.policy.internal.RingSetting;
+import egoist.sim.group.internal.MixedPolicy;
+import egoist.sim.measure.Measured;
+import egoist.sim.scenario.Scenario;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Detects a user's policy that is judged by links that it never chose, because it keeps the random ones that it starts with. */
+final class RandomStart {
+    private RandomStart() {}
+
+    /** Returns whether a cell has a user's policy that started from random links and has so far replaced none. */
+    static boolean isKept(Scenario scenario, Cell cell) {
+        List<WiringPolicy> parts =
+                MixedPolicy.parts(scenario.policies().get(cell.policy()).made());
+        boolean random = scenario.simulated()
+                ? !scenario.partialViews()
+                : scenario.game().start().equals("random") || !parts.stream().allMatch(RingSetting::isSelfish);
+        return random
+                && parts.stream()
+                        .filter(part -> !part.choosesFirstLinks()
+                                && part.degree(cell.degree(), cell.peers()) < cell.peers() - 1)
+                        .flatMap(part -> Stream.ofNullable(ForwardingPolicy.find(part, CheckedPolicy.class)))
+                        .anyMatch(CheckedPolicy::hasKeptItsLinks);
+    }
+
+    /** Returns the measure from which the note is derived, if the links were kept. */
+    static List<Measured> measured(boolean kept) {
+        return kept ? List.of(new Measured(Measured.KEPT_RANDOM_START, "all", 1)) : List.of();
+    }
+}

@@ -1,0 +1,93 @@
+package egoist.sim.game;
+
+import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.TwoWayLinks;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.LinkFacts;
+import egoist.sim.group.internal.MixedPolicy;
+import egoist.sim.measure.CostTable;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks who has opened a link to whom and when, for the policies that read that or decide about their in-links. Other
+ * games do without it, because it takes more memory than the overlay.
+ */
+final class GameInLinks {
+    /** Stands for no peer, if no link is requested. */
+    static final int NOBODY = -1;
+
+    private final WiringPolicy policy;
+    private final int[] degrees;
+    private final Wiring[] wirings;
+    private final CostTable costs;
+
+    /** For each peer, when each of its in-links was opened, by opener. */
+    private final List<TreeMap<Integer, Long>> opened;
+
+    private GameInLinks(WiringPolicy policy, int[] degrees, Wiring[] wirings, CostTable costs) {
+        this.policy = policy;
+        this.degrees = degrees;
+        this.wirings = wirings;
+        this.costs = costs;
+        this.opened = Stream.generate(TreeMap<Integer, Long>::new)
+                .limit(degrees.length)
+                .toList();
+    }
+
+    /**
+     * Returns the tracker of a game that has no links yet, or null if no policy needs one.
+     *
+     * @param wirings the live wirings of the game
+     */
+    static @Nullable GameInLinks of(WiringPolicy policy, int[] degrees, Wiring[] wirings, CostTable costs) {
+        int most = Arrays.stream(degrees).max().orElse(1);
+        return MixedPolicy.parts(policy).stream().anyMatch(part -> LinkFacts.areReadBy(part, most))
+                ? new GameInLinks(policy, degrees, wirings, costs)
+                : null;
+    }
+
+    /** Must be called after a peer's wiring has changed. */
+    void rewired(int peer, Wiring before, long nowMicros) {
+        Arrays.stream(before.toArray())
+                .filter(other -> !wirings[peer].contains(other))
+                .forEach(other -> opened.get(other).remove(peer));
+        Arrays.stream(wirings[peer].toArray())
+                .forEach(other -> opened.get(other).putIfAbsent(peer, nowMicros));
+    }
+
+    /** Returns whether a peer's policy reads {@link #facts}. */
+    boolean isReadBy(int peer) {
+        return LinkFacts.areReadBy(policy.forPeer(peer), degrees[peer]);
+    }
+
+    /** Returns a snapshot of a peer's links, with a requester as a further partner unless that is {@link #NOBODY}. */
+    LinkFacts facts(int peer, int requester, long nowMicros) {
+        Map<Integer, Long> since = new TreeMap<>(opened.get(peer));
+        for (int neighbour : wirings[peer].toArray()) {
+            since.merge(neighbour, opened.get(neighbour).getOrDefault(peer, nowMicros), Math::min);
+        }
+        if (requester != NOBODY) {
+            since.putIfAbsent(requester, nowMicros);
+        }
+        LinkFacts.Partner[] partners = since.entrySet().stream()
+                .map(each -> new LinkFacts.Partner(
+                        each.getKey(),
+                        opened.get(peer).containsKey(each.getKey()),
+                        costs.cost(peer, each.getKey(), nowMicros),
+                        each.getValue()))
+                .toArray(LinkFacts.Partner[]::new);
+        return new LinkFacts(nowMicros, room(peer), partners, null, null);
+    }
+
+    /** Returns the number of further in-links that a peer's limit allows. */
+    int room(int peer) {
+        int limit = policy.forPeer(peer).mostLinks(degrees[peer]);
+        return (limit == TwoWayLinks.ANY_LINKS ? degrees.length : limit - degrees[peer])
+                - opened.get(peer).size();
+    }
+}

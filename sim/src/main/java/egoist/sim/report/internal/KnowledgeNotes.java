@@ -1,0 +1,95 @@
+package egoist.sim.report.internal;
+
+import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.Reads.Input;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.Discovery;
+import egoist.protocol.policy.internal.ForwardingPolicy;
+import egoist.sim.policy.internal.Knowledge;
+import egoist.sim.policy.internal.PolicyProfile;
+import egoist.sim.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Says what the peers of each policy know, if that differs between the policies of a scenario. */
+final class KnowledgeNotes {
+    private KnowledgeNotes() {}
+
+    /** Returns the notes. With partial views they name the search that each policy is given. */
+    static List<String> of(Scenario scenario) {
+        Map<String, TreeSet<String>> labels = new TreeMap<>();
+        TreeSet<String> undeclared = new TreeSet<>();
+        for (Scenario.Chosen<WiringPolicy> policy : scenario.everyPolicy()) {
+            WiringPolicy made = policy.made();
+            int degree = made.degree(Collections.max(scenario.degrees()), Collections.max(scenario.peers()));
+            Reads own = policy.selection().program() == null
+                    ? Reads.UNDECLARED
+                    : ForwardingPolicy.unwrap(made).reads(degree);
+            Knowledge knows = own.isDeclared()
+                    ? knowledge(own)
+                    : PolicyProfile.orOwn(policy.name())
+                            .knows(policy.selection().values());
+            if (knows != Knowledge.MESH) {
+                String text = scenario.partialViews() && knows != Knowledge.LANDMARKS
+                        ? search(Discovery.of(made, degree))
+                        : knows.toString();
+                boolean scores = scenario.partialViews()
+                        ? made.reads(degree).scoresDeliveries()
+                        : own.scoresDeliveries() && !text.contains(Knowledge.DELIVERIES.toString());
+                labels.computeIfAbsent(
+                                text + (scores ? ", and " + Knowledge.DELIVERIES : "") + further(own),
+                                key -> new TreeSet<>())
+                        .add(policy.label());
+            }
+            if (scenario.partialViews() && policy.selection().program() != null && !own.isDeclared()) {
+                undeclared.add(policy.label());
+            }
+        }
+        List<String> notes = new ArrayList<>();
+        if (labels.size() > 1) {
+            notes.add(labels.entrySet().stream()
+                    .sorted(Comparator.comparing(group -> group.getValue().first()))
+                    .map(group -> " " + String.join(", ", group.getValue()) + ": " + group.getKey())
+                    .collect(Collectors.joining(";", "The policies differ in what a peer knows.", ".")));
+        }
+        undeclared.forEach(label -> notes.add(
+                label + " does not declare what it reads, so its candidates and its control traffic include a search"
+                        + " for the nearest peers and their links. Declare 'reads' to select the search."));
+        return notes;
+    }
+
+    private static Knowledge knowledge(Reads reads) {
+        if (reads.has(Input.LINKS)) {
+            return Knowledge.LINK_STATE;
+        }
+        if (reads.hasAny(Input.COSTS, Input.VIEW) || reads.count(Input.NEAREST) > 0) {
+            return reads.scoresDeliveries() ? Knowledge.DELIVERIES_AND_OWN_COSTS : Knowledge.OWN_COSTS;
+        }
+        return reads.has(Input.SAMPLE)
+                ? Knowledge.SAMPLED_COSTS
+                : reads.scoresDeliveries() ? Knowledge.DELIVERIES : Knowledge.MEMBERS;
+    }
+
+    private static String search(Discovery search) {
+        if (!search.measures()) {
+            return "a random sample of the members";
+        }
+        return "its own link costs to a few random peers"
+                + (search.kept() > 0 ? " and to the nearest ones that it finds" : "")
+                + (search.links() ? ", and their links" : "");
+    }
+
+    /** Names the inputs of a user's policy that no built-in one has. */
+    private static String further(Reads reads) {
+        return (reads.has(Input.GROUPS) ? ", and each member's group" : "")
+                + (reads.has(Input.PARTNER_COSTS) && !reads.allows(Input.COSTS)
+                        ? ", and the costs of its present links"
+                        : "");
+    }
+}
