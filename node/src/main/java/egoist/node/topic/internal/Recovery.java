@@ -262,6 +262,11 @@ final class Recovery {
                     .filter(item -> item.getMark().getSequence() > position && isValid(item))
                     .toList();
             new Replay(intake, history, sessions.clock, source, page, reading).deliver(items, subscriptions);
+            if (id.equals(surroundings.self())
+                    && !items.isEmpty()
+                    && items.get(0).getIncarnation() != surroundings.incarnation()) {
+                subscriptions.run(sessions::countAsRestored);
+            }
             if (page.getLast()) {
                 wills.replace(id, accepted(source, page.getWillsList()), positions.run(id));
                 request(intake.retained.requestNow(id));

@@ -68,6 +68,10 @@ final class SessionQueue {
         restoredId = id;
     }
 
+    void countAsRestored() {
+        restoredId = lastId;
+    }
+
     /** Deletes the items of earlier runs. */
     void dropRestored() {
         session.releaseUpTo(restoredId);

@@ -101,6 +101,11 @@ final class StoredSessions {
         }
     }
 
+    /** Counts all items so far as those of an earlier run, because some are from this node's own log of that run. */
+    void countAsRestored() {
+        sessions.values().forEach(session -> session.queue.countAsRestored());
+    }
+
     boolean holds() {
         return holds;
     }

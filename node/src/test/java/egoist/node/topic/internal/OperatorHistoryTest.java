@@ -72,6 +72,9 @@ class OperatorHistoryTest {
         final List<Map<String, byte[]>> backups = new ArrayList<>();
         final Set<Integer> got = new HashSet<>();
 
+        /** The messages that a rule accepted when they were acknowledged, even if none did when they were published. */
+        final Set<Integer> ruledWhenStored = new HashSet<>();
+
         /** For each topic or filter with a gap, the number of the last message that was published before that gap. */
         final Map<String, Integer> gaps = new HashMap<>();
 
@@ -102,7 +105,9 @@ class OperatorHistoryTest {
                     if (item.gap() == null) {
                         Sent message = sent.get(Integer.parseInt(item.payload().toStringUtf8()));
                         assertTrue(got.add(message.number), () -> message + " came twice to " + this);
-                        assertTrue(message.ruled.contains(this), () -> message + " is from before the rule of " + this);
+                        assertTrue(
+                                message.ruled.contains(this) || ruledWhenStored.contains(message.number),
+                                () -> message + " is from before the rule of " + this);
                     } else {
                         gaps.put(item.topic(), sent.size());
                     }
@@ -219,14 +224,17 @@ class OperatorHistoryTest {
 
         private void publish(Recorder source) {
             String topic = (random.nextBoolean() ? "log/" : "cmd/") + source;
-            Set<Recorder> ruled = all.stream()
+            int number = sent.size();
+            CompletableFuture<Void> stored =
+                    source.node.publish(draft(topic, "" + number).durable(true));
+            sent.add(new Sent(number, topic, ruled(topic), stored));
+            var unused = stored.thenRun(() -> ruled(topic).forEach(one -> one.ruledWhenStored.add(number)));
+        }
+
+        private Set<Recorder> ruled(String topic) {
+            return all.stream()
                     .filter(one -> TopicRules.parse(one.node.rules).overlaps(topic))
                     .collect(Collectors.toSet());
-            sent.add(new Sent(
-                    sent.size(),
-                    topic,
-                    ruled,
-                    source.node.publish(draft(topic, "" + sent.size()).durable(true))));
         }
 
         private void retain(Recorder source) {

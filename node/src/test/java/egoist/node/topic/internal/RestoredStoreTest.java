@@ -163,4 +163,19 @@ class RestoredStoreTest extends StoreFixture {
         fleet.settle();
         assertEquals("a=2", read(feed));
     }
+
+    @Test
+    void aRestoredNodeDoesNotRepeatItsOwnLog() throws IOException {
+        session(hub).detach();
+        fleet.run(3);
+        hub.publish(durable("a", "1"));
+        hub.stepStore(); // the log has the message, and the session does not yet
+        Map<String, byte[]> copy = hub.backUp();
+        fleet.settle();
+        assertEquals("a=1", drain(session(hub)));
+        backUp(hub);
+        hub.restore(copy);
+        fleet.run(5);
+        assertEquals("# LOST -1", drain(session(hub)));
+    }
 }

@@ -1,12 +1,12 @@
 package egoist.node.topic.internal;
 
-import com.google.protobuf.ByteString;
-import egoist.node.topic.internal.message.DurableWire.Item;
-import egoist.node.topic.internal.store.Tables;
-import egoist.node.topic.internal.message.DurableWire.Testament;
 import static egoist.node.topic.internal.Machine.read;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.protobuf.ByteString;
+import egoist.node.topic.internal.message.DurableWire.Item;
+import egoist.node.topic.internal.message.DurableWire.Testament;
+import egoist.node.topic.internal.store.Tables;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
