@@ -232,6 +232,7 @@ public final class NodeTopics implements Topics, AutoCloseable {
         StoredSession session = session(apiSession(name));
         try {
             List<String> present = session.feed().filters();
+            session.keepUnsaved();
             present.stream().filter(filter -> !filters.contains(filter)).forEach(session.feed()::remove);
             session.addAll(
                     filters.stream()

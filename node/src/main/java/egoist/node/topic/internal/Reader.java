@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,9 @@ final class Reader implements Feed {
 
     /** The position of the last item read that was only in memory. */
     long unstoredPosition;
+
+    /** Whether the items that could not be stored are kept after they are read. It excludes {@link #keepRead}. */
+    boolean keepsUnsaved;
 
     private final Subscriptions owner;
     private final SubscriberMemory memory;
@@ -113,13 +117,46 @@ final class Reader implements Feed {
         signal();
     }
 
-    /** Returns the unread items that could not be stored. */
+    /** Returns the items that could not be stored, if they are unread or {@linkplain #keepsUnsaved kept}. */
     List<Delivery> unsaved() {
-        return queue.stream().filter(Delivery::isUnsaved).toList();
+        return Stream.concat(keepsUnsaved ? kept.stream() : Stream.empty(), queue.stream())
+                .filter(Delivery::isUnsaved)
+                .toList();
     }
 
-    /** Removes unread items, and leaves the others in the set. */
+    /** Drops the items up to an id that could not be stored. They must have been read at some time. */
+    void releaseUnsaved(long id) {
+        while (keepsUnsaved && !kept.isEmpty() && kept.element().placedAfter() <= id) {
+            countKept(kept.remove(), -1);
+        }
+        while (!queue.isEmpty() && queue.element().isUnsaved() && queue.element().placedAfter() <= id) {
+            removeOldest();
+        }
+    }
+
+    /** Makes the kept items that could not be stored unread. */
+    void rewindUnsaved() {
+        while (keepsUnsaved && !kept.isEmpty()) {
+            unreadLastKept();
+        }
+    }
+
+    private void unreadLastKept() {
+        Delivery item = kept.removeLast();
+        countKept(item, -1);
+        prepend(item);
+    }
+
+    void prepend(Delivery item) {
+        queue.addFirst(item);
+        countUnread(item, 1);
+    }
+
+    /** Removes those of the items that {@link #unsaved} would return, and leaves the others in the set. */
     void removeAll(Set<Delivery> items) {
+        while (keepsUnsaved && !kept.isEmpty() && items.remove(kept.element())) {
+            countKept(kept.remove(), -1);
+        }
         List<Delivery> unread = queue.stream().filter(items::contains).toList();
         queue.removeIf(items::contains);
         for (Delivery item : unread) {
@@ -163,7 +200,11 @@ final class Reader implements Feed {
     }
 
     void releaseOldestKept() {
-        countKept(kept.remove(), -1);
+        Delivery item = kept.remove();
+        countKept(item, -1);
+        if (keepsUnsaved && session != null) {
+            session.queue.forgotUnsaved(item);
+        }
         if (kept.isEmpty()) {
             kept = new ArrayDeque<>();
         }
@@ -338,8 +379,13 @@ final class Reader implements Feed {
                 gaps.values().remove(item);
             }
             position++;
-            unstoredPosition = item.storedId() == 0 ? position : unstoredPosition;
-            if (keepsRead) {
+            boolean repeatable = keepsUnsaved && item.isUnsaved();
+            if (repeatable && session != null) {
+                session.queue.readUnsaved(item);
+            } else if (item.storedId() == 0) {
+                unstoredPosition = position;
+            }
+            if (keepsRead || repeatable) {
                 kept.add(item);
                 countKept(item, 1);
             }
@@ -401,10 +447,7 @@ final class Reader implements Feed {
     public boolean rewind(long number) {
         return owner.get(() -> {
             for (; position > number && !kept.isEmpty(); position--) {
-                Delivery item = kept.removeLast();
-                countKept(item, -1);
-                queue.addFirst(item);
-                countUnread(item, 1);
+                unreadLastKept();
             }
             signal();
             return position == number;

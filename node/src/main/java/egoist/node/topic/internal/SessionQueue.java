@@ -51,10 +51,19 @@ final class SessionQueue {
     /** The number of items that the disk lacks, including those that were read or discarded from memory. */
     private long missing;
 
-    /** Whether some of them may be unread, and not being written. */
+    /** Whether some of them may still be in memory, and not being written. */
     private boolean hasUnsaved;
 
     private boolean saving;
+
+    /** The id of the last unsaved item that the current subscriber has read, if the reader keeps such items. */
+    private long unsavedReadId;
+
+    /** The highest such id of any subscriber. No acknowledgement can cover a later unsaved item. */
+    private long unsavedSentId;
+
+    /** The id of the last unsaved item that was read and then discarded for lack of memory, or 0 if it is acknowledged. */
+    private long forgottenId;
 
     SessionQueue(StoredSessions owner, StoredSession session, Reader reader) {
         this.owner = owner;
@@ -96,7 +105,34 @@ final class SessionQueue {
     }
 
     long readId() {
-        return readId;
+        return Math.max(readId, unsavedReadId);
+    }
+
+    void readUnsaved(Delivery item) {
+        unsavedReadId = item.placedAfter();
+        unsavedSentId = Math.max(unsavedSentId, unsavedReadId);
+    }
+
+    void forgotUnsaved(Delivery item) {
+        forgottenId = item.placedAfter();
+    }
+
+    /** Takes an acknowledgement of the items up to an id, for those that are only in memory. */
+    void releaseUnsaved(long id) {
+        reader.releaseUnsaved(Math.min(id, unsavedSentId));
+        forgottenId = forgottenId <= id ? 0 : forgottenId;
+    }
+
+    /** Makes the unsaved items that were not acknowledged unread, with a gap for those that are gone. */
+    void rewindUnsaved() {
+        reader.rewindUnsaved();
+        if (forgottenId != 0 && !session.isDiscarded()) {
+            reader.prepend(owner.unknownGap().unsavedAs(forgottenId));
+            missing++;
+            hasUnsaved = true;
+        }
+        forgottenId = 0;
+        unsavedReadId = 0;
     }
 
     long lastIdOfAll() {
@@ -133,7 +169,7 @@ final class SessionQueue {
         session.setIncomplete(true);
     }
 
-    /** Moves the unread items that could not be stored to the disk. Earlier items must have been given to the store. Returns whether there are any. */
+    /** Moves the items that could not be stored to the disk. Earlier items must have been given to the store. Returns whether there are any. */
     boolean saveUnsaved() {
         List<Delivery> items = hasUnsaved && !saving ? reader.unsaved() : List.of();
         hasUnsaved &= saving;
@@ -166,7 +202,7 @@ final class SessionQueue {
             missing -= items.size() - gone.size();
             writtenId = Math.max(writtenId, items.get(items.size() - 1).placedAfter());
             lastId = Math.max(lastId, writtenId);
-            dropCache();
+            rewind(readId());
         }
         hasUnsaved |= !success;
         session.setIncomplete(missing > 0);

@@ -80,6 +80,11 @@ public final class StoredSession {
                 () -> save(saved.toBuilder().setKeepMillis(time.toMillis()).build()));
     }
 
+    /** Keeps the items that the disk has refused until {@link #releaseUpTo} covers them. This replaces {@link Feed#keepRead}. */
+    void keepUnsaved() {
+        subscriptions.run(() -> reader.keepsUnsaved = true);
+    }
+
     /** Stores the current filters. */
     void filtersChanged() {
         SavedSession.Builder next = saved.toBuilder().clearFilters();
@@ -157,6 +162,7 @@ public final class StoredSession {
 
     /** Deletes the items up to a {@link Delivery#storedId}. */
     public void releaseUpTo(long storedId) {
+        subscriptions.run(() -> queue.releaseUnsaved(storedId));
         change(database -> new QueueTable(database, id).deleteBetween(0, storedId));
     }
 
@@ -167,10 +173,14 @@ public final class StoredSession {
 
     /** Releases the items up to a {@link Delivery#storedId}, and makes the later ones unread again. */
     public void resumeAfter(long storedId) {
-        subscriptions.run(() -> releaseUpTo(queue.rewind(storedId)));
+        subscriptions.run(() -> {
+            queue.releaseUnsaved(storedId);
+            queue.rewindUnsaved();
+            releaseUpTo(queue.rewind(storedId));
+        });
     }
 
-    /** Returns the {@link Delivery#storedId} up to which items were read. */
+    /** Returns the {@link Delivery#storedId} up to which items were read, including those that are yet to be stored. */
     public long readId() {
         return subscriptions.get(queue::readId);
     }
@@ -206,6 +216,7 @@ public final class StoredSession {
             attached = false;
             detachedMillis = owner.clock.steadyMillis();
             reader.onReady(() -> {});
+            queue.rewindUnsaved();
             reader.acknowledge(reader.position());
             queue.rewind(0);
         });

@@ -3,15 +3,21 @@ package egoist.node.topic.internal;
 import static egoist.node.topic.internal.Fleet.draft;
 import static egoist.node.topic.internal.Machine.read;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 
 class FailingDiskTest extends StoreFixture {
@@ -75,6 +81,109 @@ class FailingDiskTest extends StoreFixture {
         fleet.run(7);
         hub.restart();
         assertEquals("# LOST -1", drain(session(hub)));
+    }
+
+    private StoredSession acknowledgingSession() {
+        StoredSession session = session(hub);
+        session.keepUnsaved();
+        return session;
+    }
+
+    @Test
+    void messagesThatWereReadFromMemoryStayUntilTheyAreAcknowledged() {
+        StoredSession session = acknowledgingSession();
+        fleet.run(1);
+        hub.diskFails = true;
+        sensor.publish(durable("a", "1"));
+        assertEquals("a=1", drain(session));
+        long first = session.readId();
+        sensor.publish(durable("a", "2"));
+        assertEquals("a=2", drain(session));
+        session.detach();
+        assertEquals("a=1, a=2", drain(acknowledgingSession()));
+        session.detach();
+        acknowledgingSession().resumeAfter(first);
+        assertFalse(session.hasReadUnstoredAfter(1));
+        assertEquals("a=2", drain(session));
+        hub.diskFails = false;
+        fleet.run(7);
+        sensor.publish(durable("a", "3"));
+        assertEquals("a=3", drain(session));
+        session.detach();
+        assertEquals("a=2, a=3", drain(acknowledgingSession()));
+        hub.restart();
+        fleet.run(1);
+        assertTrue(drain(acknowledgingSession()).startsWith("a=2, a=3"));
+    }
+
+    @Test
+    void unacknowledgedMessagesThatDoNotFitInMemoryBecomeAGap() {
+        StoredSession session = acknowledgingSession();
+        fleet.run(1);
+        hub.diskFails = true;
+        sensor.publish(durable("a", "1"));
+        sensor.publish(durable("a", "2"));
+        assertEquals("a=1, a=2", drain(session));
+        hub.state.sessions.subscriptions.run(((Reader) session.feed())::releaseOldestKept);
+        session.detach();
+        hub.diskFails = false;
+        fleet.run(7);
+        assertEquals("# LOST -1, a=2", drain(acknowledgingSession()));
+    }
+
+    @RepeatedTest(10)
+    void aSessionAlwaysContinuesAfterItsLastAcknowledgement(RepetitionInfo repetition) {
+        StoredSession session = acknowledgingSession();
+        fleet.run(1);
+        Random random = new Random(repetition.getCurrentRepetition());
+        int published = 0;
+        int read = 0;
+        int acknowledged = 0;
+        for (int step = 0; step < 1000; step++) {
+            switch (random.nextInt(12)) {
+                case 0, 1 -> {
+                    sensor.publish(durable("a", "" + ++published));
+                    sensor.runStore();
+                    sensor.send();
+                    hub.receive(sensor);
+                }
+                case 2 -> hub.diskFails = random.nextInt(3) == 0;
+                case 3 -> hub.stepStore();
+                case 4 -> hub.state.store.retry();
+                case 5 -> hub.state.deliveries.poll();
+                case 6 -> {
+                    long id = session.readId();
+                    int choice = random.nextInt(6);
+                    if (choice == 0) {
+                        session.releaseUpTo(id);
+                    } else {
+                        session.detach();
+                        acknowledgingSession();
+                        if (choice == 1) {
+                            session.resumeAfter(id);
+                        }
+                    }
+                    acknowledged = choice <= 1 ? read : acknowledged;
+                    read = acknowledged;
+                }
+                default -> {
+                    Delivery item = session.feed().next();
+                    if (item != null) {
+                        int number = Integer.parseInt(item.payload().toStringUtf8());
+                        // While the disk fails, it also keeps messages that have been acknowledged.
+                        assertTrue(number == read + 1 || (read == acknowledged && number <= read), number + " after " + read);
+                        read = Math.max(read, number);
+                    }
+                }
+            }
+        }
+        hub.diskFails = false;
+        fleet.run(7);
+        session.detach();
+        fleet.settle();
+        assertEquals(
+                IntStream.rangeClosed(acknowledged + 1, published).mapToObj(i -> "a=" + i).collect(Collectors.joining(", ")),
+                drain(acknowledgingSession()));
     }
 
     @Test
