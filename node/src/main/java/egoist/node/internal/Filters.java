@@ -31,6 +31,21 @@ public final class Filters {
         return true;
     }
 
+    /** Returns whether every topic that matches the second filter also matches the first. */
+    public static boolean covers(String wide, String narrow) {
+        String[] outer = wide.split("/", -1);
+        String[] inner = (narrow.equals("#") ? "+/#" : narrow).split("/", -1);
+        for (int i = 0; i < outer.length; i++) {
+            if (outer[i].equals("#")) {
+                return overlap(wide, narrow);
+            }
+            if (i == inner.length || inner[i].equals("#") || !(outer[i].equals("+") || outer[i].equals(inner[i]))) {
+                return false;
+            }
+        }
+        return outer.length == inner.length && overlap(wide, narrow);
+    }
+
     public static boolean hasWildcard(String filter) {
         return filter.indexOf('+') >= 0 || filter.indexOf('#') >= 0;
     }

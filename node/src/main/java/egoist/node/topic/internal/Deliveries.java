@@ -155,9 +155,9 @@ final class Deliveries implements Inbox {
     /** A session outlasts its rule, and would otherwise lose messages unnoticed. The first rules may follow a restart. */
     private void warnOfUncovered(RuleIndex before) {
         List<String> names = subscriptions.get(() -> sessions.reportUncovered(
-                filter -> (before.equals(RuleIndex.NONE) || before.overlaps(filter)) && !rules().overlaps(filter)));
+                filter -> before.equals(RuleIndex.NONE) ? !rules().overlaps(filter) : rules().narrows(before, filter)));
         if (!names.isEmpty()) {
-            String text = "'topics' no longer covers a filter of " + names.size() + " stored sessions, such as "
+            String text = "'topics' no longer covers all of a filter of " + names.size() + " stored sessions, such as "
                     + names.get(0) + "; they get a gap in place of those messages";
             calls.add(unused -> surroundings.warn("session", text));
         }

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The rules for topics, indexed by their filters, with the counters of each. Thread-safe. */
@@ -103,6 +104,33 @@ final class RuleIndex {
     /** Returns the audiences of the rules that include a source. */
     Set<Audience> audiences(Predicate<Audience> hasSource) {
         return all().stream().map(Rule::from).distinct().filter(hasSource).collect(Collectors.toSet());
+    }
+
+    /** Returns whether these rules may refuse a message that earlier ones accepted for a filter. A member counts by the word that names it. */
+    boolean narrows(RuleIndex before, String filter) {
+        List<Rule> earlier = before.matching(filter);
+        List<Rule> now = matching(filter);
+        List<Rule> newBans = now.stream()
+                .filter(rule -> rule.from.equals(Audience.NOBODY))
+                .filter(ban -> covering(earlier, ban, filter).noneMatch(Audience.NOBODY::equals))
+                .toList();
+        return earlier.stream()
+                .filter(old -> !old.from.equals(Audience.NOBODY))
+                .anyMatch(old -> !includes(covering(now, old, filter).toList(), old.from)
+                        || newBans.stream().anyMatch(ban -> Filters.overlap(ban.filter, old.filter)));
+    }
+
+    /** Returns the audiences of the rules that apply wherever another rule meets a filter. */
+    private static Stream<Audience> covering(List<Rule> rules, Rule other, String filter) {
+        return rules.stream()
+                .filter(rule -> Filters.covers(rule.filter, other.filter) || Filters.covers(rule.filter, filter))
+                .map(Rule::from);
+    }
+
+    private static boolean includes(List<Audience> audiences, Audience part) {
+        return part.everybody()
+                ? audiences.stream().anyMatch(Audience::everybody)
+                : part.members().stream().allMatch(word -> audiences.stream().anyMatch(one -> one.admits(word::equals)));
     }
 
     boolean overlaps(String filter) {

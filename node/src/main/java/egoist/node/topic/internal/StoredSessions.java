@@ -130,7 +130,7 @@ final class StoredSessions {
         return incomplete;
     }
 
-    /** Queues a gap for each filter that loses its rule, and returns the names of their sessions. */
+    /** Queues a gap for each filter that loses a rule or a source, and returns the names of their sessions. */
     List<String> reportUncovered(Predicate<String> loses) {
         List<String> names = new ArrayList<>();
         sessions.forEach((name, session) -> {

@@ -28,6 +28,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Single cases for the store. */
 class StoreTest extends StoreFixture {
@@ -223,6 +225,27 @@ class StoreTest extends StoreFixture {
         sensor.publish(durable("plant/a", "1"));
         fleet.run(2);
         assertEquals("plant/# LOST -1", drain(session));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "t/# from all | t/# from n1 | true",
+        "t/# from n1 n2 | t/# from n1 | true",
+        "t/# from all | t/a from all | true",
+        "t/# from all | t/+ from all | true",
+        "t/# from all | t/# from all, t/a from nobody | true",
+        "t/# from n1 | t/# from n2 n1 | false",
+        "t/a from n1 | +/# from all | false",
+        "+/# from all | t/# from all | false",
+        "t/a from n1 n2 | t/+ from n1, t/# from n2 | false",
+        "t/# from all, u from all | t/# from all, u from nobody | false",
+        "t/# from n1, t/a from nobody | t/# from all, t/a from nobody | false"})
+    void aSessionGetsAGapIfTheRulesAcceptLessOfItsFilter(String before, String after, boolean gap) {
+        hub.state.deliveries.follow(TopicRules.parse(before));
+        StoredSession session = hub.state.deliveries.session("s");
+        session.feed().add("t/#", CatchUp.NONE);
+        hub.state.deliveries.follow(TopicRules.parse(after));
+        assertEquals(gap ? "t/# LOST -1" : "", drain(session));
     }
 
     @Test
