@@ -246,7 +246,11 @@ final class InviteCommand implements Callable<Integer> {
         }
         AuthorityFolder folder = setup.open(authority, authorityDirectory());
         // Naming the founder beside its restored authority is a clear request. The host name, or --ca, may be a slip.
-        boolean replaces = replaceFounder || (setup.isGiven("name") && authorityDirectory == null);
+        boolean namesFounder = setup.isGiven("name")
+                && folder.certificates().stream()
+                        .limit(1)
+                        .anyMatch(first -> NameMatching.same(Identity.nameIn(first), given.name()));
+        boolean replaces = replaceFounder || (namesFounder && authorityDirectory == null);
         if (!replaces && !folder.unrevoked(given.name()).isEmpty()) {
             throw new UserError("there is no " + NodeSetup.file(options) + ", so this command would found the overlay"
                     + " again, and revoke its member " + given.name() + ". To invite a machine, name the founder's"

@@ -13,8 +13,22 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Applies changes of the secret files to a node's record and connections. */
-record Enforcement(EventSink reporter, OwnRecord own, Outbound outbound, LinkTransport links)
-        implements SecretFiles.Effects {
+final class Enforcement implements SecretFiles.Effects {
+    private final EventSink reporter;
+    private final OwnRecord own;
+    private final Outbound outbound;
+    private final LinkTransport links;
+
+    /** Lasts until there is a link or a new credential. A handshake can end on this side before the other refuses it. */
+    private volatile Optional<NodeProblem> refused = Optional.empty();
+
+    Enforcement(EventSink reporter, OwnRecord own, Outbound outbound, LinkTransport links) {
+        this.reporter = reporter;
+        this.own = own;
+        this.outbound = outbound;
+        this.links = links;
+    }
+
     @Override
     public void report(NodeEvent event) {
         reporter.happened(event);
@@ -27,6 +41,7 @@ record Enforcement(EventSink reporter, OwnRecord own, Outbound outbound, LinkTra
 
     @Override
     public void resetBackoff() {
+        refused = Optional.empty();
         outbound.resetBackoff();
     }
 
@@ -47,12 +62,15 @@ record Enforcement(EventSink reporter, OwnRecord own, Outbound outbound, LinkTra
 
     /** A removed member is not sent the list that removes it, and learns of its removal only from refusals. */
     private Optional<NodeProblem> refusal() {
-        return !links.links().isEmpty()
+        Optional<NodeProblem> known = refused;
+        refused = !links.links().isEmpty()
                 ? Optional.empty()
                 : links.refusals().stream()
                         .filter(one -> List.of("refused-admission", "tls-alert").contains(one.reason()))
                         .findFirst()
                         .map(one -> NodeProblem.blocking(
-                                NodeProblem.Cause.CERTIFICATE, "no member accepts this node: " + one.text()));
+                                NodeProblem.Cause.CERTIFICATE, "no member accepts this node: " + one.text()))
+                        .or(() -> known);
+        return refused;
     }
 }

@@ -3,10 +3,13 @@ package egoist.node.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.node.Loopback;
+import egoist.node.files.internal.FileChanges;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.Writer;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -135,6 +139,23 @@ class FailedCommandsTest {
     void foundingAgainFromAnotherFolderMustBeAskedFor() throws IOException {
         String error = failsWithoutChange(FOUND_AGAIN + " --no-start --yes").err();
         assertTrue(error.contains("--replace-founder") && error.contains(" -c"), error);
+    }
+
+    @Test
+    void foundingAgainUnderTheNameOfAnotherMemberMustBeAskedFor() throws IOException {
+        Files.delete(directory.resolve("a/node.yaml"));
+        String error = failsWithoutChange(
+                        "invite -c @/a/node.yaml --name laptop --for other --no-start --advertise x.example")
+                .err();
+        assertTrue(error.contains("revoke its member laptop"), error);
+    }
+
+    @Test
+    void nothingIsWrittenAfterAnInterruptHasUndoneTheChanges() {
+        try (FileChanges changes = new FileChanges(Assertions::fail)) {
+            changes.undo();
+            assertThrows(InterruptedIOException.class, () -> changes.watch(directory.resolve("late")));
+        }
     }
 
     @ParameterizedTest

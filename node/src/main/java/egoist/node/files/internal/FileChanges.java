@@ -3,6 +3,7 @@ package egoist.node.files.internal;
 import egoist.node.FileTrouble;
 import egoist.node.files.DurableFiles;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -26,6 +27,9 @@ public final class FileChanges implements AutoCloseable {
     /** The latest change comes first. On a full disk, undoing it makes room for the earlier ones. */
     private final Deque<Undo> steps = new ArrayDeque<>();
 
+    /** After Ctrl-C, the command's thread keeps running while another one undoes its changes. */
+    private boolean undone;
+
     private interface Undo {
         void run() throws IOException;
     }
@@ -35,8 +39,11 @@ public final class FileChanges implements AutoCloseable {
         this.warnings = warnings;
     }
 
-    /** Records the present state of files, which need not exist. */
+    /** Records the present state of files, which need not exist. Fails once the changes have been undone. */
     public synchronized void watch(Path... files) throws IOException {
+        if (undone) {
+            throw new InterruptedIOException("the command was interrupted, and its changes were undone");
+        }
         for (Path file : files) {
             if (Files.isRegularFile(file)) {
                 byte[] contents = Files.readAllBytes(file);
@@ -90,6 +97,7 @@ public final class FileChanges implements AutoCloseable {
 
     /** Undoes the changes that were not kept. */
     public synchronized void undo() {
+        undone = true;
         while (!steps.isEmpty()) {
             try {
                 steps.pop().run();

@@ -20,7 +20,7 @@ final class LinkSetup {
      */
     static void useBothWays(ConfigFile text, NodeConfig given, boolean example, PrintWriter err) {
         Optional<String> degree = chosen("k", "5", text, given, example);
-        if (chosen("policy", "best-response", text, given, example).isPresent()
+        if (chosen("policy", given.recipe().policy(), text, given, example).isPresent()
                 || !chosen("metric", "delay", text, given, example)
                         .orElse("delay")
                         .equals("delay")) {
