@@ -212,7 +212,8 @@ final class GameTurns {
         Wiring accepted = choice;
         for (int link = 0; problems.screens() && link < choice.size(); link++) {
             int farEnd = choice.neighbour(link);
-            if (choice.donated(link) || links.wirings()[peer].contains(farEnd)) {
+            // A link of the ring was never screened, so the policy cannot keep it as its own without asking.
+            if (choice.donated(link) || (links.wirings()[peer].contains(farEnd) && chosen[peer].contains(farEnd))) {
                 continue;
             }
             for (int opener : problems.screen(farEnd, peer, nowMicros)) {

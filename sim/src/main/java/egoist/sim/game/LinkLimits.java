@@ -1,9 +1,11 @@
 package egoist.sim.game;
 
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.LimitedLinks;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.protocol.policy.internal.InLinkLimit;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,12 +32,15 @@ final class LinkLimits {
     private final Wiring[] wirings;
     /** For each peer, its limit minus the number of peers that it has a link to or from. */
     private final int[] room;
+    /** For each peer with one-way links, its limit on in-links minus their number. These include peers that it links to. */
+    private final int[] inRoom;
     /** For each link of each wiring, the number of the change that opened it. */
     private final long[][] opened;
 
     private long changes;
 
-    private LinkLimits(Wiring[] wirings, int[] limits) {
+    private LinkLimits(Wiring[] wirings, int[] limits, int[] inLimits) {
+        this.inRoom = inLimits;
         this.wirings = wirings;
         this.room = limits;
         this.opened = new long[wirings.length][];
@@ -49,7 +54,22 @@ final class LinkLimits {
                 .toArray();
         return Arrays.stream(limits).allMatch(limit -> limit == Integer.MAX_VALUE)
                 ? null
-                : new LinkLimits(wirings, limits);
+                : new LinkLimits(
+                        wirings,
+                        limits,
+                        IntStream.range(0, degrees.length)
+                                .map(peer -> inLimit(policy.forPeer(peer), degrees[peer]))
+                                .toArray());
+    }
+
+    private static int inLimit(WiringPolicy policy, int degree) {
+        LimitedLinks limited = ForwardingPolicy.find(policy, LimitedLinks.class);
+        return limited == null
+                        || limited.inLinks() == 0
+                        || policy.linkUse() != WiringPolicy.LinkUse.ONE_WAY
+                        || policy.inLinkRule() != null
+                ? Integer.MAX_VALUE
+                : (int) Math.floor(limited.inLinks() * degree);
     }
 
     /** Must be called after a peer's wiring has changed. */
@@ -69,6 +89,7 @@ final class LinkLimits {
     private void addRoom(int peer, Wiring wiring, int change) {
         for (int link = 0; link < wiring.size(); link++) {
             int partner = wiring.neighbour(link);
+            inRoom[partner] += change;
             if (!wirings[partner].contains(peer)) {
                 room[peer] += change;
                 room[partner] += change;
@@ -79,10 +100,9 @@ final class LinkLimits {
     /** Returns whether a peer accepts a link from the deciding peer. */
     boolean admits(int farEnd, WiringProblem problem) {
         int opener = problem.self();
-        return room[farEnd] > 0
-                || problem.current().contains(farEnd)
+        return problem.current().contains(farEnd)
                 || wirings[opener].contains(farEnd)
-                || wirings[farEnd].contains(opener);
+                || (inRoom[farEnd] > 0 && (room[farEnd] > 0 || wirings[farEnd].contains(opener)));
     }
 
     /** Returns a choice without the links that their far ends refuse. */
@@ -105,7 +125,7 @@ final class LinkLimits {
 
     /** Returns whether a peer has more links than its limit. */
     boolean isExceeded(int peer) {
-        return room[peer] < 0;
+        return room[peer] < 0 || inRoom[peer] < 0;
     }
 
     /**
@@ -120,7 +140,8 @@ final class LinkLimits {
             Wiring wiring = wirings[peer];
             for (int link = 0; link < wiring.size(); link++) {
                 int farEnd = wiring.neighbour(link);
-                if (isExceeded(farEnd) && wiring.donated(link) == donated && !wirings[farEnd].contains(peer)) {
+                boolean helps = inRoom[farEnd] < 0 || (room[farEnd] < 0 && !wirings[farEnd].contains(peer));
+                if (helps && wiring.donated(link) == donated) {
                     links.add(new Closed(peer, farEnd, opened[peer][link]));
                 }
             }

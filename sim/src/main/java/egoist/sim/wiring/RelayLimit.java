@@ -3,6 +3,7 @@ package egoist.sim.wiring;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Registry;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.EntryLimits;
 import egoist.sim.data.LinkFile;
 import egoist.sim.data.LinkFile.Ends;
 import egoist.sim.data.Understood;
@@ -58,8 +59,10 @@ record RelayLimit(int most, UnaryOperator<Understood> explanation) {
                             + " relays; if that policy had a limit, set 'relays' to one or none"));
         }
         Registry.Entry<WiringPolicy> policy = policies.get(label);
-        // A policy with parameters may not be complete without them.
-        int most = policy.parameters().isEmpty() ? policy.create(Map.of()).mostRelays() : ANY.most;
+        // A policy with parameters of its own may not be complete without them.
+        int most = EntryLimits.PARAMETERS.containsAll(policy.parameters())
+                ? policy.create(Map.of()).mostRelays()
+                : ANY.most;
         return most == ANY.most
                 ? ANY
                 : new RelayLimit(most, read -> read.noted("relays on a path: at most " + most + ", as for " + label));

@@ -8,6 +8,7 @@ import egoist.sim.Programs;
 import egoist.sim.cli.PolicyRuns.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -183,5 +184,26 @@ class DeclaredPoliciesTest {
                         .sorted()
                         .toList());
         assertEquals(3, runs.mostInLinks("p.py"));
+    }
+
+    @Test
+    void aRefusedLinkOfTheRingDoesNotBecomeThePolicysOwn() throws IOException {
+        runs.write("p.py", """
+            reads = ["keys"]
+            def choose(problem):
+                return sorted(problem.candidates, key=lambda p: (problem.keys[p] - problem.keys[problem.self]) % 24)[:1]
+            def accept(problem, peer):
+                return False
+            """);
+        runs.run(Kind.GAME, "p.py").expect(0);
+        assertEquals(
+                Collections.nCopies(24, "1"),
+                runs.rows("wirings.csv").stream().map(row -> row.get("donated")).toList());
+    }
+
+    @Test
+    void aGameCountsEveryInLinkOfOneWayLinks() throws IOException {
+        runs.run(Kind.GAME, "{policy: k-closest, in-links: 1.25, ring: false}").expect(0);
+        assertEquals(5, runs.mostInLinks("k-closest"));
     }
 }
