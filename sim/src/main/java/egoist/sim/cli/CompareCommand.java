@@ -149,7 +149,8 @@ final class CompareCommand implements Callable<Integer> {
                 && (failOn == Outcome.WORSE ? answer.hasWorse() : answer.hasBetter())) {
             if (second == null && !spec.commandLine().getParseResult().hasMatchedOption("--fail-on")) {
                 PrintWriter err = spec.commandLine().getErr();
-                err.println("note: the exit code is 3, because a value is worse than the one named by --against");
+                err.println(
+                        "note: the exit code is 3, because a value is worse than the one named by --against, or cannot win");
                 err.flush();
             }
             return SimExitCodes.FAILED;

@@ -76,6 +76,7 @@ public final class Manifest {
                 .values()
                 .forEach(scenario -> PolicyNotes.relayLimits(scenario).forEach(this::limit));
         spec.selected(sweep).forEach(each -> PolicyNotes.unequalTerms(each).forEach(this::limitPolicies));
+        spec.selected(sweep).forEach(each -> PolicyNotes.warnings(each).forEach(this::limit));
         keys.data().forEach((file, digest) -> digests.put(paths.record(Path.of(file)), digest));
     }
 

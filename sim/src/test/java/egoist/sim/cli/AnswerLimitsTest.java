@@ -71,6 +71,15 @@ class AnswerLimitsTest {
                 .contains("bound"));
     }
 
+    @Test
+    void aMisledFullMeshThatLosesOneSeedIsNoBound() throws IOException {
+        String out = egoist("run", """
+                {peers: 20, k: 8, seeds: 6, game: {epochs: 6}, policies: [best-response, full-mesh],
+                 misbehaviour: {share: 0.1, cost-factor: 0.01}}
+                """).expect(0).out();
+        assertTrue(out.matches("(?s).*full-mesh [^\\n]*\\| reference.*"), out);
+    }
+
     /** The last peer accepts no links, so it is reached only where its own links are used both ways. */
     @Test
     void aFewMissingPathsBarNoLeadAndRefuteNoAssertion() throws IOException {

@@ -74,4 +74,15 @@ class CellNotesTest {
         assertTrue(notes.contains("among the peers chosen 0 to 2 of 12 are missing"), notes);
         assertEquals(notes.indexOf("m.csv"), notes.lastIndexOf("m.csv"), notes);
     }
+
+    @Test
+    void aQuestionDoesNotHideTheWarningThatKIsTooSmall() throws IOException {
+        Run run = run(
+                "{peers: 8, k: 2, seeds: 2, game: {epochs: 2}, policies: [perigee-subset, k-closest], compare: {by: cost}}",
+                "table");
+        for (String form :
+                List.of(run.out(), Run.egoist("compare", results(), "--ranking").out())) {
+            assertTrue(form.replaceAll("\\s+", " ").contains("k = 2 is too small for perigee-subset"), form);
+        }
+    }
 }

@@ -52,6 +52,15 @@ public final class PolicyNotes {
         return notes;
     }
 
+    /** Returns the warnings that a policy cannot work as intended in a scenario. They stand beside every answer. */
+    public static List<String> warnings(Scenario scenario) {
+        List<String> notes = new ArrayList<>();
+        if (!scenario.floods()) {
+            scenario.everyPolicy().forEach(policy -> addWarnings(scenario, policy, degrees(scenario, policy), notes));
+        }
+        return notes;
+    }
+
     private static List<String> of(Scenario scenario) {
         List<String> notes = new ArrayList<>(unequalTerms(scenario));
         for (Scenario.Chosen<WiringPolicy> policy : scenario.everyPolicy()) {

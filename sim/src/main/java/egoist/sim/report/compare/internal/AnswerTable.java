@@ -165,6 +165,9 @@ public final class AnswerTable {
     public List<String> legend() {
         Question question = answer.question();
         List<String> lines = new ArrayList<>(verdicts());
+        if (answer.tolerance() > 0) {
+            lines.add("A difference within the tolerance counts as not significant, whatever its p.");
+        }
         beside.forEach(column -> lines.add(column.heading + ": " + column.meaning));
         if (columns.containsKey("change %")) {
             boolean paired = answer.changes().rows().stream().allMatch(Comparison.Row::paired);

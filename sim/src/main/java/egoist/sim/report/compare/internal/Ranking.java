@@ -119,7 +119,14 @@ public record Ranking(
     private static boolean isBound(Candidate mesh, List<Candidate> setting, ResultColumn outcome) {
         return PolicyProfile.orOwn(mesh.treatment().policy()).has(PolicyProfile.Trait.BOUND)
                 && outcome.name().matches("(path-)?cost(:.*)?|efficiency")
-                && setting.stream().noneMatch(each -> byMean(outcome).compare(each, mesh) < 0);
+                && setting.stream().noneMatch(each -> winsASeed(each, mesh, outcome));
+    }
+
+    private static boolean winsASeed(Candidate one, Candidate other, ResultColumn outcome) {
+        int sign = Outcomes.moreIsBetter(outcome, one.treatment().metric()) ? -1 : 1;
+        return one.values().seeds().stream()
+                .anyMatch(seed ->
+                        sign * one.values().at(seed) < sign * other.values().at(seed));
     }
 
     private static Verdict verdict(Candidate rival, Comparison.Verdict test) {
