@@ -55,7 +55,7 @@ public final class WiringPolicies {
                             p -> bestResponse(0, 0, p))
                     .add(
                             "best-response-both-ways",
-                            "best response; links carry traffic in both directions",
+                            "best response with two-way links; links carry traffic in both directions",
                             LinkRules.bothWays(SEARCH),
                             p -> bestResponse(0, 0, p))
                     .add(

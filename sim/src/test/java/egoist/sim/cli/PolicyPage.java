@@ -21,9 +21,9 @@ final class PolicyPage {
 
     private static final List<Passage> PASSAGES = List.of(
             new Passage("Added ring", "If the overlay is disconnected, Egoist adds", "costliest link."),
-            new Passage("Modelled paths", "Egoist models only the paths", "ignores k."),
-            new Passage("Repeated samples", "In the technical report, a sample", "every epoch."),
-            new Passage("Perigee rounds", "A round is one epoch. Egoist's version draws", "most-links."),
+            new Passage("Modelled paths", "Egoist models the original's paths", "ignores k."),
+            new Passage("Repeated samples", "The technical report draws one sample", "every epoch."),
+            new Passage("Perigee rounds", "A round is one epoch. The source", "most-links."),
             new Passage("Routing by keys", "The original routes by keys", "simulator."),
             new Passage("Chord fingers", "The original has about log2 n distinct fingers", "predecessor."),
             new Passage("Kademlia buckets", "The original keeps up to 20 contacts", "one each."));

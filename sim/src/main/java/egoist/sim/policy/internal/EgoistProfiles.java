@@ -24,14 +24,14 @@ final class EgoistProfiles {
                                 "k-random",
                                 EGOIST,
                                 Knowledge.MEMBERS,
-                                "The paper does not say which link a peer gives to the ring; Egoist takes the costliest.")
+                                "The paper leaves open which link the ring takes; here, the costliest.")
                         .style(1)
                         .has(Trait.FLOOD_WORKLOAD),
                 profile(
                                 "k-closest",
                                 EGOIST,
                                 Knowledge.OWN_COSTS,
-                                "The paper does not say which link a peer gives to the ring; Egoist takes the costliest.")
+                                "The paper leaves open which link the ring takes; here, the costliest.")
                         .style(2),
                 profile("k-regular", EGOIST, Knowledge.MEMBERS, "None known.").style(3),
                 profile(
@@ -87,16 +87,16 @@ final class EgoistProfiles {
                                 "one-relay",
                                 "RON (Andersen et al., SOSP 2001)",
                                 Knowledge.MESH,
-                                "Egoist models only the paths that the original system would choose, not its protocol. In mode game, the "
-                                        + "control traffic is calculated from a formula. The policy ignores k.")
+                                "Egoist models the original's paths, not its protocol. A game calculates the control traffic from a formula. The "
+                                        + "policy ignores k.")
                         .style(26)
                         .traffic(Traffic.RELAY_MESH),
                 profile(
                                 "quorum-mesh",
                                 "the quorum system of Sontag et al. (CoNEXT 2009)",
                                 Knowledge.MESH,
-                                "Egoist models only the paths that the original system would choose, not its protocol. In mode game, the "
-                                        + "control traffic is calculated from a formula. The policy ignores k.")
+                                "Egoist models the original's paths, not its protocol. A game calculates the control traffic from a formula. The "
+                                        + "policy ignores k.")
                         .style(27)
                         .traffic(Traffic.QUORUM_MESH),
                 profile(
@@ -110,18 +110,16 @@ final class EgoistProfiles {
                                 "sampled-best-response",
                                 REPORT,
                                 Knowledge.LINK_STATE,
-                                "In the technical report, a sample of candidates is drawn only once, for a peer that joins the overlay. In Egoist's "
-                                        + "version, every peer draws a new sample in every epoch.")
+                                "The technical report draws one sample when a peer joins. Here, a peer draws one in every epoch.")
                         .style(6)
                         .decision(Decision.SAMPLED),
                 profile(
                                 "bounded-best-response",
                                 "this project",
                                 Knowledge.LANDMARKS,
-                                "It was designed for Egoist. A game elects the landmarks and draws the random peers, for which real peers"
-                                        + " need messages. With full views, a peer computes the distances from its link state, so it sends as much as"
-                                        + " under best-response. All targets have the same weight. Under the metric bandwidth, it minimises sums of"
-                                        + " inverse bandwidths.")
+                                "A game elects the landmarks and draws the random peers, for which real peers need messages. With full views, a "
+                                        + "peer computes the distances from its link state, so it sends as much as under best-response. All targets have "
+                                        + "the same weight. Under the metric bandwidth, it minimises sums of inverse bandwidths.")
                         .style(37)
                         .decision(Decision.SAMPLED)
                         .has(Trait.IGNORES_PREFERENCES),
@@ -129,8 +127,7 @@ final class EgoistProfiles {
                                 "topology-biased-best-response",
                                 REPORT,
                                 Knowledge.LINK_STATE,
-                                "In the technical report, a sample of candidates is drawn only once, for a peer that joins the overlay. In Egoist's "
-                                        + "version, every peer draws a new sample in every epoch.")
+                                "The technical report draws one sample when a peer joins. Here, a peer draws one in every epoch.")
                         .style(17)
                         .decision(Decision.SAMPLED),
                 profile("min-max-best-response", JOURNAL, Knowledge.LINK_STATE, "The search stops at a local optimum.")
@@ -140,7 +137,7 @@ final class EgoistProfiles {
                                 "social-best-response",
                                 "this project",
                                 Knowledge.LINK_STATE,
-                                "It was designed for Egoist. The search stops at a local optimum.")
+                                "The search stops at a local optimum.")
                         .style(19)
                         .decision(Decision.EXACT),
                 profile(
@@ -154,9 +151,8 @@ final class EgoistProfiles {
                                 "capped-best-response",
                                 JOURNAL,
                                 Knowledge.LINK_STATE,
-                                "In Egoist's version, a peer does not consider a new link to a peer that has reached the cap on incoming "
-                                        + "links, unless too few other candidates remain. The paper instead adds a penalty to the cost of such a "
-                                        + "link.")
+                                "The paper penalises a link to a peer that has reached the cap. Here, it is chosen only if too few other "
+                                        + "candidates remain.")
                         .style(16)
                         .decision(Decision.EXACT),
                 profile("max-min-broadcast", BROADCAST, Knowledge.LINK_STATE, "The search stops at a local optimum.")

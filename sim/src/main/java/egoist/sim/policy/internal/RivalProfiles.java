@@ -10,20 +10,20 @@ import java.util.List;
 /** The profiles of the policies of other systems, which run inside Egoist's protocol instead of their own. */
 final class RivalProfiles {
     private static final String PERIGEE = "Perigee (Mao et al., PODC 2020, arXiv 2006.14186)";
-    private static final String ROUNDS = "A round is one epoch. Egoist's version draws the source of each "
-            + "block uniformly at random, or by stake if the peers have stakes. It limits the number of links that a peer accepts only if you set the "
-            + "parameter in-links or most-links.";
+    private static final String ROUNDS =
+            "A round is one epoch. The source of each block is drawn uniformly, or by stake if peers have stakes. In-links "
+                    + "are limited only by in-links or most-links.";
     private static final String BY_KEYS =
             "The original routes by keys, whereas Egoist measures shortest paths and floods over the same links, so a "
                     + "real lookup takes longer than Egoist's path cost. Each seed draws new keys. A peer knows all members, so "
                     + "there is no protocol for joining or repair. The policy runs only in the simulator.";
     private static final String FINGERS =
-            " The original has about log2 n distinct fingers. In Egoist, a peer has k links: if k is smaller, it keeps"
-                    + " the successor and evenly spaced fingers; if k is larger, the rest is its successor list. There is no "
-                    + "link to the predecessor.";
+            " The original has about log2 n distinct fingers. Here, a peer has k links: if k is smaller, it keeps the "
+                    + "successor and evenly spaced fingers; if k is larger, the rest is its successor list. There is no link to the "
+                    + "predecessor.";
     private static final String BUCKETS =
-            " The original keeps up to 20 contacts in each of about log2 n buckets. Egoist deals a peer's k links out "
-                    + "to the buckets, one at a time. With fewer links than buckets, evenly spaced buckets get one each.";
+            " The original keeps up to 20 contacts in each of about log2 n buckets. Here, the k links are dealt out to the "
+                    + "buckets in turn. With fewer links than buckets, evenly spaced buckets get one each.";
 
     /** Measured for Chord, Kademlia and a random regular graph with k = 8. */
     private static final double STRUCTURE_SECONDS = 120e-6;
@@ -39,9 +39,8 @@ final class RivalProfiles {
                                 "close-random",
                                 "CougaR (Kolyvas and Voulgaris, DEBS 2022, arXiv 2207.04911)",
                                 Knowledge.OWN_COSTS,
-                                "It is based on the paper's abstract and on later descriptions. Here, a peer "
-                                        + "knows from the start which of all members are closest to it. In the original, a peer finds the closest "
-                                        + "peers in a sample.")
+                                "It is based on the paper's abstract and on later descriptions. Here, a peer knows the closest of all members; "
+                                        + "the original finds them in a sample.")
                         .style(10)
                         .knowsOnlyMembersIf(
                                 values -> values.get("close") instanceof Number close && close.doubleValue() == 0),
@@ -49,8 +48,8 @@ final class RivalProfiles {
                                 "x-bot",
                                 "X-BOT (Leitao et al., SRDS 2009) over HyParView (DSN 2007)",
                                 Knowledge.SAMPLED_COSTS,
-                                "Here, a peer changes only the links that it opened itself. In the original, four peers "
-                                        + "exchange links in one step, so that each of them keeps the same number of links.")
+                                "Here, a peer changes only the links that it opened. In the original, four peers exchange links at once, so each "
+                                        + "keeps its number of links.")
                         .style(7),
                 profile(
                                 "t-man",
@@ -85,8 +84,8 @@ final class RivalProfiles {
                                 "scramble",
                                 "SCRamble (Kolyvas et al., ICDCN 2026, arXiv 2601.10277)",
                                 Knowledge.DELIVERIES_AND_OWN_COSTS,
-                                "It is based on descriptions of the paper. Here, a peer knows from the start "
-                                        + "which of all members are closest to it. In the original, a peer starts with random neighbours. A round is one epoch.")
+                                "It is based on descriptions of the paper. Here, a peer knows the closest members from the start; the original "
+                                        + "starts with random neighbours. A round is one epoch.")
                         .style(12)
                         .decision(Decision.SAMPLED),
                 profile(
@@ -105,44 +104,40 @@ final class RivalProfiles {
                         "gossipsub-unscored",
                         "GossipSub 1.1 (libp2p specifications) without topic scores, the default of deployed routers",
                         Knowledge.MEMBERS,
-                        "Here, a peer opens k / 2 links and has at most 1.5 k links, including those that other "
-                                + "peers open to it. A deployed router with the target mesh size D = k adds (grafts) neighbours whenever it "
-                                + "has fewer than the minimum, D_lo, and ends up with more links. For example, the JavaScript router has 9.3"
-                                + " links on average for D = 8. Egoist's version implements neither gossip nor flood publishing."),
+                        "Here, a peer opens k / 2 links and has at most 1.5 k, including in-links. A deployed router with mesh size D = k"
+                                + " adds neighbours whenever it has fewer than D_lo, and ends up with more: 9.3 on average in the JavaScript router"
+                                + " for D = 8. The model has neither gossip nor flood publishing."),
                 profile(
                                 "bitcoin",
                                 "Bitcoin Core (src/net.h), the random baseline of Perigee and later papers",
                                 Knowledge.MEMBERS,
-                                "A peer opens k / 2 links, so k = 16 gives Bitcoin's 8 full-relay connections, and k = 20 adds its 2 "
-                                        + "block-relay connections. Egoist's version draws neighbours uniformly from all members. It has no address "
-                                        + "tables, no limit for each network group, no feeler connections and no periodic replacement of a block-"
-                                        + "relay peer. A peer with 125 links gets no new ones unless all others are full too, whereas Bitcoin Core "
-                                        + "evicts an inbound peer."
-                                        + " Two peers may draw each other as initial neighbours, and then share one link.")
+                                "A peer opens k / 2 links, so k = 16 gives Bitcoin's 8 full-relay connections, and k = 20 adds its 2 block-relay "
+                                        + "connections. Neighbours are drawn uniformly from all members, without address tables, limits for network groups,"
+                                        + " feeler connections or periodic replacement of a block-relay peer. A peer with 125 links gets no new ones unless"
+                                        + " all others are full too, whereas Bitcoin Core evicts an inbound peer. Two peers may draw each other as initial "
+                                        + "neighbours, and then share one link.")
                         .style(29),
                 profile(
                                 "cardano",
                                 "the peer selection governor of Cardano (ouroboros-network)",
                                 Knowledge.DELIVERIES,
-                                "One churn interval of about an hour corresponds to one epoch in Egoist. A peer opens k / 2 links to its "
-                                        + "hot peers, so k = 40 gives 20 of them. In the original, blocks flow only from a hot peer to the peer that"
-                                        + " chose it; here they flow both ways. The original adds the points for first headers and "
-                                        + "for first block bodies, and lets the newer of two peers with equal scores stay. Egoist's version counts "
-                                        + "first arrivals and breaks ties at random. It draws new neighbours uniformly from all members, and has no "
-                                        + "warm or cold peers, no local roots, and no ledger peers drawn by stake."
-                                        + " In a small game and in mode protocol, each decision draws its own blocks on the current links. In a"
-                                        + " large game, all peers score the same blocks, flooded at the start of the epoch.")
+                                "One churn interval of about an hour is one epoch. A peer opens k / 2 links to its hot peers, so k = 40 gives 20 "
+                                        + "of them. In the original, blocks flow only from a hot peer to the peer that chose it; here they flow both ways. "
+                                        + "The original adds the points for first headers and for first block bodies, and lets the newer of two peers with "
+                                        + "equal scores stay. The model counts first arrivals and breaks ties at random. It draws new neighbours uniformly,"
+                                        + " without warm or cold peers, local roots or ledger peers drawn by stake. In a small game and in mode protocol, "
+                                        + "each decision draws its own blocks on the current links. In a large game, all peers score the same blocks, "
+                                        + "flooded at the start of the epoch.")
                         .style(30)
                         .decision(Decision.SAMPLED),
                 profile(
                                 "random-regular",
                                 "the union of random Hamilton cycles (Law and Siu, INFOCOM 2003)",
                                 Knowledge.MEMBERS,
-                                "Each seed draws the cycles, whereas the original inserts each newcomer by random walks. Egoist's version "
-                                        + "exchanges links that two cycles share, and adds a random matching for an odd k. The graph is close to a "
-                                        + "uniformly random regular graph, but always connected. Degrees can differ from k if k is above n / 2, if n"
-                                        + " and k are both odd, while peers are absent, and in runs whose groups differ. The policy runs only in the"
-                                        + " simulator.")
+                                "Each seed draws the cycles, whereas the original inserts each newcomer by random walks. The model exchanges "
+                                        + "links that two cycles share, and adds a random matching for an odd k. The graph is close to a uniformly random "
+                                        + "regular graph, but always connected. Degrees can differ from k if k is above n / 2, if n and k are both odd, "
+                                        + "while peers are absent, and in runs whose groups differ. The policy runs only in the simulator.")
                         .style(31)
                         .structureSeconds(STRUCTURE_SECONDS),
                 profile("chord", "Chord (Stoica et al., ToN 2003)", Knowledge.MEMBERS, BY_KEYS + FINGERS)
@@ -183,13 +178,12 @@ final class RivalProfiles {
                                 "mercury",
                                 "Mercury (Zhou et al., INFOCOM 2023), after the authors' simulator (github.com/wuwuz/P2PNetwork)",
                                 Knowledge.COORDINATES,
-                                "The original picks the random receivers anew for each message. Within the cluster, it sends to the "
-                                        + "nearest peers if the message came from outside, and otherwise to the nearer of two random peers. In "
-                                        + "Egoist's version, links are fixed, half of those within the cluster follow each rule, and the nearest are"
-                                        + " sought among at most 256 peers. Coordinates are computed once from the true delays, in two dimensions "
-                                        + "with heights instead of three, so Mercury's defences against false coordinates are absent. The early "
-                                        + "outburst applies only to messages that spread without repair, not to path costs. The policy "
-                                        + "runs only in the simulator." + RING)
+                                "The original picks the random receivers anew for each message. Within the cluster, it sends to the nearest peers"
+                                        + " if the message came from outside, and otherwise to the nearer of two random peers. Here, links are fixed, half "
+                                        + "of those within the cluster follow each rule, and the nearest are sought among at most 256 peers. Coordinates "
+                                        + "are computed once from the true delays, in two dimensions with heights instead of three, so Mercury's defences "
+                                        + "against false coordinates are absent. The early outburst applies only to messages that spread without repair, "
+                                        + "not to path costs. The policy runs only in the simulator." + RING)
                         .style(36)
                         .structureSeconds(MERCURY_SECONDS));
     }
