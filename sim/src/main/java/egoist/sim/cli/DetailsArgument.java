@@ -49,7 +49,9 @@ final class DetailsArgument {
         }
         List<String> notes = new ArrayList<>(format == ResultTable.Format.TABLE ? policyNotes : List.of());
         notes.removeAll(limits);
-        notes.addAll(0, answer.isEmpty() ? limits : List.of());
+        if (answer.isEmpty()) {
+            notes.addAll(0, limits.stream().map(note -> "note: " + note).toList());
+        }
         out.print(
                 format == ResultTable.Format.JSON && answer.isPresent()
                         ? ResultTable.json(rows, answer.get().json())

@@ -189,8 +189,27 @@ public final class Manifest {
         document.put("data", data(sweep));
         document.put("notes", notes);
         // Records become maps, because Jackson cannot inspect a class beside the older annotations that Spark loads.
-document.put(Limit.FIELD, limits.stream().map(one -> new TreeMap<>(Map.of("note", one.note(), "axis", one.axis(), "points", one.points()))).toList());
-        document.put(ObservationTable.FAILED, failed.stream().map(one -> new TreeMap<>(Map.of("policy", one.policy(), "degree", one.degree(), "peers", one.peers(), "metric", one.metric(), "point", Map.of("values", one.point().values())))).toList());
+        document.put(
+                Limit.FIELD,
+                limits.stream()
+                        .map(one ->
+                                new TreeMap<>(Map.of("note", one.note(), "axis", one.axis(), "points", one.points())))
+                        .toList());
+        document.put(
+                ObservationTable.FAILED,
+                failed.stream()
+                        .map(one -> new TreeMap<>(Map.of(
+                                "policy",
+                                one.policy(),
+                                "degree",
+                                one.degree(),
+                                "peers",
+                                one.peers(),
+                                "metric",
+                                one.metric(),
+                                "point",
+                                Map.of("values", one.point().values()))))
+                        .toList());
         document.put("policy_notes", recorded ? List.of() : spec.policyNotes(sweep));
         if (sweep.scenarios().values().stream().anyMatch(PolicyNotes::weighted)) {
             document.put("weighted_peers", true);
