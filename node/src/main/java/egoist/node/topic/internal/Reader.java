@@ -129,7 +129,9 @@ final class Reader implements Feed {
         while (keepsUnsaved && !kept.isEmpty() && kept.element().placedAfter() <= id) {
             countKept(kept.remove(), -1);
         }
-        while (!queue.isEmpty() && queue.element().isUnsaved() && queue.element().placedAfter() <= id) {
+        while (!queue.isEmpty()
+                && queue.element().isUnsaved()
+                && queue.element().placedAfter() <= id) {
             removeOldest();
         }
     }

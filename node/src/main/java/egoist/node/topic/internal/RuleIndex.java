@@ -130,7 +130,8 @@ final class RuleIndex {
     private static boolean includes(List<Audience> audiences, Audience part) {
         return part.everybody()
                 ? audiences.stream().anyMatch(Audience::everybody)
-                : part.members().stream().allMatch(word -> audiences.stream().anyMatch(one -> one.admits(word::equals)));
+                : part.members().stream()
+                        .allMatch(word -> audiences.stream().anyMatch(one -> one.admits(word::equals)));
     }
 
     boolean overlaps(String filter) {

@@ -171,7 +171,9 @@ class FailingDiskTest extends StoreFixture {
                     if (item != null) {
                         int number = Integer.parseInt(item.payload().toStringUtf8());
                         // While the disk fails, it also keeps messages that have been acknowledged.
-                        assertTrue(number == read + 1 || (read == acknowledged && number <= read), number + " after " + read);
+                        assertTrue(
+                                number == read + 1 || (read == acknowledged && number <= read),
+                                number + " after " + read);
                         read = Math.max(read, number);
                     }
                 }
@@ -182,7 +184,9 @@ class FailingDiskTest extends StoreFixture {
         session.detach();
         fleet.settle();
         assertEquals(
-                IntStream.rangeClosed(acknowledged + 1, published).mapToObj(i -> "a=" + i).collect(Collectors.joining(", ")),
+                IntStream.rangeClosed(acknowledged + 1, published)
+                        .mapToObj(i -> "a=" + i)
+                        .collect(Collectors.joining(", ")),
                 drain(acknowledgingSession()));
     }
 

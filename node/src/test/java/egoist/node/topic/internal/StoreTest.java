@@ -228,18 +228,21 @@ class StoreTest extends StoreFixture {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "t/# from all | t/# from n1 | true",
-        "t/# from n1 n2 | t/# from n1 | true",
-        "t/# from all | t/a from all | true",
-        "t/# from all | t/+ from all | true",
-        "t/# from all | t/# from all, t/a from nobody | true",
-        "t/# from n1 | t/# from n2 n1 | false",
-        "t/a from n1 | +/# from all | false",
-        "+/# from all | t/# from all | false",
-        "t/a from n1 n2 | t/+ from n1, t/# from n2 | false",
-        "t/# from all, u from all | t/# from all, u from nobody | false",
-        "t/# from n1, t/a from nobody | t/# from all, t/a from nobody | false"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "t/# from all | t/# from n1 | true",
+                "t/# from n1 n2 | t/# from n1 | true",
+                "t/# from all | t/a from all | true",
+                "t/# from all | t/+ from all | true",
+                "t/# from all | t/# from all, t/a from nobody | true",
+                "t/# from n1 | t/# from n2 n1 | false",
+                "t/a from n1 | +/# from all | false",
+                "+/# from all | t/# from all | false",
+                "t/a from n1 n2 | t/+ from n1, t/# from n2 | false",
+                "t/# from all, u from all | t/# from all, u from nobody | false",
+                "t/# from n1, t/a from nobody | t/# from all, t/a from nobody | false"
+            })
     void aSessionGetsAGapIfTheRulesAcceptLessOfItsFilter(String before, String after, boolean gap) {
         hub.state.deliveries.follow(TopicRules.parse(before));
         StoredSession session = hub.state.deliveries.session("s");
