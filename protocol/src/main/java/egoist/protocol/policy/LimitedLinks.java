@@ -47,6 +47,17 @@ public record LimitedLinks(WiringPolicy policy, int mostLinks, double inLinks) i
                 : policy;
     }
 
+    /** Returns the limit that {@code in-links} sets for a policy with one-way links and no rule of its own; otherwise the greatest int. */
+    public static int mostOneWayInLinks(WiringPolicy policy, int degree) {
+        LimitedLinks limited = ForwardingPolicy.find(policy, LimitedLinks.class);
+        return limited == null
+                        || limited.inLinks == 0
+                        || policy.linkUse() != LinkUse.ONE_WAY
+                        || policy.inLinkRule() != null
+                ? Integer.MAX_VALUE
+                : (int) Math.floor(limited.inLinks * degree);
+    }
+
     private WiringProblem limited(WiringProblem problem) {
         if (policy.inLinkRule() != null) {
             return problem;

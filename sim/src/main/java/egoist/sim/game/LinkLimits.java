@@ -5,7 +5,6 @@ import egoist.protocol.policy.LimitedLinks;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
-import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.protocol.policy.internal.InLinkLimit;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -58,18 +57,8 @@ final class LinkLimits {
                         wirings,
                         limits,
                         IntStream.range(0, degrees.length)
-                                .map(peer -> inLimit(policy.forPeer(peer), degrees[peer]))
+                                .map(peer -> LimitedLinks.mostOneWayInLinks(policy.forPeer(peer), degrees[peer]))
                                 .toArray());
-    }
-
-    private static int inLimit(WiringPolicy policy, int degree) {
-        LimitedLinks limited = ForwardingPolicy.find(policy, LimitedLinks.class);
-        return limited == null
-                        || limited.inLinks() == 0
-                        || policy.linkUse() != WiringPolicy.LinkUse.ONE_WAY
-                        || policy.inLinkRule() != null
-                ? Integer.MAX_VALUE
-                : (int) Math.floor(limited.inLinks() * degree);
     }
 
     /** Must be called after a peer's wiring has changed. */
