@@ -260,6 +260,12 @@ final class ClientSocket {
         }
     }
 
+    /** Returns whether the next output waits for the disk. */
+    boolean needsSync() {
+        SessionStore session = store;
+        return session != null && session.needsSync();
+    }
+
     private void awaitSync() throws IOException {
         SessionStore session = store;
         try {

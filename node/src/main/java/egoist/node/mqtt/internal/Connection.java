@@ -193,6 +193,9 @@ final class Connection implements Sessions.Owner {
         } else if (socket.input.blocksOthers() || socket.output.blocksOthers()) {
             end(new Rejection(Reason.SILENT, "stalled in a large packet while other clients needed its memory"));
             socket.close();
+        } else if (sender.blocksAcknowledger()) {
+            end(new Rejection(Reason.SILENT, "does not read its acknowledgements"));
+            socket.close();
         }
     }
 

@@ -89,7 +89,7 @@ public final class MqttServer implements AutoCloseable {
             server.listener.bind(address, BACKLOG);
             server.sessions.restore();
             server.timer.start();
-
+            context.acknowledger.start();
             server.acceptor.start();
             context.topics.beforeClose(server::close);
             return server;
@@ -198,7 +198,7 @@ public final class MqttServer implements AutoCloseable {
                 Thread.currentThread().interrupt();
             }
         }
-
+        context.acknowledger.close();
         sessions.close();
     }
 

@@ -10,13 +10,15 @@ import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a connection's replies and messages, and flushes only when nothing more is ready. Until {@link #start}, the
- * reader writes the replies itself, so a client that only publishes needs no second thread. Thread-safe.
+ * reader or the {@link Acknowledger} writes the replies, so a client that only publishes needs no second thread. Thread-safe.
  */
 final class Sender {
     /** The maximum number of a client's messages that wait for their acknowledgement. A client that sends more, as MQTT.js does, is slowed. */
@@ -37,6 +39,9 @@ final class Sender {
     private final ServerContext context;
     private final CountDownLatch finished = new CountDownLatch(1);
 
+    /** The right to write to the socket. The writing thread and the last reply keep it. */
+    private final Semaphore turn = new Semaphore(1);
+
     @GuardedBy("this")
     private ByteArrayOutputStream replies = new ByteArrayOutputStream();
 
@@ -52,6 +57,16 @@ final class Sender {
 
     @GuardedBy("this")
     private boolean readerStopped;
+
+    /** Whether the reader has left the pending acknowledgement to the acknowledger. */
+    @GuardedBy("this")
+    private boolean shared;
+
+    /** Counts the beginnings and the ends of the acknowledger's writes, so it is odd during one. */
+    private final AtomicLong sharedWrites = new AtomicLong();
+
+    /** Only {@link #blocksAcknowledger} uses it. */
+    private long polledWrites;
 
     /** Only the reader uses it. */
     private boolean started;
@@ -148,11 +163,12 @@ final class Sender {
     /** Sends the queued replies. Called by the reader, which waits for the store if it has nothing to read and no writer. */
     void flush() {
         boolean waiting;
-
+        boolean lone;
         boolean replying;
         synchronized (this) {
+            shared = false;
             waiting = !answers.isEmpty();
-
+            lone = answers.size() == 1 && !socket.needsSync();
             replying = replies.size() > 0;
             if (started && replying) {
                 wake();
@@ -162,11 +178,16 @@ final class Sender {
             }
         }
         try {
-            if (waiting && (isCrowded() || !socket.hasInput())) {
+            if (waiting && !lone && (isCrowded() || !socket.hasInput())) {
                 var unused = socket.input.awaitNode(() -> awaitAnswers(Long.MAX_VALUE));
             }
-            writeReplies();
-            socket.flush();
+            if (replying || !lone) {
+                turn.acquire();
+                writeInTurn();
+            }
+            if (lone) {
+                share();
+            }
         } catch (InterruptedException e) {
             // The connection is ending, and finish() sends the replies.
         } catch (IOException e) {
@@ -174,9 +195,55 @@ final class Sender {
         }
     }
 
-    synchronized void wake() {
-        woken = true;
-        notifyAll();
+    private void writeInTurn() {
+        try {
+            writeReplies();
+            socket.flush();
+        } catch (IOException e) {
+            fail();
+        } finally {
+            turn.release();
+        }
+    }
+
+    private synchronized void share() {
+        shared = true;
+        if (!answers.isEmpty() && answers.element().code.isDone()) {
+            wake();
+        }
+    }
+
+    /** Sends the replies on the acknowledger's thread. If another thread has the turn, that one sends or shares them. */
+    void writeShared() {
+        if (turn.tryAcquire()) {
+            sharedWrites.incrementAndGet();
+            try {
+                writeInTurn();
+            } finally {
+                sharedWrites.incrementAndGet();
+            }
+        }
+    }
+
+    /**
+     * Returns whether the acknowledger has been writing to this client since the last call. That happens only if the client
+     * has left so many acknowledgements unread that they fill the buffers of both machines.
+     */
+    boolean blocksAcknowledger() {
+        long earlier = polledWrites;
+        polledWrites = sharedWrites.get();
+        return polledWrites == earlier && earlier % 2 == 1 && socket.output.silentNanos() > 0;
+    }
+
+    void wake() {
+        synchronized (this) {
+            woken = true;
+            notifyAll();
+            if (!shared) {
+                return;
+            }
+        }
+        context.acknowledger.add(this); // it may run at once, and needs the lock
     }
 
     private synchronized void awaitWake() throws InterruptedException {
@@ -195,6 +262,7 @@ final class Sender {
 
     private void run(Session session, long maxPacketBytes) {
         try {
+            turn.acquire();
             Ending end = ending;
             for (; end == null; end = ending) {
                 if (!writeNext(session, maxPacketBytes)) {
@@ -277,6 +345,7 @@ final class Sender {
         awaitAnswers(LAST_ANSWER_MILLIS);
         Ending end = new Ending(lastPacket, drain);
         if (!started) {
+            turn.acquire();
             writeLast(end);
             return;
         }

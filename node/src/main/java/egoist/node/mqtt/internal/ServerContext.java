@@ -22,7 +22,7 @@ final class ServerContext {
 
     final NodeTopics topics;
     final NodeThreads threads;
-
+    final Acknowledger acknowledger;
     final LongSupplier nanoClock;
     final NodeCounters counters = new NodeCounters();
     final LongAdder received = new LongAdder();
@@ -54,7 +54,7 @@ final class ServerContext {
         this.reporter = reporter;
         this.nanoClock = nanoClock;
         this.threads = new NodeThreads("mqtt", counters, reporter);
-
+        this.acknowledger = new Acknowledger(threads);
         int share = (int)
                 Math.min(Integer.MAX_VALUE, Math.max(2L * ClientSocket.MAX_PUBLISH_BYTES, heapBytes / HEAP_DIVISOR));
         this.inputMemory = new PacketMemory(share);

@@ -12,6 +12,7 @@
  * </ul>
  *
  * <p>A connection has a thread that reads, and one that writes once the client subscribes or waits for a confirmation.
+ * Until then, the server's {@code Acknowledger} may write for it.
  * The lock order is {@code Sessions}, {@code Session}, the node's subscriptions, {@code Sender}, {@code PublishedIds}.
  * None of them is held during I/O.
  */
