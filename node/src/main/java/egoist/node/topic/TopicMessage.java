@@ -3,7 +3,8 @@ package egoist.node.topic;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A message whose source's signature has been verified.
+ * A message whose source has been verified: by its signature, or by the authenticated connection on which the source itself
+ * has sent it.
  *
  * @param incarnation identifies the run of the source; it increases when the source restarts
  * @param number counts the messages of this source, incarnation and topic from 1. It always increases, but jumps if the

@@ -295,6 +295,22 @@ final class Deliveries implements Inbox {
         });
     }
 
+    @Override
+    public void deliverIfNext(GlobalId id, long incarnation, long first, Body body, long ageMillis, Runnable before) {
+        change(() -> {
+            SourceRun source = sources.get(id);
+            if (source != null
+                    && source.origin.incarnation() == incarnation
+                    && first >= 0
+                    && first == source.next
+                    && !unreported.contains(source)) {
+                before.run();
+                source.next += body.count();
+                deliver(source(id, incarnation), body, clock.nanos() - 1_000_000 * ageMillis);
+            }
+        });
+    }
+
     private void deliver(SourceRun source, Body body, long signedNanos) {
         GlobalId id = source.origin.member();
         List<Delivery> live = new ArrayList<>(body.entries().size());

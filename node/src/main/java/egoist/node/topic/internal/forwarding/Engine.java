@@ -134,6 +134,7 @@ public final class Engine implements Lanes.Owner {
                 new Pacer(() -> settings.totalBitsPerSecond() / Byte.SIZE, BURST_NANOS, links.clock()::nanos),
                 new Pacer(() -> BatchPace.CHECKS_PER_SECOND, BURST_NANOS, links.clock()::nanos),
                 this::receive,
+                outcomes,
                 source -> call(ready -> ready.ignored(source)));
     }
 

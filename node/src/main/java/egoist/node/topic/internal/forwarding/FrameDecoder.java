@@ -63,6 +63,9 @@ final class FrameDecoder {
 
         /** Called before each signature check, and may wait to limit their rate. */
         void beforeCheck() throws InterruptedException;
+
+        /** Sees a chunk before any check. */
+        default void preview(BatchHeader header, ChunkFrame frame) {}
     }
 
     FrameDecoder(String overlay, long retentionMillis, MessageCounters counters) {
@@ -101,7 +104,7 @@ final class FrameDecoder {
     private @Nullable Packet piece(ChunkFrame frame, Sources sources)
             throws BadFrame, InvalidProtocolBufferException, InterruptedException {
         BatchHeader header = header(frame.getHeader());
-
+        sources.preview(header, frame);
         Batch batch = batch(header, frame.getHeader(), frame.getSignature(), sources);
         if (batch == null) {
             return null;

@@ -16,6 +16,9 @@ public interface Inbox {
      */
     void deliver(GlobalId id, long incarnation, long first, Body body, long ageMillis);
 
+    /** Delivers a batch that the core has not seen yet, if it directly follows the last one of its source. Runs {@code before} if so. */
+    void deliverIfNext(GlobalId id, long incarnation, long first, Body body, long ageMillis, Runnable before);
+
     /** Notes that a range of a source's messages has none for this node. */
     void skipped(GlobalId id, long incarnation, long first, long end);
 

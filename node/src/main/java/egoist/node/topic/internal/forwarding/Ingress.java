@@ -1,7 +1,10 @@
 package egoist.node.topic.internal.forwarding;
 
+import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
 import egoist.node.transport.MessageLinks;
+import egoist.node.wire.BatchHeader;
+import egoist.node.wire.ChunkFrame;
 import egoist.protocol.forwarding.internal.Packet;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,12 +25,17 @@ final class Ingress implements Channel.Receiver, FrameDecoder.Sources {
     /** The least that a frame counts for in the limit on all input, which thereby also bounds the number of frames. */
     private static final int MIN_FRAME_BYTES = 256;
 
+    /** In a faster stream, decoding each batch twice would cost more than an early delivery saves. */
+    private static final long QUIET_NANOS = 5_000_000;
+
     private final GlobalId partner;
     private final String partnerText;
     private final Shared shared;
     private final MessageLinks links;
     /** When the partner was last asked for each unknown source's record. */
     private final Map<GlobalId, Long> asked = new HashMap<>();
+
+    private long chunkNanos;
 
     /**
      * What the connections share.
@@ -43,7 +51,7 @@ final class Ingress implements Channel.Receiver, FrameDecoder.Sources {
             Pacer bytes,
             Pacer checks,
             BiConsumer<GlobalId, Packet> core,
-
+            Outcomes outcomes,
             Consumer<GlobalId> unknown) {}
 
     Ingress(GlobalId partner, Shared shared) {
@@ -59,6 +67,21 @@ final class Ingress implements Channel.Receiver, FrameDecoder.Sources {
         Packet packet = shared.decoder.decode(bytes, length, this);
         if (packet != null) {
             shared.core.accept(partner, packet);
+        }
+    }
+
+    /** The connection proves who sent a partner's own batch, so only its forwarding must wait for the signature's check. */
+    @Override
+    public void preview(BatchHeader header, ChunkFrame frame) {
+        long before = chunkNanos;
+        chunkNanos = links.clock().nanos();
+        if (chunkNanos - before >= QUIET_NANOS
+                && !frame.getRequested()
+                && frame.getData().size() == header.getBytes()
+                && header.getSource().equals(ByteString.copyFrom(partner.bytes()))
+                && links.mayConnect(partner)
+                && links.minAgeMillis(header.getClockMillis()) == 0) {
+            shared.outcomes.deliverEarly(partner, header, frame.getData(), Math.max(0, frame.getAgeMicros()) / 1000);
         }
     }
 

@@ -7,11 +7,15 @@ import egoist.node.topic.MessageEvent;
 import egoist.node.topic.internal.message.Body;
 import egoist.node.topic.internal.message.MessageCounters;
 import egoist.node.transport.MessageLinks;
+import egoist.node.wire.BatchHeader;
 import egoist.node.wire.MessageFrame;
 import egoist.protocol.forwarding.internal.Batch;
 import egoist.protocol.forwarding.internal.Packet;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
@@ -22,6 +26,11 @@ public final class Outcomes {
     private final MessageCounters counters;
     private final List<PacketObserver> observers;
     private final List<Consumer<MessageEvent>> listeners = new CopyOnWriteArrayList<>();
+
+    /** Each source's batch that was delivered before the core had it. */
+    private final Map<GlobalId, Place> early = new ConcurrentHashMap<>();
+
+    private record Place(long incarnation, long first) {}
 
     public Outcomes(MessageLinks links, Inbox inbox, MessageCounters counters, List<PacketObserver> observers) {
         this.observers = observers;
@@ -44,14 +53,13 @@ public final class Outcomes {
             }
             return;
         }
-
-        if (!from.isEmpty()) {
+        boolean delivered = Objects.equals(early.remove(source), new Place(batch.incarnation(), batch.first()));
+        if (!from.isEmpty() && !delivered) {
             counters.received.add(batch.count());
             counters.receivedBytes.add(batch.bytes());
         }
         report(from.isEmpty() ? MessageEvent.Kind.PUBLISHED : MessageEvent.Kind.RECEIVED, batch, from, batch.bytes());
-        if (from.isEmpty() || inbox.isIdle()) { // own messages were delivered when they were published
-
+        if (from.isEmpty() || delivered || inbox.isIdle()) { // own ones were delivered when published
             return;
         }
         try {
@@ -65,6 +73,20 @@ public final class Outcomes {
         } catch (IOException e) {
             counters.dropped("malformed-batch"); // the source's fault, since forwarders do not read bodies
             missed(source, batch.incarnation(), batch.first(), batch.end());
+        }
+    }
+
+    /** Delivers and counts a batch if it is the next of its source. The core brings it again. */
+    void deliverEarly(GlobalId source, BatchHeader header, ByteString encoded, long ageMillis) {
+        try {
+            Body body = Body.decode(encoded, header.getCount());
+            inbox.deliverIfNext(source, header.getIncarnation(), header.getFirst(), body, ageMillis, () -> {
+                early.put(source, new Place(header.getIncarnation(), header.getFirst()));
+                counters.received.add(body.entries().size());
+                counters.receivedBytes.add(encoded.size());
+            });
+        } catch (IOException e) {
+            // It is reported when the core brings it.
         }
     }
 
