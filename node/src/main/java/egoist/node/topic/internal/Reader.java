@@ -4,25 +4,20 @@ import egoist.node.topic.CatchUp;
 import egoist.node.topic.TopicGap;
 import egoist.node.topic.TopicItem;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queue and the filters of one subscription. The methods of {@link Feed} take the lock of {@link Subscriptions}, and
+ * One subscription: it has filters, and yields the items from memory and from its session in their order. The methods of {@link Feed} take the lock of {@link Subscriptions}, and
  * the others need it.
  */
 final class Reader implements Feed {
     /** Beyond this many pending gaps, discarded messages are counted for the subscription and not for their topics. */
     private static final int MAX_GAPS = 64;
-
-    private static final int SMALL_QUEUE = 64;
 
     /** Whether the subscription ends when the rules stop covering one of its filters. */
     final boolean needsRules;
@@ -39,24 +34,19 @@ final class Reader implements Feed {
     /** The position of the last item read that was only in memory. */
     long unstoredPosition;
 
-    /** Whether the items that could not be stored are kept after they are read. It excludes {@link #keepRead}. */
-    boolean keepsUnsaved;
+    final MemoryQueue queue;
 
     private final Subscriptions owner;
-    private final SubscriberMemory memory;
+
     private final Binder binder;
     private final Condition changed;
     /** What was discarded from the head of the queue, and therefore precedes all that remains in it. */
     private final Map<GapKey, Delivery> gaps = new LinkedHashMap<>();
 
-    private ArrayDeque<Delivery> queue = new ArrayDeque<>();
-    private ArrayDeque<Delivery> kept = new ArrayDeque<>();
     private Runnable ready = () -> {};
     private boolean keepsRead;
     private boolean woken;
-    private int longestQueue;
-    private long unreadBytes;
-    private long keptBytes;
+
     private long position;
     private String ending = "";
 
@@ -69,18 +59,10 @@ final class Reader implements Feed {
 
     Reader(Subscriptions owner, SubscriberMemory memory, Binder binder, boolean needsRules) {
         this.owner = owner;
-        this.memory = memory;
+        this.queue = new MemoryQueue(memory);
         this.binder = binder;
         this.needsRules = needsRules;
         this.changed = owner.lock.newCondition();
-    }
-
-    long unreadBytes() {
-        return unreadBytes;
-    }
-
-    long keptBytes() {
-        return keptBytes;
     }
 
     boolean hasEnded() {
@@ -101,77 +83,10 @@ final class Reader implements Feed {
         enqueue(item);
     }
 
-    /** Queues items that could not be stored, in the order of their ids. Later items may be in memory already. */
-    void insertUnsaved(List<Delivery> items) {
-        ArrayDeque<Delivery> later = new ArrayDeque<>();
-        while (!queue.isEmpty() && queue.getLast().placedAfter() >= items.get(0).placedAfter()) {
-            later.push(queue.removeLast());
-        }
-        for (Delivery item : items) {
-            while (!later.isEmpty() && later.element().placedAfter() < item.placedAfter()) {
-                queue.add(later.pop());
-            }
-            enqueue(item);
-        }
-        queue.addAll(later);
-        signal();
-    }
-
-    /** Returns the items that could not be stored, if they are unread or {@linkplain #keepsUnsaved kept}. */
-    List<Delivery> unsaved() {
-        return Stream.concat(keepsUnsaved ? kept.stream() : Stream.empty(), queue.stream())
-                .filter(Delivery::isUnsaved)
-                .toList();
-    }
-
-    /** Drops the items up to an id that could not be stored. They must have been read at some time. */
-    void releaseUnsaved(long id) {
-        while (keepsUnsaved && !kept.isEmpty() && kept.element().placedAfter() <= id) {
-            countKept(kept.remove(), -1);
-        }
-        while (!queue.isEmpty()
-                && queue.element().isUnsaved()
-                && queue.element().placedAfter() <= id) {
-            removeOldest();
-        }
-    }
-
-    /** Makes the kept items that could not be stored unread. */
-    void rewindUnsaved() {
-        while (keepsUnsaved && !kept.isEmpty()) {
-            unreadLastKept();
-        }
-    }
-
-    private void unreadLastKept() {
-        Delivery item = kept.removeLast();
-        countKept(item, -1);
-        prepend(item);
-    }
-
-    void prepend(Delivery item) {
-        queue.addFirst(item);
-        countUnread(item, 1);
-    }
-
-    /** Removes those of the items that {@link #unsaved} would return, and leaves the others in the set. */
-    void removeAll(Set<Delivery> items) {
-        while (keepsUnsaved && !kept.isEmpty() && items.remove(kept.element())) {
-            countKept(kept.remove(), -1);
-        }
-        List<Delivery> unread = queue.stream().filter(items::contains).toList();
-        queue.removeIf(items::contains);
-        for (Delivery item : unread) {
-            items.remove(item);
-            countUnread(item, -1);
-        }
-    }
-
     private void enqueue(Delivery item) {
-        queue.add(item);
-        countUnread(item, 1);
-        longestQueue = Math.max(longestQueue, queue.size());
-        if (queue.size() == 1) {
+        boolean first = queue.oldestUnread() == null;
+        queue.append(item);
+        if (first) {
             signal();
         }
     }
@@ -181,39 +96,15 @@ final class Reader implements Feed {
         ready.run();
     }
 
-    private void countUnread(Delivery item, int change) {
-        unreadBytes += change * item.bytes();
-        memory.unread(item, change);
-    }
-
-    private void countKept(Delivery item, int change) {
-        keptBytes += change * item.bytes();
-        memory.kept(item, change);
-    }
-
-    private Delivery removeOldest() {
-        Delivery item = queue.remove();
-        countUnread(item, -1);
-        if (queue.isEmpty() && longestQueue > SMALL_QUEUE) {
-            queue = new ArrayDeque<>(); // a deque never shrinks
-            longestQueue = 0;
-        }
-        return item;
-    }
-
     void releaseOldestKept() {
-        Delivery item = kept.remove();
-        countKept(item, -1);
-        if (keepsUnsaved && session != null) {
-            session.queue.forgotUnsaved(item);
-        }
-        if (kept.isEmpty()) {
-            kept = new ArrayDeque<>();
+        Delivery item = queue.removeOldestKept();
+        if (session != null) {
+            session.queue.unsaved.forgot(item);
         }
     }
 
     void discardOldest() {
-        Delivery item = removeOldest();
+        Delivery item = queue.removeOldestUnread();
         TopicGap gap = item.gap();
         GapKey key =
                 new GapKey(item.source(), item.topic(), gap == null ? TopicGap.Reason.SLOW_SUBSCRIBER : gap.reason());
@@ -326,7 +217,7 @@ final class Reader implements Feed {
 
     /** Returns the session's queue if the next item is there, or else null. */
     private @Nullable SessionQueue storedFirst() {
-        Delivery first = queue.peek();
+        Delivery first = queue.oldestUnread();
         return session != null && session.queue.hasUnread(first == null ? Long.MAX_VALUE : first.placedAfter())
                 ? session.queue
                 : null;
@@ -336,7 +227,7 @@ final class Reader implements Feed {
     private @Nullable Delivery head() {
         while (gaps.isEmpty()) {
             SessionQueue stored = storedFirst();
-            Delivery item = stored == null ? queue.peek() : stored.peek();
+            Delivery item = stored == null ? queue.oldestUnread() : stored.peek();
             if (item == null || !owner.isExpired(item)) {
                 return item;
             }
@@ -351,7 +242,7 @@ final class Reader implements Feed {
     private void removeHead() {
         SessionQueue stored = storedFirst();
         if (stored == null) {
-            removeOldest();
+            queue.removeOldestUnread();
         } else {
             stored.remove();
         }
@@ -381,15 +272,12 @@ final class Reader implements Feed {
                 gaps.values().remove(item);
             }
             position++;
-            boolean repeatable = keepsUnsaved && item.isUnsaved();
-            if (repeatable && session != null) {
-                session.queue.readUnsaved(item);
-            } else if (item.storedId() == 0) {
+            boolean repeatable = session != null && session.queue.unsaved.read(item);
+            if (!repeatable && item.storedId() == 0) {
                 unstoredPosition = position;
             }
             if (keepsRead || repeatable) {
-                kept.add(item);
-                countKept(item, 1);
+                queue.keep(item);
             }
             return item;
         } finally {
@@ -429,8 +317,8 @@ final class Reader implements Feed {
     public @Nullable Delivery kept(long number) {
         owner.lock.lock();
         try {
-            long index = number - (position - kept.size()) - 1;
-            return index < 0 ? null : kept.stream().skip(index).findFirst().orElse(null);
+            long index = number - (position - queue.keptCount()) - 1;
+            return index < 0 ? null : queue.kept().skip(index).findFirst().orElse(null);
         } finally {
             owner.lock.unlock();
         }
@@ -439,7 +327,7 @@ final class Reader implements Feed {
     @Override
     public void acknowledge(long number) {
         owner.run(() -> {
-            while (!kept.isEmpty() && position - kept.size() < number) {
+            while (queue.keptCount() > 0 && position - queue.keptCount() < number) {
                 releaseOldestKept();
             }
         });
@@ -448,8 +336,8 @@ final class Reader implements Feed {
     @Override
     public boolean rewind(long number) {
         return owner.get(() -> {
-            for (; position > number && !kept.isEmpty(); position--) {
-                unreadLastKept();
+            for (; position > number && queue.keptCount() > 0; position--) {
+                queue.unreadLastKept();
             }
             signal();
             return position == number;
@@ -464,8 +352,8 @@ final class Reader implements Feed {
     @Override
     public void close() {
         owner.run(() -> {
-            while (!queue.isEmpty()) {
-                removeOldest();
+            while (queue.oldestUnread() != null) {
+                queue.removeOldestUnread();
             }
             gaps.clear();
             acknowledge(position);

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 final class SessionQueue {
     private static final int CACHE_BYTES = 128 << 10;
 
+    final UnsavedItems unsaved;
+
     private final StoredSessions owner;
     private final StoredSession session;
     private final Reader reader;
@@ -56,19 +58,11 @@ final class SessionQueue {
 
     private boolean saving;
 
-    /** The id of the last unsaved item that the current subscriber has read, if the reader keeps such items. */
-    private long unsavedReadId;
-
-    /** The highest such id of any subscriber. No acknowledgement can cover a later unsaved item. */
-    private long unsavedSentId;
-
-    /** The id of the last unsaved item that was read and then discarded for lack of memory, or 0 if it is acknowledged. */
-    private long forgottenId;
-
     SessionQueue(StoredSessions owner, StoredSession session, Reader reader) {
         this.owner = owner;
         this.session = session;
         this.reader = reader;
+        this.unsaved = new UnsavedItems(reader.queue);
     }
 
     void restore(long id) {
@@ -105,34 +99,17 @@ final class SessionQueue {
     }
 
     long readId() {
-        return Math.max(readId, unsavedReadId);
-    }
-
-    void readUnsaved(Delivery item) {
-        unsavedReadId = item.placedAfter();
-        unsavedSentId = Math.max(unsavedSentId, unsavedReadId);
-    }
-
-    void forgotUnsaved(Delivery item) {
-        forgottenId = item.placedAfter();
-    }
-
-    /** Takes an acknowledgement of the items up to an id, for those that are only in memory. */
-    void releaseUnsaved(long id) {
-        reader.releaseUnsaved(Math.min(id, unsavedSentId));
-        forgottenId = forgottenId <= id ? 0 : forgottenId;
+        return Math.max(readId, unsaved.readId());
     }
 
     /** Makes the unsaved items that were not acknowledged unread, with a gap for those that are gone. */
     void rewindUnsaved() {
-        reader.rewindUnsaved();
+        long forgottenId = unsaved.rewind();
         if (forgottenId != 0 && !session.isDiscarded()) {
-            reader.prepend(owner.unknownGap().unsavedAs(forgottenId));
+            reader.queue.prepend(owner.unknownGap().unsavedAs(forgottenId));
             missing++;
             hasUnsaved = true;
         }
-        forgottenId = 0;
-        unsavedReadId = 0;
     }
 
     long lastIdOfAll() {
@@ -163,7 +140,8 @@ final class SessionQueue {
     }
 
     private void keepInMemory(List<Delivery> items) {
-        reader.insertUnsaved(items);
+        reader.queue.insert(items);
+        reader.signal();
         missing += items.size();
         hasUnsaved = true;
         session.setIncomplete(true);
@@ -171,7 +149,7 @@ final class SessionQueue {
 
     /** Moves the items that could not be stored to the disk. Earlier items must have been given to the store. Returns whether there are any. */
     boolean saveUnsaved() {
-        List<Delivery> items = hasUnsaved && !saving ? reader.unsaved() : List.of();
+        List<Delivery> items = hasUnsaved && !saving ? unsaved.all() : List.of();
         hasUnsaved &= saving;
         if (items.isEmpty()) {
             return false;
@@ -197,7 +175,7 @@ final class SessionQueue {
         saving = false;
         if (success) {
             Set<Delivery> gone = new HashSet<>(items);
-            reader.removeAll(gone);
+            unsaved.remove(gone);
             gone.forEach(item -> session.release(item.placedAfter()));
             missing -= items.size() - gone.size();
             writtenId = Math.max(writtenId, items.get(items.size() - 1).placedAfter());

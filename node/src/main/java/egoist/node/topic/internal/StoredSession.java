@@ -82,7 +82,7 @@ public final class StoredSession {
 
     /** Keeps the items that the disk has refused until {@link #releaseUpTo} covers them. This replaces {@link Feed#keepRead}. */
     void keepUnsaved() {
-        subscriptions.run(() -> reader.keepsUnsaved = true);
+        subscriptions.run(queue.unsaved::keepRead);
     }
 
     /** Stores the current filters. */
@@ -162,7 +162,7 @@ public final class StoredSession {
 
     /** Deletes the items up to a {@link Delivery#storedId}. */
     public void releaseUpTo(long storedId) {
-        subscriptions.run(() -> queue.releaseUnsaved(storedId));
+        subscriptions.run(() -> queue.unsaved.release(storedId));
         change(database -> new QueueTable(database, id).deleteBetween(0, storedId));
     }
 
@@ -174,7 +174,7 @@ public final class StoredSession {
     /** Releases the items up to a {@link Delivery#storedId}, and makes the later ones unread again. */
     public void resumeAfter(long storedId) {
         subscriptions.run(() -> {
-            queue.releaseUnsaved(storedId);
+            queue.unsaved.release(storedId);
             queue.rewindUnsaved();
             releaseUpTo(queue.rewind(storedId));
         });

@@ -26,8 +26,8 @@ final class SubscriberMemory {
     private final long maxBytes;
     private final Collection<Reader> readers;
     private final ArrayDeque<Recent> recent = new ArrayDeque<>();
-    private final Largest keepsMost = new Largest(Reader::keptBytes);
-    private final Largest furthestBehind = new Largest(Reader::unreadBytes);
+    private final Largest keepsMost = new Largest(reader -> reader.queue.keptBytes());
+    private final Largest furthestBehind = new Largest(reader -> reader.queue.unreadBytes());
     private long bytes;
     private long unreadBytes;
     private long recentBytes;
