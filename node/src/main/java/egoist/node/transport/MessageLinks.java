@@ -190,6 +190,12 @@ public final class MessageLinks {
         return node == null ? 0 : node.retainingRun();
     }
 
+    /** Returns when a node has signed its current record, by its own clock, or 0 if this node holds none. */
+    public long issuedMicros(GlobalId id) {
+        KnownNode node = context.directory().record(id);
+        return node == null ? 0 : node.issuedMicros();
+    }
+
     public boolean isHidden(GlobalId id) {
         return legs.reach().isHidden(id);
     }

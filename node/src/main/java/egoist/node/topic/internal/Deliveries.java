@@ -452,7 +452,7 @@ final class Deliveries implements Inbox {
             if (!rules().all().isEmpty()) {
                 recovery.poll();
             }
-            recovery.pollHold();
+            recovery.pollRuns();
             boolean saves =
                     subscriptions.get(sessions::poll); // without their positions, a crash would fetch those items again
             checkpoints.write(++seconds % POSITION_SECONDS == 0 || saves || positions.takeUrgent());

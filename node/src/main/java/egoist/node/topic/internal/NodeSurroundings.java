@@ -11,11 +11,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** The {@link Surroundings} on a real node. Thread-safe. */
 final class NodeSurroundings implements Surroundings {
     /** The bit of a record's {@code retaining_run} that stands for {@link Standing#answers}. */
     private static final long ANSWERS = 1L << 62;
+
+    /** The start of the versions before 0.6. */
+    private static final Pattern WITHOUT_STORE = Pattern.compile("0\\.[1-5]\\b");
 
     private final MessageLinks links;
     private final Streams streams;
@@ -67,6 +71,18 @@ final class NodeSurroundings implements Surroundings {
     }
 
     @Override
+    public Map<GlobalId, Long> runsWithoutStore() {
+        Map<GlobalId, Long> runs = new HashMap<>();
+        for (Member member : members.get()) {
+            if (!member.self() && WITHOUT_STORE.matcher(member.version()).lookingAt()) {
+                GlobalId id = GlobalId.parse(member.id());
+                runs.put(id, links.issuedMicros(id));
+            }
+        }
+        return runs;
+    }
+
+    @Override
     public boolean listens(GlobalId id) {
         MemberProfile profile = links.profile(id);
         String text = id.toString();
@@ -77,7 +93,7 @@ final class NodeSurroundings implements Surroundings {
     }
 
     private static boolean isLater(String version) {
-        return !version.isEmpty() && !version.startsWith("0.5.");
+        return !version.isEmpty() && !WITHOUT_STORE.matcher(version).lookingAt();
     }
 
     @Override

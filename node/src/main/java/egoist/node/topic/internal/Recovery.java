@@ -176,8 +176,9 @@ final class Recovery {
         }
     }
 
-    /** Must be called once a second. */
-    void pollHold() {
+    /** Must be called once a second, also without rules. */
+    void pollRuns() {
+        surroundings.runsWithoutStore().forEach(runs::saw);
         if (sessions.holds() && ++heldSeconds >= HOLD_SECONDS) {
             subscriptions.run(() -> sessions.hold(false));
         }
@@ -326,9 +327,6 @@ final class Recovery {
                 positions.stopFollowing(id);
             } else if (standing.alive()) {
                 positions.seenEmpty(id);
-            }
-            if (!standing.answers()) {
-                runs.saw(id, standing.run()); // version 0.5 uses no store
             }
             holders.put(
                     id,

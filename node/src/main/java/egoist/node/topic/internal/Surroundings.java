@@ -24,6 +24,9 @@ interface Surroundings {
     /** Returns the other members whose records this node holds. */
     Map<GlobalId, Standing> members();
 
+    /** Returns a time within the latest run of each member whose version has no store, and which therefore tells of no run. */
+    Map<GlobalId, Long> runsWithoutStore();
+
     /** Returns whether a member answers a request for its log although it announces none, because it has rules. */
     boolean listens(GlobalId id);
 

@@ -24,6 +24,7 @@ class Machine implements Surroundings, Store.Host {
     GlobalId id;
     final Map<GlobalId, Standing> members = new HashMap<>();
     final Set<GlobalId> removed = new HashSet<>();
+    final Map<GlobalId, Long> runsWithoutStore = new HashMap<>();
     TopicState state;
     long nanos;
     long sleptNanos;
@@ -127,6 +128,11 @@ class Machine implements Surroundings, Store.Host {
     @Override
     public Map<GlobalId, Standing> members() {
         return members;
+    }
+
+    @Override
+    public Map<GlobalId, Long> runsWithoutStore() {
+        return runsWithoutStore;
     }
 
     @Override

@@ -78,6 +78,22 @@ class RestoredStoreTest extends StoreFixture {
     }
 
     @Test
+    void aReceiverRepeatsNothingThatAVersionWithoutAStoreMayHaveDelivered() {
+        session(hub);
+        sensor.publish(durable("a", "1"));
+        fleet.run(3);
+        hub.crash();
+        fleet.run(3);
+        sensor.runsWithoutStore.put(hub.id, hub.stampMillis() * 1000);
+        sensor.publish(durable("a", "2"));
+        fleet.run(3);
+        hub.start();
+        fleet.run(3);
+        sensor.publish(durable("a", "3"));
+        assertEquals("# LOST -1, a=3", drain(session(hub)));
+    }
+
+    @Test
     void aQueueIsDeliveredAfterTenSecondsWithoutAMember() {
         session(hub);
         sensor.publish(durable("a", "1"));
