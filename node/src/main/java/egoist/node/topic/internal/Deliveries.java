@@ -120,7 +120,7 @@ final class Deliveries implements Inbox {
         positions.restore(contents.positions, surroundings.self(), contents.tail);
         if (!rules().all().isEmpty()) {
             intake.follow(rules().setting());
-            warnOfUncovered(RuleIndex.NONE);
+            warnOfUncovered(recovery.history.ofPreviousRun());
             recovery.want();
         }
         List<StoredSession> incomplete = subscriptions.get(sessions::reportIncomplete);
@@ -134,13 +134,17 @@ final class Deliveries implements Inbox {
 
     void follow(TopicRules next) {
         change(() -> {
-            if (!recovery.history.begin(next) || next.equals(rules().setting())) {
+            RuleIndex before = recovery.history.hasBegun() ? rules() : recovery.history.ofPreviousRun();
+            if (!recovery.history.begin(next)) {
+                return;
+            }
+            if (next.equals(rules().setting())) { // the run begins without rules
+                warnOfUncovered(before);
                 return;
             }
             if (rules().all().isEmpty()) {
                 recovery.beginWanting();
             }
-            RuleIndex before = rules();
             intake.follow(next);
             warnOfUncovered(before);
             if (rules().all().isEmpty()) { // nothing will keep the positions up to date
@@ -152,7 +156,7 @@ final class Deliveries implements Inbox {
         });
     }
 
-    /** A session outlasts its rule, and would otherwise lose messages unnoticed. The first rules may follow a restart. */
+    /** A session outlasts its rule, and would otherwise lose messages unnoticed. A store of version 2 knows no earlier rules. */
     private void warnOfUncovered(RuleIndex before) {
         List<String> names = subscriptions.get(() -> sessions.reportUncovered(
                 filter -> before.equals(RuleIndex.NONE) ? !rules().overlaps(filter) : rules().narrows(before, filter)));

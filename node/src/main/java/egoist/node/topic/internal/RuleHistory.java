@@ -21,6 +21,9 @@ final class RuleHistory {
     private static final String KEY = "rules";
     private static final int MAX_PERIODS = 32;
 
+    /** The id of a period that stands for all rules which the store does not remember. */
+    private static final long UNKNOWN_PERIOD = 1;
+
     private final MessageClock clock;
     private final BiConsumer<String, ByteString> facts;
     private final List<Period> periods = new ArrayList<>();
@@ -53,7 +56,7 @@ final class RuleHistory {
         }
         if (!contents.facts.containsKey(KEY) || contents.damaged.contains("fact")) { // version 2 knows no earlier rules
             earlier.clear();
-            earlier.add(earlier(1, 0, "+/# from all"));
+            earlier.add(earlier(UNKNOWN_PERIOD, 0, "+/# from all"));
         }
         periods.addAll(0, earlier);
         save();
@@ -63,16 +66,28 @@ final class RuleHistory {
         return new Period(id, startMillis, -1, RuleIndex.NONE.replacedBy(TopicRules.parse(rules)));
     }
 
+    /** Returns whether this run has been given its rules. */
+    boolean hasBegun() {
+        return !periods.isEmpty() && periods.get(periods.size() - 1).sleptMillis >= 0;
+    }
+
     /** Begins a period, unless this run has these rules already. Returns whether it has. */
     boolean begin(TopicRules rules) {
-        Period last = periods.isEmpty() ? null : periods.get(periods.size() - 1);
-        if (last != null && last.sleptMillis >= 0 && last.rules.setting().equals(rules)) {
+        if (hasBegun() && periods.get(periods.size() - 1).rules.setting().equals(rules)) {
             return false;
         }
         long id = Math.max(current() + 1, TimeUnit.MILLISECONDS.toMicros(clock.steadyMillis()));
         periods.add(new Period(id, clock.millis(), clock.sleptMillis(), RuleIndex.NONE.replacedBy(rules)));
         save();
         return true;
+    }
+
+    /** Returns the rules with which the previous run ended, or {@link RuleIndex#NONE} if the store does not know them. */
+    RuleIndex ofPreviousRun() {
+        return periods.stream()
+                .filter(period -> period.sleptMillis < 0 && period.id != UNKNOWN_PERIOD)
+                .map(Period::rules)
+                .reduce(RuleIndex.NONE, (earlier, later) -> later);
     }
 
     /** Lets the rules begin with this run. */
@@ -116,6 +131,6 @@ final class RuleHistory {
             return null;
         }
         // What was accepted in all remembered periods counts as accepted from the beginning.
-        return first == 0 && truncated ? new Period(1, 0, -1, RuleIndex.NONE) : periods.get(first);
+        return first == 0 && truncated ? new Period(UNKNOWN_PERIOD, 0, -1, RuleIndex.NONE) : periods.get(first);
     }
 }

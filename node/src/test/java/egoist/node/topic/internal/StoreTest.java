@@ -236,6 +236,7 @@ class StoreTest extends StoreFixture {
                 "t/# from all | t/a from all | true",
                 "t/# from all | t/+ from all | true",
                 "t/# from all | t/# from all, t/a from nobody | true",
+                "t/# from all | '' | true",
                 "t/# from n1 | t/# from n2 n1 | false",
                 "t/a from n1 | +/# from all | false",
                 "+/# from all | t/# from all | false",
@@ -249,6 +250,16 @@ class StoreTest extends StoreFixture {
         session.feed().add("t/#", CatchUp.NONE);
         hub.state.deliveries.follow(TopicRules.parse(after));
         assertEquals(gap ? "t/# LOST -1" : "", drain(session));
+        session.discard();
+
+        hub.rules = before;
+        hub.restart();
+        hub.state.deliveries.session("s").feed().add("t/#", CatchUp.NONE);
+        hub.rules = after;
+        hub.restart();
+        hub.restart();
+        fleet.run(10);
+        assertEquals(gap ? "t/# LOST -1" : "", drain(hub.state.deliveries.session("s")), "changed while stopped");
     }
 
     @Test
