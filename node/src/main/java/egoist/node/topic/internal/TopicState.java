@@ -96,7 +96,7 @@ final class TopicState {
             surroundings.warn(
                     "store", "messages.db has damaged rows in the tables " + contents.damaged + ", which are left out");
         }
-        if (contents.fileBytes > 2 * storeBytes) {
+        if (contents.fileBytes > storeBytes) {
             tidy();
         }
     }

@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Damaged rows, failing writes, a store that cannot be opened at first, and the size of the file. */
 class StoreDamageTest extends StoreFixture {
@@ -137,13 +139,14 @@ class StoreDamageTest extends StoreFixture {
         assertTrue(Files.size(file(hub)) < 3 << 20, "" + Files.size(file(hub)));
     }
 
-    @Test
-    void theFileShrinksWhenItsBoundIsLowered() throws IOException {
+    @ParameterizedTest
+    @ValueSource(ints = {8, 12})
+    void theFileShrinksWhenItsBoundIsLowered(int mebibytes) throws IOException {
         StoreLimits low = sensor.limits;
         sensor.limits = StoreLimits.DEFAULT;
         sensor.cut = true;
         sensor.restart();
-        for (int i = 0; i < 12; i++) {
+        for (int i = 0; i < mebibytes; i++) {
             sensor.publish(durable("a", " ".repeat(1 << 20)));
             fleet.settle();
         }
