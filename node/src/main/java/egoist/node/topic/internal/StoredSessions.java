@@ -46,7 +46,7 @@ final class StoredSessions {
     final MessageClock clock;
 
     private final StoreLimits bounds;
-    private final Origin self;
+
     private final Surroundings surroundings;
     private final Map<String, StoredSession> sessions = new LinkedHashMap<>();
     private final AtomicLong cachedBytes = new AtomicLong();
@@ -67,13 +67,13 @@ final class StoredSessions {
             StoreLimits bounds,
             MessageClock clock,
             Surroundings surroundings) {
-        GlobalId self = surroundings.self();
+
         this.surroundings = surroundings;
         this.store = store;
         this.subscriptions = subscriptions;
         this.bounds = bounds;
         this.clock = clock;
-        this.self = new Origin(self, self.toString(), self.toString(), 0);
+
         this.lastId = clock.firstNumber();
         this.trimmedMillis = clock.steadyMillis() - TRIM_MILLIS;
     }
@@ -137,7 +137,7 @@ final class StoredSessions {
             List<String> filters =
                     session.feed().filters().stream().filter(loses).toList();
             filters.forEach(
-                    filter -> session.append(Delivery.ofGap(self, filter, TopicGap.UNKNOWN, TopicGap.Reason.LOST)));
+                    filter -> session.append(Delivery.ofGap(self(), filter, TopicGap.UNKNOWN, TopicGap.Reason.LOST)));
             if (!filters.isEmpty()) {
                 names.add(name);
             }
@@ -145,8 +145,13 @@ final class StoredSessions {
         return names;
     }
 
+    private Origin self() {
+        GlobalId id = surroundings.self();
+        return new Origin(id, id.toString(), surroundings.verifiedName(id), 0);
+    }
+
     Delivery unknownGap() {
-        return Delivery.ofGap(self, "#", TopicGap.UNKNOWN, TopicGap.Reason.LOST);
+        return Delivery.ofGap(self(), "#", TopicGap.UNKNOWN, TopicGap.Reason.LOST);
     }
 
     private StoredSession add(long id, SavedSession saved, boolean restored, Reader reader) {
