@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.CatchUp;
 import egoist.node.topic.Subscription;
+import egoist.node.topic.TopicGap;
 import egoist.node.topic.TopicMessage;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -70,6 +72,40 @@ class DurableMessagesTest {
             assertTrue(hub.topics().traffic().bytesIn() < 100_000);
             assertTrue(source.topics().confirmation(position).get());
             assertTrue(hub.topics().traffic().bytesIn() > 500_000);
+        }
+    }
+
+    @Test
+    void aNewIdentityReportsAGapForTheLogThatItSetsAside() throws Exception {
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
+            Subscription meter = session(start(overlay, 0, "meter from all"));
+            Node source = start(overlay, 1, "");
+            publish(source, "1");
+            assertEquals("1", next(meter));
+            overlay.crash(source);
+            overlay.forgetIdentity(1);
+            source = start(overlay, 1, "");
+            publish(source, "2");
+            assertInstanceOf(TopicGap.class, meter.poll(Await.DEADLINE));
+            assertEquals("2", next(meter));
+        }
+    }
+
+    @Test
+    void aSessionGetsUnacknowledgedMessagesAgainAlthoughItsDiskHasRefusedThem() throws Exception {
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
+            Node source = start(overlay, 0, "");
+            Node hub = start(overlay, 1, "meter from n0");
+            try (Subscription meter = session(hub)) {
+                publish(source, "1");
+                assertEquals("1", next(meter));
+                Files.delete(directory.resolve("n1/messages.db"));
+                publish(source, "2");
+                assertEquals("2", next(meter));
+            }
+            publish(source, "3");
+            Subscription meter = session(hub);
+            assertEquals(List.of("1", "2", "3"), List.of(next(meter), next(meter), next(meter)));
         }
     }
 }

@@ -47,6 +47,14 @@ final class Handover {
     /** Reports an unconfirmed end of the previous run to all subscribers. Must precede the first message. */
     void start() {
         if (file.open()) {
+            reportLoss();
+        }
+    }
+
+    /** Gives all subscribers a gap for earlier runs, unless this run has sent something already. */
+    void reportLoss() {
+        if (queue.added() == 0) {
+            file.mark();
             engine.receipts().exempt(1);
             queue.addLossReport();
             reportEnd = queue.plainEnd();

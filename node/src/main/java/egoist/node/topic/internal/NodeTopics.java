@@ -412,6 +412,9 @@ public final class NodeTopics implements Topics, AutoCloseable {
             state.wills.poll(); // before a client can connect again
             startPolling();
         }
+        if (state.store.hasAbandonedLog()) {
+            handover.reportLoss();
+        }
     }
 
     /** Updates the data directory. Must be called about once a second. */

@@ -65,6 +65,8 @@ public final class Store {
     /** Whether this run has committed a transaction. */
     private volatile boolean claimed;
 
+    private volatile boolean abandonedLog;
+
     /** The node around a store. */
     public interface Host {
         /** Arranges a call of {@link #runPending} on another thread. */
@@ -130,6 +132,11 @@ public final class Store {
         return unreadable == null && (claimed || !exists);
     }
 
+    /** Returns whether this run has set aside a file with durable messages, which members may not have fetched. */
+    public boolean hasAbandonedLog() {
+        return abandonedLog;
+    }
+
     /** Returns why {@link #load} must be tried again, or an empty text. */
     public String awaited() {
         StoreFailure cause = unreadable;
@@ -164,6 +171,7 @@ public final class Store {
                     found.add(contents);
                 } else {
                     setAside(open, earlier.toStringUtf8());
+                    abandonedLog = contents.tail > 0;
                 }
             });
             if (failure == null) {
