@@ -21,6 +21,7 @@ import egoist.node.fleet.internal.NodeRunner;
 import egoist.node.fleet.internal.NodeSetup;
 import egoist.node.fleet.internal.PackageLayout;
 import egoist.node.internal.NameMatching;
+import egoist.node.topic.internal.store.Database;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -132,6 +133,8 @@ final class JoinCommand implements Callable<Integer> {
             }
             if (invitation.bothWays() && !sameOverlay) {
                 setup.useLinksBothWays();
+            } else if (!sameOverlay && previous.filter(SecurityNotes::isChosen).isPresent()) {
+                setup.useLinksOneWay();
             }
             if (!setup.isGiven("overlay.bootstrap")) {
                 List<Endpoint> known = previous.filter(before -> sameOverlay)
@@ -149,6 +152,11 @@ final class JoinCommand implements Callable<Integer> {
                         "note: the setting advertise is unchanged; if this machine is a copy, give it its own address");
             }
 
+            if (previous.isPresent()
+                    && !(keepsIdentity && previous.get().overlay().equals(config.overlay()))) {
+                noteEarlierStore(config, err);
+            }
+
             boolean returns =
                     keepsIdentity && NameMatching.same(previous.orElseThrow().name(), config.name());
             String result = noStart ? "" : start(setup, config, returns, err);
@@ -160,6 +168,15 @@ final class JoinCommand implements Callable<Integer> {
             return ExitCodes.OK;
         } catch (IOException e) {
             throw new UserError(ExitCodes.ERROR, FileTrouble.text(e));
+        }
+    }
+
+    private static void noteEarlierStore(NodeConfig config, PrintWriter err) {
+        Path store = config.dataDirectory().resolve(Database.NAME);
+        if (Files.exists(store)) {
+            err.println("note: " + store
+                    + " belongs to the earlier member, so the node sets it aside. Its sessions and retained"
+                    + " messages end, and so do the durable messages that members have not fetched");
         }
     }
 

@@ -161,6 +161,27 @@ class InviteJoinTest {
     }
 
     @Test
+    void aMemberThatMovesToAnotherOverlayTakesItsLinks() {
+        String bothWays = invite("a");
+        String oneWay = invite("z", "--policy=best-response");
+        join("b", bothWays);
+        join("b", oneWay);
+        assertEquals("one way 5", links("b"));
+        join("b", bothWays);
+        assertEquals("both ways 6", links("b"));
+    }
+
+    @Test
+    void aNewIdentityIsToldThatItsStoreEnds() throws IOException {
+        String token = invite("a", "--for=b");
+        join("b", token);
+        Files.createFile(Files.createDirectories(config("b").dataDirectory()).resolve("messages.db"));
+        assertFalse(run("join", "b", token).err().contains("messages.db"));
+        assertTrue(
+                run("join", "b", invite("a", "--for=b")).err().contains("messages.db belongs to the earlier member"));
+    }
+
+    @Test
     void theValuesOfThePackagesExampleAreNoChoice() throws IOException {
         Files.createDirectories(directory.resolve("a"));
         Files.copy(Path.of("packaging/node.yaml"), file("a"));

@@ -54,6 +54,11 @@ final class ConfigFile {
         return checked(() -> editor.get(key)).isPresent();
     }
 
+    /** Returns whether a setting at the top level is still as {@link #setYaml} would write it. */
+    boolean isWrittenAs(String key, String value) {
+        return editor.text().lines().anyMatch((key + ": " + value)::equals);
+    }
+
     /** Returns the file that a setting names. */
     Optional<Path> file(String key) {
         return get(key).map(path::resolveSibling);

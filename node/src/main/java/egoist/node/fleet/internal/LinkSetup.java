@@ -4,6 +4,7 @@ import egoist.node.config.NodeConfig;
 import egoist.node.doctor.internal.DegreeNotes;
 import java.io.PrintWriter;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Configures links that are used both ways, unless the operator has chosen how the node links. */
 final class LinkSetup {
@@ -34,6 +35,17 @@ final class LinkSetup {
         text.setYaml("policy", DegreeNotes.BOTH_WAYS_POLICY);
         if (degree.isEmpty()) {
             text.set("k", DegreeNotes.BOTH_WAYS_DEGREE);
+        }
+    }
+
+    /** Removes the settings of {@link #useBothWays}, unless the command line has them. */
+    static void useOneWay(ConfigFile text, Predicate<String> isGiven, PrintWriter err) {
+        if (!isGiven.test("policy") && text.isWrittenAs("policy", DegreeNotes.BOTH_WAYS_POLICY)) {
+            text.remove("policy");
+            if (!isGiven.test("k") && text.get("k").equals(Optional.of(DegreeNotes.BOTH_WAYS_DEGREE))) {
+                text.remove("k");
+            }
+            err.println("note: this node now uses its links one way, as the new overlay does");
         }
     }
 

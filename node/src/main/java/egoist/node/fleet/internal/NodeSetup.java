@@ -190,6 +190,11 @@ public final class NodeSetup implements AutoCloseable {
         LinkSetup.useBothWays(text, options.config(null), example, err);
     }
 
+    /** Removes what {@link #useLinksBothWays} has written for an earlier overlay. */
+    public void useLinksOneWay() {
+        LinkSetup.useOneWay(text, this::isGiven, err);
+    }
+
     /** Returns the changes that are undone if the command fails. */
     public FileChanges changes() {
         return changes;
