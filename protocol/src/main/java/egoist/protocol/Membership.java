@@ -21,7 +21,12 @@ import org.jspecify.annotations.Nullable;
  * ping, pong or keep-alive ends this state too.
  */
 final class Membership {
-    private static final int MAX_REQUESTS = 256;
+    /** The requests of others that a peer holds are bounded by the greater of these two. */
+    private static final int MIN_REQUESTS = 256;
+
+    /** Hidden members ask their one open partner about each other, all at once if another open member has failed. */
+    private static final int REQUESTS_PER_PARTNER = 64;
+
     /** Number of other dead (or distant) peers to ping when a dead (or distant) peer answers again. */
     private static final int OTHERS_TO_PING = 8;
 
@@ -407,7 +412,8 @@ final class Membership {
 
     /** Pings {@code target} on behalf of a peer that suspects it. */
     void onProbeRequest(int from, int target) {
-        if (target < 0 || target == self || requests.size() >= MAX_REQUESTS) {
+        int limit = Math.max(MIN_REQUESTS, REQUESTS_PER_PARTNER * links.all().size());
+        if (target < 0 || target == self || requests.size() >= limit) {
             return;
         }
         long now = environment.nowMicros();

@@ -145,6 +145,19 @@ class FailureDetectionTest {
     }
 
     @Test
+    void aPeerWithManyPartnersTakesMoreRequests() {
+        RecordingEnvironment world = world(noKeepAlive());
+        for (int partner = 10; partner < 107; partner++) {
+            world.peer().receive(partner, new LinkOpen(false, 0));
+        }
+        world.takeSent();
+        for (int i = 0; i < 10_000; i++) {
+            world.peer().receive(10 + i % 97, new ProbeRequest(1000 + i));
+        }
+        assertEquals(6400, world.sent(Ping.class).size());
+    }
+
+    @Test
     void aFailureVerdictIsNotSentToOthers() {
         RecordingEnvironment world = world(noKeepAlive());
         world.answerPings(40_000, id -> id != 7);
