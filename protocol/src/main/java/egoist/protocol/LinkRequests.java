@@ -32,7 +32,7 @@ final class LinkRequests {
 
     void onLinkOpen(int from, LinkOpen open) {
         InLinkRule rule = config.policy().forPeer(self).inLinkRule();
-        if (rule == null || open.donated() || partners.linksHere(from)) {
+        if (rule == null || open.donated() || partners.hasChosenThis(from)) {
             partners.onLinkOpen(from, open);
         } else if (waiting.put(from, open.digest()) == null) {
             WiringProblem problem = facts.request(from, rewirer.memory(), random.nextLong());

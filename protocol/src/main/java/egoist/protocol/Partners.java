@@ -140,6 +140,12 @@ final class Partners {
         return link != null && link.incoming;
     }
 
+    /** Returns whether a peer has a link to this one that its policy has chosen, and that is not one of the ring. */
+    boolean hasChosenThis(int peer) {
+        Link link = links.find(peer);
+        return link != null && link.incoming && !link.incomingDonated;
+    }
+
     /** Refuses a link that the policy does not want. */
     void refuse(int from) {
         membership.heardFrom(from);

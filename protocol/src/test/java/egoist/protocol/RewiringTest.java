@@ -14,6 +14,7 @@ import egoist.protocol.message.Nack;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.BestResponse;
+import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.KClosest;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
@@ -122,6 +123,29 @@ class RewiringTest {
         assertEquals(List.of(1, 2), world.receivers(LinkClose.class));
         assertEquals(announced + 1, world.peer().counts().announcementsOriginated());
         assertEquals(List.of(3, 4), world.receivers(Announcement.class), "new neighbours hear it, old ones no more");
+    }
+
+    @Test
+    void aLinkOfTheRingMustPassTheRuleBeforeItBecomesAChosenOne() {
+        WiringPolicy refusing = new WiringPolicy() {
+            @Override
+            public Wiring choose(WiringProblem problem) {
+                return Wiring.of();
+            }
+
+            @Override
+            public InLinkRule inLinkRule() {
+                return (problem, requester) -> new int[] {requester};
+            }
+        };
+        RecordingEnvironment world = world(Configs.of(1, refusing, quiet()), 4);
+        world.takeSent();
+        world.peer().receive(2, new LinkOpen(true, 0));
+        assertEquals(List.of(2), world.receivers(LinkAccept.class));
+        world.takeSent();
+        world.peer().receive(2, new LinkOpen(false, 0));
+        assertEquals(List.of(), world.receivers(LinkAccept.class));
+        assertEquals(Set.of(2), Set.copyOf(world.receivers(Nack.class)));
     }
 
     @Test
