@@ -14,6 +14,7 @@ import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.parameter.Durations;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.partial.internal.PartialViews;
+import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.Budgeted;
 import egoist.sim.engine.FloodWorkload;
@@ -209,13 +210,17 @@ final class ModeSupport {
                 .within(informed)
                 .refused("a node knows only its own delays, not those of all pairs", LIVE);
         row(
+                        "a policy that reads `groups`",
+                        uses -> uses.policies(
+                                (policy, cell) -> reads(policy, cell).has(Reads.Input.GROUPS)))
+                .within(any)
+                .refused("groups exist only in simulations; 'keys' identify the members of a real overlay", LIVE);
+        row(
                         "a policy that scores deliveries, without `messages` or with `repair: false`",
-                        uses -> uses.policies((policy, cell) ->
-                                !(uses.scenario().publishes()
+                        uses -> uses.policies(
+                                (policy, cell) -> !(uses.scenario().publishes()
                                                 && uses.scenario().messages().repair())
-                                        && policy.made()
-                                                .reads(policy.made().degree(cell.degree(), cell.peers()))
-                                                .scoresDeliveries()))
+                                        && reads(policy, cell).scoresDeliveries()))
                 .within(any)
                 .refused("it scores the messages of nodes, and none are published", PARTIAL)
                 .advice("set 'messages: {rate: 1, sources: 10, forwarding: flood, repair: true}'");
@@ -250,6 +255,10 @@ final class ModeSupport {
                 uses.cells().stream().mapToInt(SelectedCells.Cell::degree).max().orElse(0);
         return "raise 'budget-kbps' to at least " + Math.ceil(100 * upkeepKbps(uses.scenario(), degree)) / 100
                 + " for k = " + degree + ", or lengthen 'protocol.shuffle' or 'protocol.keep-alive'";
+    }
+
+    private static Reads reads(Scenario.Chosen<WiringPolicy> policy, SelectedCells.Cell cell) {
+        return policy.made().reads(policy.made().degree(cell.degree(), cell.peers()));
     }
 
     private void network() {

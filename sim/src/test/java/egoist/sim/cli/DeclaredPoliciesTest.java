@@ -202,6 +202,22 @@ class DeclaredPoliciesTest {
     }
 
     @Test
+    void aPolicyThatReadsGroupsIsRefusedBeforeRealNodesStart() throws IOException {
+        runs.write("p.py", "reads = ['groups']\n" + RANDOM);
+        String text =
+                PolicyRuns.text(runs.run(Kind.FULL_VIEWS, "p.py", "mode=live").expect(2));
+        assertTrue(text.contains("E128") && text.contains("groups exist only in simulations"), text);
+    }
+
+    @Test
+    void aPolicyWithoutLinksIsNamedAsHavingFewer() throws IOException {
+        runs.write("p.py", "reads = []\nring = False\ndef choose(problem):\n    return []\n");
+        String text =
+                PolicyRuns.text(runs.run(Kind.GAME, "p.py, k-random, direct").expect(0));
+        assertTrue(text.contains("fewer than another at the same k: p.py."), text);
+    }
+
+    @Test
     void aGameCountsEveryInLinkOfOneWayLinks() throws IOException {
         runs.run(Kind.GAME, "{policy: k-closest, in-links: 1.25, ring: false}").expect(0);
         assertEquals(5, runs.mostInLinks("k-closest"));

@@ -79,7 +79,7 @@ public final class ResultNotes {
 
     private static void addUnequalLinks(List<Summary.Row> rows, List<String> notes) {
         List<Summary.Row> competitors = rows.stream()
-                .filter(row -> !Treatment.isMesh(row.policy()) && row.value(ResultColumn.DIRECTED_LINKS) > 0)
+                .filter(row -> !Treatment.isMesh(row.policy()) && row.value(ResultColumn.DIRECTED_LINKS) >= 0)
                 .toList();
         Map<Treatment.Setting, Double> maxLinks = competitors.stream()
                 .collect(Collectors.toMap(
