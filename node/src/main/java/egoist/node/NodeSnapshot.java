@@ -8,6 +8,7 @@ import egoist.node.view.Announced;
 import egoist.node.view.Link;
 import egoist.node.view.Member;
 import egoist.protocol.Peer;
+import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerStatus;
 import egoist.protocol.message.Announcement;
 import egoist.protocol.metric.PathAlgebra;
@@ -68,6 +69,7 @@ record NodeSnapshot(
             Peer peer,
             NodeTransport transport,
             NodeSettings settings,
+            PeerConfig config,
             IntPredicate excluded,
             Readiness readiness,
             long nowMicros) {
@@ -78,11 +80,11 @@ record NodeSnapshot(
                 links(status, transport),
                 database(peer, transport),
                 ringLinks(peer),
-                notReady(settings, peer, status, transport, excluded, readiness, nowMicros));
+                notReady(config, peer, status, transport, excluded, readiness, nowMicros));
     }
 
     private static String notReady(
-            NodeSettings settings,
+            PeerConfig config,
             Peer peer,
             PeerStatus status,
             NodeTransport transport,
@@ -97,7 +99,7 @@ record NodeSnapshot(
                 linkable += excluded.test(id) ? 0 : 1;
             }
         }
-        String why = readiness.judge(status, others, linkable, settings.peer().degree(), nowMicros);
+        String why = readiness.judge(status, others, linkable, config, nowMicros);
         String refusals = why.isEmpty()
                 ? ""
                 : transport.refusals().stream()

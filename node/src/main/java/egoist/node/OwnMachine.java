@@ -139,7 +139,7 @@ final class OwnMachine {
         if (current != null) {
             partners = current.floodTargets();
             return NodeSnapshot.of(
-                    current, transport, settings, id -> rules.bias(id).excluded(), readiness, nowMicros);
+                    current, transport, settings, config, id -> rules.bias(id).excluded(), readiness, nowMicros);
         }
         Bootstrap keeper = roster;
         return NodeSnapshot.ofRoster(keeper == null ? new int[0] : keeper.members(), transport, settings);

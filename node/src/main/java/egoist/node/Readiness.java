@@ -1,7 +1,11 @@
 package egoist.node;
 
+import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerStatus;
+import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.WiringPolicy;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -25,18 +29,18 @@ final class Readiness {
      *
      * @param others the number of other live members that are neither on the deny list nor distant
      * @param linkable the number of those that the operator has not excluded from links
-     * @param degree the maximum number of outgoing links
+     * @param config tells how many links the node opens, and whether in-links carry its traffic too
      * @return the reason why the node is not ready, or an empty string
      */
-    String judge(PeerStatus status, int others, int linkable, int degree, long nowMicros) {
+    String judge(PeerStatus status, int others, int linkable, PeerConfig config, long nowMicros) {
         if (status.phase() == PeerStatus.Phase.GONE) {
             return "it has left";
         }
         if (status.phase() == PeerStatus.Phase.LEAVING) {
             return "it is leaving";
         }
-        int links = status.wiring().size();
-        int wanted = Math.min(degree, linkable);
+        int links = links(status, config);
+        int wanted = Math.min(config.degree(), linkable);
         String missing = "";
         if (others == 0) {
             missing = wasReady ? "it has lost all members it knew" : "it has not found a member yet";
@@ -49,20 +53,31 @@ final class Readiness {
             linkedMicros = nowMicros;
         }
         if (missing.isEmpty()
-                || (wasReady ? nowMicros - linkedMicros < REPLACED_MICROS : isSettled(status, others, nowMicros))) {
+                || (wasReady
+                        ? nowMicros - linkedMicros < REPLACED_MICROS
+                        : isSettled(links, status.measured(), others, nowMicros))) {
             wasReady = true;
             return "";
         }
         return wasReady && others > 0 ? "it has lost all its links" : missing;
     }
 
-    private boolean isSettled(PeerStatus status, int others, long nowMicros) {
-        int now = status.wiring().size() + status.measured();
+    private static int links(PeerStatus status, PeerConfig config) {
+        Wiring own = status.wiring();
+        boolean bothWays = config.policy().linkUse() == WiringPolicy.LinkUse.BOTH_WAYS;
+        return own.size()
+                + (int) Arrays.stream(status.inLinks())
+                        .filter(id -> bothWays && !own.contains(id))
+                        .count();
+    }
+
+    private boolean isSettled(int links, int measured, int others, long nowMicros) {
+        int now = links + measured;
         if (now > progress) {
             progress = now;
             progressMicros = nowMicros;
         }
-        return others > 0 && status.wiring().size() > 0 && nowMicros - progressMicros > SETTLED_MICROS;
+        return others > 0 && links > 0 && nowMicros - progressMicros > SETTLED_MICROS;
     }
 
     /** Waits until a node is ready. Returns false on a timeout. */

@@ -2,17 +2,21 @@ package egoist.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import egoist.protocol.PeerConfig;
+import egoist.protocol.PeerRecipe;
 import egoist.protocol.PeerStatus;
 import egoist.protocol.overlay.Wiring;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests the readiness of a healthy node while other members fail. */
 class ReadinessTest {
     private static final int[] NONE = {};
-    private static final int DEGREE = 3;
 
     private final Readiness readiness = new Readiness();
     private long seconds;
+    private PeerConfig config = PeerRecipe.bestResponse(3).config();
+    private int[] inLinks = NONE;
 
     private String after(int later, int links, int measured, int others) {
         seconds += later;
@@ -26,7 +30,7 @@ class ReadinessTest {
                 Wiring.of(neighbours),
                 Wiring.EMPTY,
                 NONE,
-                NONE,
+                inLinks,
                 NONE,
                 measured,
                 0,
@@ -35,7 +39,7 @@ class ReadinessTest {
                 1,
                 0,
                 new PeerStatus.Counts(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
-        return readiness.judge(status, others, others, DEGREE, seconds * 1_000_000);
+        return readiness.judge(status, others, others, config, seconds * 1_000_000);
     }
 
     @Test
@@ -78,5 +82,15 @@ class ReadinessTest {
         assertEquals("", after(1, 0, 0, 0));
         assertEquals("it has lost all members it knew", after(10, 0, 0, 0));
         assertEquals("", after(3600, 1, 1, 1));
+    }
+
+    @Test
+    void linksThatAreUsedBothWaysCountWhoeverHasOpenedThem() {
+        inLinks = new int[] {1, 5};
+        assertEquals("it has 1 of 3 links", after(1, 1, 9, 9), "one way");
+        config = new PeerRecipe(6, "best-response", Map.of("links", "both-ways"), "delay", Map.of()).config();
+        assertEquals("it has 2 of 3 links", after(1, 1, 9, 9));
+        assertEquals("", after(1, 2, 9, 9));
+        assertEquals("", after(60, 0, 9, 9));
     }
 }
