@@ -211,6 +211,20 @@ class MqttRestartTest {
     }
 
     @Test
+    void aPacketIdThatAwaitsPubCompIsNotUsedAgain() throws Exception {
+        start();
+        RawClient reader = rig.resume("reader", false).subscribe("t", 2);
+        rig.connect("writer").send("34 't' 0001 <a>", "34 't' 0002 <b>").expect("50 0001", "50 0002");
+        reader.expect("34 't' 0001 <a>", "34 't' 0002 <b>")
+                .send("50 0002", "50 0001")
+                .expect("62 0002", "62 0001");
+        crash();
+        RawClient back = rig.resume("reader", true).expect("62 0002", "62 0001");
+        rig.connect("writer").send("34 't' 0001 <c>").expect("50 0001");
+        back.expect("34 't' 0003 <c>");
+    }
+
+    @Test
     void anotherMessageWithAnUnreleasedPacketIdIsNew() throws Exception {
         start();
         rig.resume("till", false).send("34 't' 0001 <first>").expect("50 0001");

@@ -97,6 +97,33 @@ class StoreDamageTest extends StoreFixture {
     }
 
     @Test
+    void theNextFormatIsLeftAlone() throws SQLException {
+        hub.publish(durable("a", "1"));
+        fleet.settle();
+        hub.crash();
+        try (Connection file = DriverManager.getConnection("jdbc:sqlite:" + file(hub));
+                Statement statement = file.createStatement()) {
+            statement.execute("PRAGMA user_version = 4");
+        }
+        hub.start();
+        assertTrue(hub.problem.contains("format 4 of a later Egoist"), hub.problem);
+    }
+
+    @Test
+    void aRepairedDiskDoesNotHideAnEarlierError() {
+        hub.state.store.insist(database -> {
+            throw new OutOfMemoryError("simulated");
+        });
+        fleet.settle();
+        hub.diskFails = true;
+        hub.publish(durable("a", "1"));
+        fleet.run(1);
+        hub.diskFails = false;
+        fleet.run(6);
+        assertTrue(hub.problem.contains("OutOfMemoryError"), hub.problem);
+    }
+
+    @Test
     void aStoreThatWasLockedAtTheStartOpensByItself() throws SQLException {
         session(hub);
         hub.publish(durable("own", "1").retained(true));
