@@ -71,12 +71,13 @@ final class NodeSurroundings implements Surroundings {
     }
 
     @Override
-    public Map<GlobalId, Long> runsWithoutStore() {
-        Map<GlobalId, Long> runs = new HashMap<>();
+    public Map<GlobalId, UntoldRun> untoldRuns() {
+        Map<GlobalId, UntoldRun> runs = new HashMap<>();
         for (Member member : members.get()) {
-            if (!member.self() && WITHOUT_STORE.matcher(member.version()).lookingAt()) {
+            boolean hasStore = member.version().startsWith("0.6.");
+            if (hasStore || WITHOUT_STORE.matcher(member.version()).lookingAt()) {
                 GlobalId id = GlobalId.parse(member.id());
-                runs.put(id, links.issuedMicros(id));
+                runs.put(id, new UntoldRun(links.issuedMicros(id), hasStore));
             }
         }
         return runs;

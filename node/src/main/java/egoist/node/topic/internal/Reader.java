@@ -12,8 +12,8 @@ import java.util.concurrent.locks.Condition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One subscription: it has filters, and yields the items from memory and from its session in their order. The methods of {@link Feed} take the lock of {@link Subscriptions}, and
- * the others need it.
+ * One subscription. It has filters, and yields the items from memory and from its session in their order. The methods of
+ * {@link Feed} take the lock of {@link Subscriptions}, and the others need it.
  */
 final class Reader implements Feed {
     /** Beyond this many pending gaps, discarded messages are counted for the subscription and not for their topics. */

@@ -144,10 +144,10 @@ final class Recovery {
         intake.store.distrustLoaded();
         want();
         subscriptions.run(sessions::leavePast);
-        publisher.accept(
-                own -> surroundings.warn(
-                        "store",
-                        "messages.db is older than this node's last run, as after a restore; its sessions get a gap in place of the messages until this start"));
+        publisher.accept(own -> surroundings.warn(
+                "store",
+                "messages.db is older than this node's last run, as after a restore or a downgrade;"
+                        + " its sessions get a gap in place of the messages until this start"));
     }
 
     /** Tells the sources what the current rules want. */
@@ -178,7 +178,7 @@ final class Recovery {
 
     /** Must be called once a second, also without rules. */
     void pollRuns() {
-        surroundings.runsWithoutStore().forEach(runs::saw);
+        surroundings.untoldRuns().forEach(runs::sawUntold);
         if (sessions.holds() && ++heldSeconds >= HOLD_SECONDS) {
             subscriptions.run(() -> sessions.hold(false));
         }

@@ -25,7 +25,7 @@ final class RunHistory {
 
     private final long run;
     private final BiConsumer<String, ByteString> facts;
-    private final Map<GlobalId, List<Long>> seen = new HashMap<>();
+    private final Map<GlobalId, Runs> seen = new HashMap<>();
     private SavedRuns saved;
 
     /** The end of the log at the start; -1 if this run has read no store. */
@@ -56,7 +56,7 @@ final class RunHistory {
         for (String key : members) {
             seen.putIfAbsent(
                     GlobalId.parse(key.substring(MEMBER.length())),
-                    contents.fact(key, Runs.parser(), Runs.getDefaultInstance()).getSeenList());
+                    contents.fact(key, Runs.parser(), Runs.getDefaultInstance()));
         }
         return !members.isEmpty();
     }
@@ -68,30 +68,45 @@ final class RunHistory {
 
     /** Notes a run of another member, or nothing for 0. */
     void saw(GlobalId member, long itsRun) {
-        List<Long> known = seen.getOrDefault(member, List.of());
+        List<Long> known = seen(member).getSeenList();
         if (itsRun != 0 && !known.contains(itsRun)) {
             List<Long> runs = new ArrayList<>(known.subList(Math.max(0, known.size() + 1 - MAX_SEEN), known.size()));
             runs.add(itsRun);
-            seen.put(member, runs);
-            facts.accept(
-                    MEMBER + member, Runs.newBuilder().addAllSeen(runs).build().toByteString());
+            note(member, seen(member).toBuilder().clearSeen().addAllSeen(runs).build());
         }
+    }
+
+    void sawUntold(GlobalId member, Surroundings.UntoldRun untold) {
+        if (!untold.hasStore()) {
+            saw(member, untold.micros());
+        } else if (untold.micros() > seen(member).getSeenUnconverted()) {
+            note(
+                    member,
+                    seen(member).toBuilder().setSeenUnconverted(untold.micros()).build());
+        }
+    }
+
+    private Runs seen(GlobalId member) {
+        return seen.getOrDefault(member, Runs.getDefaultInstance());
+    }
+
+    private void note(GlobalId member, Runs runs) {
+        seen.put(member, runs);
+        facts.accept(MEMBER + member, runs.toByteString());
     }
 
     /** Returns what to tell a member. A run that the store has not recorded must stay unknown, or the next would take it for lost. */
     Runs tell(GlobalId member, boolean recorded) {
-        return Runs.newBuilder()
-                .setOwn(recorded ? run : 0)
-                .addAllSeen(seen.getOrDefault(member, List.of()))
-                .build();
+        return seen(member).toBuilder().setOwn(recorded ? run : 0).build();
     }
 
     /** Returns whether a member has seen a run that the store has missed. */
     boolean hasMissed(Runs told) {
-        return tail >= 0
-                && told.getSeenList().stream()
-                        .anyMatch(one ->
-                                one > saved.getFloor() && !saved.getRunsList().contains(one));
+        // The first listed run has converted the file, so version 0.6 may have used it until then.
+        boolean downgraded = told.getSeenUnconverted() > Math.max(saved.getFloor(), saved.getRuns(0));
+        boolean unlisted = told.getSeenList().stream()
+                .anyMatch(one -> one > saved.getFloor() && !saved.getRunsList().contains(one));
+        return tail >= 0 && (downgraded || unlisted);
     }
 
     /** Returns whether a member has had a message of an earlier run that the log lacks. */
@@ -101,7 +116,7 @@ final class RunHistory {
 
     /** Notes that the store was older, so that neither this member nor another shows that again. */
     void restored(Runs told, long incarnation) {
-        long latest = told.getSeenList().stream().reduce(run, Math::max);
+        long latest = told.getSeenList().stream().reduce(Math.max(run, told.getSeenUnconverted()), Math::max);
         save(saved.toBuilder().setFloor(latest).setRestored(incarnation));
         tail = -1;
     }

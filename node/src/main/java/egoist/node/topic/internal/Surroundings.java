@@ -14,6 +14,14 @@ interface Surroundings {
      */
     record Standing(long run, boolean answers, boolean alive) {}
 
+    /**
+     * A run of a version before 0.7.
+     *
+     * @param micros a time within it, by the member's clock
+     * @param hasStore whether the version has a store, as 0.6 does
+     */
+    record UntoldRun(long micros, boolean hasStore) {}
+
     GlobalId self();
 
     long incarnation();
@@ -24,8 +32,8 @@ interface Surroundings {
     /** Returns the other members whose records this node holds. */
     Map<GlobalId, Standing> members();
 
-    /** Returns a time within the latest run of each member whose version has no store, and which therefore tells of no run. */
-    Map<GlobalId, Long> runsWithoutStore();
+    /** Returns the latest run of each member whose version is too old to tell of its runs. */
+    Map<GlobalId, UntoldRun> untoldRuns();
 
     /** Returns whether a member answers a request for its log although it announces none, because it has rules. */
     boolean listens(GlobalId id);

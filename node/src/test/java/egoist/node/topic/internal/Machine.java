@@ -24,7 +24,7 @@ class Machine implements Surroundings, Store.Host {
     GlobalId id;
     final Map<GlobalId, Standing> members = new HashMap<>();
     final Set<GlobalId> removed = new HashSet<>();
-    final Map<GlobalId, Long> runsWithoutStore = new HashMap<>();
+    final Map<GlobalId, UntoldRun> untoldRuns = new HashMap<>();
     TopicState state;
     long nanos;
     long sleptNanos;
@@ -131,8 +131,8 @@ class Machine implements Surroundings, Store.Host {
     }
 
     @Override
-    public Map<GlobalId, Long> runsWithoutStore() {
-        return runsWithoutStore;
+    public Map<GlobalId, UntoldRun> untoldRuns() {
+        return untoldRuns;
     }
 
     @Override

@@ -7,11 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.node.topic.CatchUp;
+import egoist.node.topic.internal.store.Store;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Stores that are older than their node's last run, or that belong to another node. */
 class RestoredStoreTest extends StoreFixture {
@@ -77,20 +81,38 @@ class RestoredStoreTest extends StoreFixture {
         assertEquals("", drain(session(hub)));
     }
 
-    @Test
-    void aReceiverRepeatsNothingThatAVersionWithoutAStoreMayHaveDelivered() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReceiverRepeatsNothingThatAnEarlierVersionMayHaveDelivered(boolean hasStore) {
         session(hub);
         sensor.publish(durable("a", "1"));
         fleet.run(3);
         hub.crash();
         fleet.run(3);
-        sensor.runsWithoutStore.put(hub.id, hub.stampMillis() * 1000);
+        sensor.untoldRuns.put(hub.id, new Surroundings.UntoldRun(hub.stampMillis() * 1000, hasStore));
         sensor.publish(durable("a", "2"));
         fleet.run(3);
         hub.start();
         fleet.run(3);
         sensor.publish(durable("a", "3"));
         assertEquals("# LOST -1, a=3", drain(session(hub)));
+    }
+
+    @Test
+    void anUpgradeKeepsTheQueuesAlthoughTheLastRunOfTheEarlierVersionStoredNothing() throws SQLException {
+        session(hub);
+        sensor.publish(durable("a", "1"));
+        fleet.run(3);
+        hub.crash();
+        execute(hub, "DELETE FROM fact WHERE key LIKE 'runs%'"); // as in a store of version 2
+        fleet.run(3);
+        sensor.untoldRuns.put(hub.id, new Surroundings.UntoldRun(hub.stampMillis() * 1000, true));
+        fleet.run(3);
+        hub.start();
+        fleet.run(3);
+        hub.restart();
+        fleet.run(3);
+        assertEquals("a=1", drain(session(hub)));
     }
 
     @Test
@@ -193,5 +215,17 @@ class RestoredStoreTest extends StoreFixture {
         hub.restore(copy);
         fleet.run(5);
         assertEquals("# LOST -1", drain(session(hub)));
+    }
+
+    @Test
+    void aStoreRecordsARunBeforeAnyOtherThreadCanTellAMemberOfIt() {
+        hub.publish(durable("a", "1"));
+        fleet.settle();
+        hub.crash();
+        hub.diskFails = false;
+        Store store = new Store(hub.directory, true, hub.id + " in " + hub.overlay, hub);
+        store.load(contents -> {}, () -> {});
+        assertTrue(store.exists() && store.recordsRun());
+        store.close();
     }
 }
