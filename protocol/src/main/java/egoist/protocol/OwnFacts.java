@@ -11,7 +11,6 @@ import java.util.stream.IntStream;
 
 /** Takes snapshots of this peer's links, for a policy that reads more of them than the link state has. */
 final class OwnFacts {
-    private static final int NO_REQUESTER = -1;
 
     private final int self;
     private final PeerConfig config;
@@ -38,7 +37,7 @@ final class OwnFacts {
         return read
                 ? problem.observations()
                         .withFacts(facts(
-                                NO_REQUESTER,
+                                problem.current().toArray(),
                                 peer -> Arrays.binarySearch(problem.members(), peer) >= 0,
                                 problem.members()))
                         .in(problem)
@@ -50,15 +49,18 @@ final class OwnFacts {
         int[] members = IntStream.concat(
                         IntStream.of(self, requester), links.all().stream().mapToInt(link -> link.partner))
                 .toArray();
-        return facts(requester, peer -> true, members)
+        return facts(new int[] {requester}, peer -> true, members)
                 .request(self, config.degree(), config.metric().algebra(), links.wiring(), memory, seed);
     }
 
-    private LinkFacts facts(int requester, IntPredicate included, int[] members) {
+    /** @param expected the peers that count as partners even if their links are not open yet */
+    private LinkFacts facts(int[] expected, IntPredicate included, int[] members) {
         long now = environment.nowMicros();
         Map<Integer, LinkFacts.Partner> linked = new TreeMap<>();
-        if (requester != NO_REQUESTER) {
-            linked.put(requester, new LinkFacts.Partner(requester, false, prober.cost(requester), now));
+        for (int peer : expected) {
+            if (included.test(peer)) {
+                linked.put(peer, new LinkFacts.Partner(peer, false, prober.cost(peer), now));
+            }
         }
         for (Links.Link link : links.all()) {
             if ((link.incoming || link.own == Links.Own.OPEN) && included.test(link.partner)) {

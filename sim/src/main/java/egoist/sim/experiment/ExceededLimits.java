@@ -31,7 +31,7 @@ final class ExceededLimits {
             if (limit != TwoWayLinks.ANY_LINKS && run.overlay().degree(peer) > limit) {
                 return List.of(
                         "some peers of " + run.cell().label() + " ended with more links than their limit; among equal"
-                                + " peers, the ring and a link that both ends opened can exceed it");
+                                + " peers, the ring, a link that both ends opened and a greater k can exceed it");
             }
         }
         return List.of();

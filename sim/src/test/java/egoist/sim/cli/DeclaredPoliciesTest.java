@@ -218,6 +218,29 @@ class DeclaredPoliciesTest {
     }
 
     @Test
+    void aLinkThatIsStillOpeningHasAnAge() throws IOException {
+        runs.write("p.py", """
+            reads = ["link_ages"]
+            def choose(problem):
+                kept = sorted(problem.current, key=problem.link_ages.__getitem__)
+                return list(dict.fromkeys([*kept, *problem.candidates]))[:problem.k]
+            """);
+        runs.run(Kind.FULL_VIEWS, "p.py").expect(0);
+    }
+
+    @Test
+    void declarationsThatEgoistWouldMisreadGetWarnings() throws IOException {
+        runs.write(
+                "p.py",
+                RANDOM + "reads = []\nring = 'false'\nmost_links = 4\ndef accepts(problem, peer):\n    return False\n");
+        String text = PolicyRuns.text(runs.run(Kind.GAME, "p.py").expect(0));
+        for (String warning :
+                List.of("sets 'ring' to a text", "'most-links' in the policy's entry", "did you mean 'accept'?")) {
+            assertTrue(text.contains(warning), text);
+        }
+    }
+
+    @Test
     void aGameCountsEveryInLinkOfOneWayLinks() throws IOException {
         runs.run(Kind.GAME, "{policy: k-closest, in-links: 1.25, ring: false}").expect(0);
         assertEquals(5, runs.mostInLinks("k-closest"));

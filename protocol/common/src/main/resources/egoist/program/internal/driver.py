@@ -410,15 +410,19 @@ def policy_traits(module: types.ModuleType) -> tuple[dict[str, Any], list[str]]:
 
 def misspelt(module: types.ModuleType, role: str) -> list[str]:
     """Warns of each name that the script sets but never uses, and that resembles a variable which Egoist would read."""
-    valid = ["ring", "both_ways", "reads"] if role == "choose" else ["needs_overlay", "mesh_degree", "forwards_chunks", "wait_micros", "piece_settings"]
+    of_rules = ["needs_overlay", "mesh_degree", "forwards_chunks", "wait_micros", "piece_settings"]
+    valid = ["ring", "both_ways", "reads", "accept"] if role == "choose" else of_rules
     unset = [name for name in valid if not hasattr(module, name)]
     nodes, used = syntax()
     names = {node.id for node in nodes if isinstance(node, ast.Name)}
-    names |= {node.name for node in nodes if isinstance(node, ast.FunctionDef) and node.name.startswith("piece")}
-    warnings = []
+    names |= {node.name for node in nodes if isinstance(node, ast.FunctionDef) and node.name.startswith(("piece", "accept"))}
+    flags = ("ring", "both_ways", "needs_overlay", "forwards_chunks")
+    warnings = [f"sets '{name}' to a text; write True or False" for name in flags if name in valid and isinstance(getattr(module, name, None), str)]
     for name in sorted(names - used):
         if name in unset:
             warnings.append(f"sets '{name}' inside a function, but Egoist reads it only at the top level")
+        elif role == "choose" and name in ("most_links", "in_links", "budget_kbps") and hasattr(module, name):
+            warnings.append(f"sets '{name}', which Egoist does not read; set '{name.replace('_', '-')}' in the policy's entry in the scenario")
         elif name not in valid and hasattr(module, name) and not name.startswith("_"):
             # A name in capitals is usually a constant of the script's own.
             for near in difflib.get_close_matches(name.lower(), unset, n=1, cutoff=0.9 if name.isupper() else 0.6):
