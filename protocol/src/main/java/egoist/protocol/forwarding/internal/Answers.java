@@ -79,6 +79,9 @@ final class Answers {
                 }
             }
             passOn(covered, request.end());
+            if (request.end() == stream.start) { // the partner has no other way to what is older than this peer
+                lacks(request.first(), request.end());
+            }
             for (StoredBatch stored :
                     stream.transit.subMap(request.first(), request.end()).values()) {
                 if (!offer(stored)) {

@@ -66,6 +66,11 @@ final class Claim {
         return latest == null ? 0 : latest.next();
     }
 
+    /** Returns the number below which the messages are older than the partner. */
+    long start() {
+        return latest == null ? 0 : latest.start();
+    }
+
     /** Returns {@link #next} if the partner once had or awaited the given message, and 0 if that is older than it. */
     long passed(long number) {
         return latest == null || number < latest.start() ? 0 : latest.next();

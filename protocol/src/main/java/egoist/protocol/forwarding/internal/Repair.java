@@ -31,6 +31,9 @@ final class Repair {
     private static final long STEP_MICROS = 20_000;
 
     private static final long RETRY_MICROS = 125_000;
+    /** The time between two requests to partners that started after a missing message. */
+    private static final long NEWCOMER_MICROS = 3_000_000;
+
     private static final int MAX_FAILURES = 7;
     private static final int MAX_FETCHES = 64;
     /** Added to the age limit of a request, because messages age while it travels. */
@@ -72,6 +75,9 @@ final class Repair {
 
         /** Before this time, the peer does not ask about new messages, because it did not want the last ones. */
         private long quietMicros;
+
+        /** When partners that started after the next message were last asked for it. */
+        private long newcomersMicros = LONG_AGO;
 
         void interestChanged() {
             quietMicros = 0;
@@ -224,6 +230,7 @@ final class Repair {
                 due = Math.min(due, claim.retryMicros > now ? claim.retryMicros : NEVER);
             }
             due = Math.min(due, requestMissing(stream, now, wait));
+            due = Math.min(due, askNewcomers(stream, now));
         }
         for (Fetch fetch : stream.fetches) {
             due = Math.min(due, deadline(stream, fetch, wait));
@@ -385,6 +392,28 @@ final class Repair {
         }
     }
 
+    /**
+     * Asks the partners that started after the next message to search for it, if no other has it. The only path to a source may
+     * lead through a peer that has just restarted. Returns the time at which that is due again.
+     */
+    private long askNewcomers(MessageStream stream, long now) {
+        List<Claim> newcomers = stream.claims.stream()
+                .filter(claim -> claim.start() > stream.next)
+                .toList();
+        if (stream.next >= stream.proven
+                || newcomers.isEmpty()
+                || stream.claims.stream().anyMatch(claim -> claim.firstHeld(stream.next) == stream.next)) {
+            return NEVER;
+        }
+        long due = Math.max(stream.stuckMicros + ANSWER_MICROS, stream.deferral.newcomersMicros + NEWCOMER_MICROS);
+        if (now < due) {
+            return due;
+        }
+        newcomers.forEach(claim -> send(stream, claim, stream.next, claim.start(), null));
+        stream.deferral.newcomersMicros = now;
+        return now + NEWCOMER_MICROS;
+    }
+
     private boolean better(Claim one, Claim other) {
         int fewer = other.partner.failures - one.partner.failures;
         // A partner that skips messages may have to search for them.
@@ -399,15 +428,18 @@ final class Repair {
     }
 
     private void request(MessageStream stream, Claim claim, long first, long end, @Nullable StoredBatch partial) {
-        if (stream.fetches.size() >= 16 * MAX_FETCHES) {
-            return;
+        if (stream.fetches.size() < 16 * MAX_FETCHES) {
+            stream.fetches.add(new Fetch(claim, first, end, context.now()));
+            send(stream, claim, first, end, partial);
         }
-        long now = context.now();
+    }
+
+    private void send(MessageStream stream, Claim claim, long first, long end, @Nullable StoredBatch partial) {
         long maxAge = stream.begun ? Batch.MAX_NUMBER : Math.max(0, context.uptimeMicros()) + AGE_MARGIN_MICROS;
         long[] have = partial == null ? new long[0] : partial.have.toLongArray();
         Interest interest =
                 partial == null ? context.interest : Interest.ALL; // it may have changed since the first chunk
-        stream.fetches.add(new Fetch(claim, first, end, now));
+
         context.requests++;
         context.environment.send(
                 claim.partner.id,

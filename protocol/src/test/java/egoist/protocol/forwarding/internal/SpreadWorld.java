@@ -39,6 +39,9 @@ final class SpreadWorld {
     /** Peers on different sides cannot reach each other. */
     final int[] sides;
 
+    /** The one peer that the others can reach, or -1 if they reach each other. */
+    int hub = -1;
+
     /** Selects packets that never arrive. */
     Predicate<Packet> dropped = packet -> false;
 
@@ -164,7 +167,10 @@ final class SpreadWorld {
     }
 
     private boolean reaches(int from, int to) {
-        return members[from].alive && members[to].alive && sides[from] == sides[to];
+        return members[from].alive
+                && members[to].alive
+                && sides[from] == sides[to]
+                && (hub < 0 || from == hub || to == hub);
     }
 
     /** Publishes a batch unless the source is dead or must wait, and returns whether it did. */

@@ -130,6 +130,24 @@ class SpreaderTest {
         assertEquals(0, world.total(SpreadCounts::missed));
     }
 
+    @ParameterizedTest
+    @CsvSource({"tree, 0", "tree, 2", "flood, 2"})
+    void theOnlyForwarderFetchesForOthersWhatWasPublishedWhileItRestarted(String rule, int later) {
+        SpreadWorld world = new SpreadWorld(3, rule, SpreadLimits.DEFAULT, 1);
+        world.hub = 1;
+        world.rewire(0);
+        publish(world, 0, 2, 100, SECOND);
+        world.members[1].alive = false;
+        world.rewire(0);
+        publish(world, 0, 3, 100, 3 * SECOND);
+        world.restart(1);
+        world.rewire(0);
+        publish(world, 0, later, 100, SECOND);
+        world.run(10 * SECOND);
+        assertEquals(5 + later, world.members[2].of(0).delivered.cardinality());
+        assertEquals(0, world.total(SpreadCounts::missed));
+    }
+
     @Test
     void aPartitionThatOutlastsTheRetentionTimeIsReportedWithoutALaterMessage() {
         SpreadWorld world = world("tree");
