@@ -1,5 +1,7 @@
 package egoist.node;
 
+import egoist.cli.ExitCodes;
+import egoist.cli.Program;
 import egoist.node.cli.HangUps;
 import egoist.node.cli.NodeCommand;
 
@@ -10,9 +12,11 @@ public final class NodeCli {
     /** Runs the command and exits with its code. */
     public static void main(String[] args) {
         HangUps hangUps = new HangUps();
-        if (args.length > 0 && NodeCommand.isService(args[0])) {
+        boolean service = args.length > 0 && NodeCommand.isService(args[0]);
+        if (service) {
             hangUps.listen(); // install early: without a handler, SIGHUP terminates the process
         }
-        System.exit(NodeCommand.commandLineFor(System.getenv(), hangUps, args).execute(args));
+        int code = NodeCommand.commandLineFor(System.getenv(), hangUps, args).execute(args);
+        System.exit(service ? code : Program.exitCode(code, ExitCodes.ERROR));
     }
 }

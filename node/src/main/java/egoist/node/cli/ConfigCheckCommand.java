@@ -62,6 +62,7 @@ public final class ConfigCheckCommand implements Callable<Integer> {
         NodeConfig config = options.config();
         StartChecks.pass(config);
         StartChecks.passDates(config);
+        StartChecks.passDataDirectory(config);
         List<Endpoint> reached = AddressNotes.announced(config);
         List<String> notes = new ArrayList<>(options.warnings());
         notes.addAll(AddressNotes.of(config, reached));
@@ -123,6 +124,7 @@ public final class ConfigCheckCommand implements Callable<Integer> {
         try {
             StartChecks.pass(config);
             StartChecks.passDates(config);
+            StartChecks.passDataDirectory(config);
             return "";
         } catch (UserError e) {
             return String.valueOf(e.getMessage());

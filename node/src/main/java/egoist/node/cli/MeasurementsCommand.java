@@ -92,7 +92,7 @@ public final class MeasurementsCommand implements Callable<Integer> {
         try {
             Files.writeString(file, text);
         } catch (IOException e) {
-            throw new UserError(ExitCodes.ERROR, "cannot write " + file + ": " + e.getMessage());
+            throw new UserError(ExitCodes.ERROR, "cannot write " + file + ": " + FileTrouble.reason(e));
         }
     }
 }

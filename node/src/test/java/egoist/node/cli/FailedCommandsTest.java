@@ -132,6 +132,7 @@ class FailedCommandsTest {
                             FOUND_AGAIN + " --replace-founder --api.listen= --listen 127.0.0.1:" + busy.getLocalPort())
                     .err();
             assertTrue(error.contains("TCP port"), error);
+            assertTrue(error.indexOf("were undone") > error.indexOf("no longer admitted"), error);
         }
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import egoist.node.ClassPath;
 import egoist.node.NodeCli;
+import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,5 +50,22 @@ class FullDiskTest {
         assertTrue(process.waitFor(30, TimeUnit.SECONDS));
         assertEquals(1, process.exitValue(), said);
         assertEquals("egoist node: " + directory.resolve("ca/ca.password") + ": No space left on device\n", said);
+    }
+
+    @Test
+    void outputThatAFileRefusesIsAFailure() throws Exception {
+        File full = new File("/dev/full");
+        assumeTrue(full.exists(), "no /dev/full on this machine");
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        ClassPath.text(),
+                        NodeCli.class.getName(),
+                        "--version")
+                .redirectOutput(full)
+                .start();
+        String said = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(1, process.waitFor(), said);
+        assertTrue(said.contains("cannot write all of the standard output"), said);
     }
 }

@@ -58,6 +58,8 @@ class StartRefusalsTest {
         CommandRun good = CommandRun.of("config", "check", "-c", shipped.toString(), "--data-dir", data.toString());
         assertEquals(0, good.code(), good.err());
         assertTrue(Files.notExists(data.resolve("node.key")), "a check makes no key");
+        CommandRun file = CommandRun.of("config", "check", "-c", shipped.toString(), "--data-dir", key.toString());
+        assertEquals(2, file.code(), file.err());
     }
 
     private Process trial(int nodes) throws IOException {

@@ -1,6 +1,9 @@
 package egoist.cli;
 
 import egoist.protocol.annotation.Internal;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Set;
 import picocli.CommandLine;
@@ -60,5 +63,22 @@ public final class Program {
         exception.printStackTrace(err);
         err.flush();
         return ExitCodes.ERROR;
+    }
+
+    /**
+     * Returns the exit code of a command that has ended, which is {@code failure} if a file has refused its standard output.
+     * A pipe that its reader has closed is no failure.
+     */
+    public static int exitCode(int code, int failure) {
+        if (code != 0 || !System.out.checkError()) {
+            return code;
+        }
+        try {
+            var unused = new FileOutputStream(FileDescriptor.out).getChannel().position();
+        } catch (IOException notAFile) {
+            return code;
+        }
+        System.err.println("egoist: cannot write all of the standard output; its disk may be full");
+        return failure;
     }
 }

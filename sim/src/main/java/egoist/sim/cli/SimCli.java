@@ -1,6 +1,7 @@
 package egoist.sim.cli;
 
 import egoist.cli.CompletionCommand;
+import egoist.cli.ExitCodes;
 import egoist.cli.ExplainCommand;
 import egoist.cli.ManCommand;
 import egoist.cli.Program;
@@ -81,7 +82,7 @@ public final class SimCli implements Runnable {
     public static void main(String[] args) {
         // No command opens a window, but to draw a picture Java would connect to the X server that DISPLAY names.
         System.setProperty("java.awt.headless", "true");
-        System.exit(commandLineFor(null, args).execute(args));
+        System.exit(Program.exitCode(commandLineFor(null, args).execute(args), ExitCodes.USAGE));
     }
 
     /** Creates the command line parser with all subcommands. */

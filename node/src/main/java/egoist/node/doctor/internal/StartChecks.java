@@ -6,6 +6,7 @@ import egoist.node.config.NodeConfig;
 import egoist.node.config.Secrets;
 import egoist.node.identity.internal.Expiry;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Optional;
 
 /**
@@ -28,6 +29,13 @@ public final class StartChecks {
             Secrets.check(config);
         } catch (IOException e) {
             throw new UserError(FileTrouble.text(e));
+        }
+    }
+
+    /** Refuses a data directory that is a file. A start finds that by itself, when it opens the directory. */
+    public static void passDataDirectory(NodeConfig config) {
+        if (Files.isRegularFile(config.dataDirectory())) {
+            throw new UserError("data-dir must name a folder, but " + config.dataDirectory() + " is a file");
         }
     }
 

@@ -1,5 +1,6 @@
 package egoist.node.files.internal;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import egoist.node.FileTrouble;
 import egoist.node.files.DurableFiles;
 import java.io.IOException;
@@ -95,16 +96,20 @@ public final class FileChanges implements AutoCloseable {
         steps.clear();
     }
 
-    /** Undoes the changes that were not kept. */
-    public synchronized void undo() {
+    /** Undoes the changes that were not kept. Returns whether there were some, and all are undone. */
+    @CanIgnoreReturnValue
+    public synchronized boolean undo() {
         undone = true;
+        boolean whole = !steps.isEmpty();
         while (!steps.isEmpty()) {
             try {
                 steps.pop().run();
             } catch (IOException e) {
                 warnings.accept("could not undo a change: " + FileTrouble.text(e));
+                whole = false;
             }
         }
+        return whole;
     }
 
     @Override

@@ -395,7 +395,9 @@ public final class NodeSetup implements AutoCloseable {
                     emptyNewData();
                 }
             } finally {
-                files.undo();
+                if (files.undo()) { // the command may have reported its steps
+                    err.println("all changes of this command were undone");
+                }
             }
             if (node != null
                     && previous != null

@@ -156,8 +156,8 @@ public final class SetupFiles {
         return List.copyOf(backups);
     }
 
-    /** Undoes the changes, after waiting for a file that another thread is writing. */
-    synchronized void undo() {
-        changes.undo();
+    /** Does {@link FileChanges#undo}, after waiting for a file that another thread is writing. */
+    synchronized boolean undo() {
+        return changes.undo();
     }
 }
