@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,9 @@ final class SessionQueue {
     private long restoredId;
 
     private boolean loading;
+
+    /** The id of the last retained message that was read, or 0 once it is released. Releasing needs no lock. */
+    private final AtomicLong unreleasedValueId = new AtomicLong();
 
     /** The number of items that the disk lacks, including those that were read or discarded from memory. */
     private long missing;
@@ -110,6 +114,16 @@ final class SessionQueue {
             missing++;
             hasUnsaved = true;
         }
+    }
+
+    /** Returns whether a value that is only in memory would wait behind the disk, or a restart would repeat an earlier one. */
+    boolean mayEndWithOldValue() {
+        return hasUnread(Long.MAX_VALUE) || unreleasedValueId.get() != 0;
+    }
+
+    /** Notes that the deletion of an item has been given to the store. */
+    void released(long id) {
+        unreleasedValueId.updateAndGet(last -> last <= id ? 0 : last);
     }
 
     long lastIdOfAll() {
@@ -209,6 +223,9 @@ final class SessionQueue {
     void remove() {
         Delivery item = cache.remove();
         readId = item.storedId();
+        if (item.publishedRetained()) {
+            unreleasedValueId.set(readId);
+        }
         count(-item.bytes());
         if (cache.isEmpty()) {
             cache = new ArrayDeque<>(); // a deque never shrinks

@@ -152,6 +152,7 @@ public final class StoredSession {
             releasing = ids;
         }
         releasing.add(storedId);
+        queue.released(storedId);
     }
 
     /** Returns the ids, and makes later releases begin another list. */
@@ -164,6 +165,7 @@ public final class StoredSession {
     public void releaseUpTo(long storedId) {
         subscriptions.run(() -> queue.unsaved.release(storedId));
         change(database -> new QueueTable(database, id).deleteBetween(0, storedId));
+        queue.released(storedId);
     }
 
     /** Makes the stored items that were not released unread again, as after a restart. */

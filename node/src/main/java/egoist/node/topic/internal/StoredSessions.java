@@ -222,7 +222,7 @@ final class StoredSessions {
         boolean needed = item.entry.isDurable()
                 || item.gap() != null
                 || item.entry.mark().getWill() != 0
-                || (item.publishedRetained() && !session.isAttached());
+                || (item.publishedRetained() && (!session.isAttached() || session.queue.mayEndWithOldValue()));
         if (!needed) {
             return null;
         }

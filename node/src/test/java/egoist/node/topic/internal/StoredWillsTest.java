@@ -1,5 +1,6 @@
 package egoist.node.topic.internal;
 
+import static egoist.node.topic.internal.Fleet.draft;
 import static egoist.node.topic.internal.Machine.read;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -9,6 +10,8 @@ import egoist.node.topic.internal.message.DurableWire.Testament;
 import egoist.node.topic.internal.store.Tables;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StoredWillsTest extends StoreFixture {
     @Test
@@ -95,5 +98,35 @@ class StoredWillsTest extends StoreFixture {
         hub.restart();
         fleet.run(1);
         assertEquals("plug=gone", drain(session(hub)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"plug, false", "plug, true", "other, false"})
+    void aPlainValueThatFollowsAStoredMessageOutlastsARestartToo(String storedTopic, boolean read) {
+        StoredSession session = session(hub);
+        fleet.run(1);
+        sensor.publish(durable(storedTopic, "offline").retained(true));
+        fleet.settle();
+        if (read) {
+            assertEquals("plug=offline", drain(session));
+        }
+        sensor.publish(draft("plug", "online").retained(true));
+        fleet.run(2);
+        hub.crash();
+        hub.start();
+        fleet.run(5);
+        assertEquals(storedTopic + "=offline, plug=online", drain(session(hub)));
+    }
+
+    @Test
+    void aPlainValueIsNotStoredForASessionThatKeepsUp() {
+        StoredSession session = session(hub);
+        fleet.run(1);
+        sensor.publish(durable("plug", "offline").retained(true));
+        fleet.settle();
+        session.release(session.feed().next().storedId());
+        sensor.publish(draft("plug", "online").retained(true));
+        fleet.settle();
+        assertEquals(0, session.feed().next().storedId());
     }
 }
