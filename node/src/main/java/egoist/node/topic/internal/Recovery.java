@@ -112,7 +112,9 @@ final class Recovery {
             positions.ask(id);
             return false;
         }
-        return positions.accept(id, entry.mark());
+        boolean next = positions.accept(id, entry.mark());
+positions.settle(id, next && entry.mark().getMillis() >= history.currentStartMillis());
+return next;
     }
 
     private void asked(GlobalId asker, Ask ask, long millis) {

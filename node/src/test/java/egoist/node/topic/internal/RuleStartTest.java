@@ -61,6 +61,24 @@ class RuleStartTest extends StoreFixture {
     }
 
     @Test
+void oneMessageUnderARuleShowsThatAllLaterOnesAreToo() {
+session(hub);
+fleet.skip(Duration.ofSeconds(1));
+sensor.publish(durable("a", "1"));
+sensor.runStore();
+sensor.send();
+hub.receive(sensor);
+hub.runStore();
+hub.crash(); // before it has had a page
+sensor.publish(durable("a", "2"));
+fleet.run(40);
+hub.wallMillis -= 120_000;
+hub.start();
+fleet.run(5);
+assertEquals("a=1, a=2", drain(session(hub)));
+}
+
+@Test
     void aSourceWhoseClockHasJumpedSinceItsFirstMessageCausesAGap() {
         Feed feed = hub.subscribe("#");
         sensor.cut = true;
