@@ -222,8 +222,8 @@ class ScriptPolicyTest {
         assertTrue(Files.readString(journal).contains(" screened "));
         assertNull(Replay.of(
                         Files.readAllLines(journal).iterator(),
-                        own -> ForwardingPolicy.find(script.own(), CheckedPolicy.class)
-                                .program())
+                        own -> CheckedPolicy.in(ForwardingPolicy.find(script.own(), CheckedPolicy.class)
+                                .program()))
                 .difference());
     }
 }
