@@ -58,7 +58,7 @@ final class Positions {
         /** Whether the position is from the disk, and the source has not answered since. It may show that the disk is outdated. */
         private boolean unconfirmed;
 
-        /** See {@link Replay.Reading#liveAfter}. It is set when this run has been in step. */
+        /** See {@link Replay.Reading#liveAfter}. It is set when this run has been in step, or has had a message. */
         private long liveAfter = Long.MAX_VALUE;
 
         private boolean asked;
@@ -121,9 +121,14 @@ final class Positions {
     }
 
     /** Notes, if so, that all of a source's messages from before the current rules are handled. */
-    void settle(GlobalId id, boolean yes) {
-        if (yes && source(id).settled < period) {
-            source(id).settled = period;
+    private void settle(GlobalId id, boolean yes) {
+        settle(id, yes ? period : 0);
+    }
+
+    /** Notes that a source's next messages are later than the start of a period of the rules. */
+    void settle(GlobalId id, long periodId) {
+        if (source(id).settled < periodId) {
+            source(id).settled = periodId;
             changed.add(id);
             urgent = true;
         }
@@ -177,6 +182,11 @@ final class Positions {
         return follows(id) && source(id).position > 0;
     }
 
+    /** Notes that the subscribers of this run have had a message, so that they get all later ones. */
+    void live(GlobalId id, long sequence) {
+        source(id).liveAfter = Math.min(source(id).liveAfter, sequence);
+    }
+
     long liveAfter(GlobalId id) {
         return source(id).liveAfter;
     }
@@ -221,6 +231,7 @@ final class Positions {
         Source source = source(id);
         boolean next = source.inStep || (!source.unconfirmed && mark.getPrevious() == Math.max(0, source.position));
         if (next) {
+            live(id, mark.getSequence());
             advance(id, mark.getSequence());
         }
         ask(id);

@@ -113,8 +113,10 @@ final class Recovery {
             return false;
         }
         boolean next = positions.accept(id, entry.mark());
-positions.settle(id, next && entry.mark().getMillis() >= history.currentStartMillis());
-return next;
+        if (next && rule != null) {
+            positions.settle(id, rule.id());
+        }
+        return next;
     }
 
     private void asked(GlobalId asker, Ask ask, long millis) {
@@ -264,7 +266,10 @@ return next;
             List<Item> items = page.getItemsList().stream()
                     .filter(item -> item.getMark().getSequence() > position && isValid(item))
                     .toList();
-            new Replay(intake, history, sessions.clock, source, page, reading).deliver(items, subscriptions);
+            Replay replay = new Replay(intake, history, sessions.clock, source, page, reading);
+            replay.deliver(items, subscriptions);
+            positions.settle(id, replay.settled());
+            positions.live(id, replay.firstLive());
             if (id.equals(surroundings.self())
                     && !items.isEmpty()
                     && items.get(0).getIncarnation() != surroundings.incarnation()) {

@@ -28,6 +28,11 @@ final class Replay {
     private final List<Delivery> earlier = new ArrayList<>();
     private final List<Delivery> current = new ArrayList<>();
 
+    /** The latest period of the rules that a message is known to have followed. */
+    private long settled;
+
+    private long firstLive = Long.MAX_VALUE;
+
     /**
      * The state of this node when a page arrives. Times are by its own clock.
      *
@@ -52,6 +57,7 @@ final class Replay {
         this.source = source;
         this.page = page;
         this.reading = reading;
+        this.settled = reading.known.settled();
     }
 
     /** Gives the subscribers what they get of some valid items of the page. */
@@ -92,10 +98,13 @@ final class Replay {
                 .shifted(reading.sentMillis - page.getNowMillis());
         Origin origin =
                 new Origin(source.origin.member(), source.origin.id(), source.origin.name(), item.getIncarnation());
+        // In doubt, the subscribers of this run get a message that may be a little older than they are.
+        long latest = latestMillis(item) + (restartedSince(item, reading.wantedMillis) ? skewMillis() : 0);
         boolean early = reading.liveAfter == Long.MAX_VALUE
-                ? current.isEmpty() && latestMillis(item) < reading.wantedMillis
+                ? current.isEmpty() && latest < reading.wantedMillis
                 : sequence <= reading.liveAfter;
         List<Delivery> items = early ? earlier : current;
+        firstLive = early ? firstLive : Math.min(firstLive, sequence);
         if (entry.isRetained() && sequence < outdatedBelow) {
             items.add(Delivery.ofGap(origin, item.getTopic(), 1, TopicGap.Reason.LOST));
         } else {
@@ -105,6 +114,27 @@ final class Replay {
                     true,
                     items);
         }
+    }
+
+    /** Returns the {@link Position#settled} after the page. */
+    long settled() {
+        return settled;
+    }
+
+    /** Returns the first sequence that was for the subscribers of this run, or {@link Long#MAX_VALUE}. */
+    long firstLive() {
+        return firstLive;
+    }
+
+    /** Returns whether the source has started since a message and since a time, so that the message's age rests on its clock. */
+    private boolean restartedSince(Item item, long millis) {
+        return page.hasUptimeMillis()
+                && item.getAgeMillis() > page.getUptimeMillis()
+                && reading.sentMillis - page.getUptimeMillis() > millis;
+    }
+
+    private long skewMillis() {
+        return Math.abs(reading.sentMillis - page.getNowMillis());
     }
 
     private long latestMillis(Item item) {
@@ -117,17 +147,13 @@ final class Replay {
                 && item.getIncarnation() != source.origin.incarnation()) {
             return Order.UNKNOWN; // the source has regained a log that it had lost, or its clock was set back
         }
-        boolean settled = reading.known.settled() >= history.current();
-        RuleHistory.Period rule = settled ? null : history.since(item.getTopic(), source::isIn);
-        if (rule == null || rule.id() <= reading.known.settled()) {
+        RuleHistory.Period rule = settled >= history.current() ? null : history.since(item.getTopic(), source::isIn);
+        if (rule == null || rule.id() <= settled) {
             return Order.AFTER; // Intake counts what the rules refuse
         }
         long sinceMillis = Math.max(rule.startMillis(), reading.startMillis);
         boolean ownRestart = sinceMillis < clock.startMillis();
-        boolean sourceRestart = page.hasUptimeMillis()
-                && item.getAgeMillis() > page.getUptimeMillis()
-                && reading.sentMillis - page.getUptimeMillis() > sinceMillis;
-        boolean needsClocks = ownRestart || sourceRestart;
+        boolean needsClocks = ownRestart || restartedSince(item, sinceMillis);
         long margin = latestMillis(item) - sinceMillis;
         if (margin < (needsClocks ? -RuleHistory.CLOCK_DOUBT_MILLIS : 0)) {
             return Order.BEFORE;
@@ -136,9 +162,13 @@ final class Replay {
         // one.
         margin -= page.getNowMillis() - item.getMark().getMillis() - item.getAgeMillis();
         margin -= ownRestart ? 0 : clock.sleptMillis() - Math.max(0, rule.sleptMillis());
-        margin -= needsClocks ? Math.abs(reading.sentMillis - page.getNowMillis()) : 0;
+        margin -= needsClocks ? skewMillis() : 0;
         // A source that starts seems to have no log until it has read its store.
         boolean seenEmpty = rule.id() <= reading.known.empty() && item.getIncarnation() == source.origin.incarnation();
-        return margin >= 0 || seenEmpty ? Order.AFTER : Order.UNKNOWN;
+        if (margin < 0 && !seenEmpty) {
+            return Order.UNKNOWN;
+        }
+        settled = rule.id();
+        return Order.AFTER;
     }
 }

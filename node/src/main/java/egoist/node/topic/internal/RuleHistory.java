@@ -120,12 +120,7 @@ final class RuleHistory {
         return periods.isEmpty() ? 0 : periods.get(periods.size() - 1).id;
     }
 
-    /** Returns when the current period began. There must be one. */
-long currentStartMillis() {
-return periods.get(periods.size() - 1).startMillis;
-}
-
-/** Returns the period since which a source is accepted on a topic, or on some topic of a filter, or null if it is not now. */
+    /** Returns the period since which a source is accepted on a topic, or on some topic of a filter, or null if it is not now. */
     @Nullable
     Period since(String filter, Predicate<Audience> hasSource) {
         int first = periods.size();

@@ -61,24 +61,69 @@ class RuleStartTest extends StoreFixture {
     }
 
     @Test
-void oneMessageUnderARuleShowsThatAllLaterOnesAreToo() {
-session(hub);
-fleet.skip(Duration.ofSeconds(1));
-sensor.publish(durable("a", "1"));
-sensor.runStore();
-sensor.send();
-hub.receive(sensor);
-hub.runStore();
-hub.crash(); // before it has had a page
-sensor.publish(durable("a", "2"));
-fleet.run(40);
-hub.wallMillis -= 120_000;
-hub.start();
-fleet.run(5);
-assertEquals("a=1, a=2", drain(session(hub)));
-}
+    void oneMessageUnderARuleShowsThatAllLaterOnesAreToo() {
+        session(hub);
+        fleet.skip(Duration.ofSeconds(1));
+        sensor.publish(durable("a", "1"));
+        sensor.runStore();
+        sensor.send();
+        hub.receive(sensor);
+        hub.runStore();
+        hub.crash(); // before it has had a page
+        sensor.publish(durable("a", "2"));
+        fleet.run(40);
+        hub.wallMillis -= 120_000;
+        hub.start();
+        fleet.run(5);
+        assertEquals("a=1, a=2", drain(session(hub)));
+    }
 
-@Test
+    @Test
+    void aSourceThatRestartsWithItsClockAheadSkipsNothingForTheSubscribersOfThisRun() {
+        session(hub);
+        sensor.publish(durable("a", "0"));
+        fleet.run(3);
+        sensor.cut = true;
+        hub.restart();
+        Feed feed = hub.subscribe("#");
+        fleet.run(1);
+        sensor.publish(durable("a", "2"));
+        fleet.run(1);
+        sensor.wallMillis += 60_000;
+        sensor.restart();
+        sensor.cut = false;
+        fleet.run(5);
+        assertEquals("a=2", read(feed));
+    }
+
+    @Test
+    void aPageThatIsNotTheLastShowsThatLaterMessagesFollowTheRule() {
+        session(hub);
+        sensor.cut = true;
+        fleet.skip(Duration.ofSeconds(1));
+        sensor.publish(durable("a", "1" + " ".repeat(30_000)));
+        sensor.publish(durable("a", "2" + " ".repeat(30_000)));
+        fleet.run(70);
+        sensor.cut = false;
+        fleet.tick();
+        Feed feed = hub.subscribe("#");
+        for (int step = 0; step < 100 && feed.peek() == null; step++) {
+            hub.send();
+            sensor.receive(hub);
+            sensor.runStore();
+            sensor.send();
+            hub.receive(sensor);
+        }
+        hub.runStore();
+        hub.crash();
+        fleet.run(40);
+        hub.wallMillis -= 120_000;
+        hub.start();
+        fleet.run(5);
+        assertEquals("a=1, a=2", drain(session(hub)));
+    }
+
+    @Test
     void aSourceWhoseClockHasJumpedSinceItsFirstMessageCausesAGap() {
         Feed feed = hub.subscribe("#");
         sensor.cut = true;
