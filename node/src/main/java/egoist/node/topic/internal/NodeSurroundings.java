@@ -77,13 +77,16 @@ final class NodeSurroundings implements Surroundings {
             boolean hasStore = member.version().startsWith("0.6.");
             if (hasStore || WITHOUT_STORE.matcher(member.version()).lookingAt()) {
                 GlobalId id = GlobalId.parse(member.id());
-                runs.put(id, new UntoldRun(links.issuedMicros(id), hasStore));
+                runs.put(id, new UntoldRun(recordMicros(id), hasStore));
             }
         }
         return runs;
     }
 
     @Override
+public long recordMicros(GlobalId id) { return links.issuedMicros(id); }
+
+@Override
     public boolean listens(GlobalId id) {
         MemberProfile profile = links.profile(id);
         String text = id.toString();

@@ -254,7 +254,7 @@ final class Recovery {
         heard(id, page.getRuns());
         intake.store.protect(id, page.getRestored());
         Replay.Reading reading =
-                new Replay.Reading(positions.of(id), positions.liveAfter(id), sentMillis, startMillis(), wantedMillis);
+                new Replay.Reading(positions.of(id), positions.liveAfter(id), sentMillis, startMillis(), wantedMillis, runs.emptyMillis(id));
         long position = positions.accept(id, page);
         if (position != Long.MAX_VALUE) {
             page.getGapsList().forEach(gap -> report(source, gap));
@@ -332,8 +332,7 @@ final class Recovery {
                 positions.poll(id, standing, mayAsk);
             } else if (standing.run() != 0) {
                 positions.stopFollowing(id);
-            } else if (standing.alive()) {
-                positions.seenEmpty(id);
+            } else if (standing.alive() && positions.seenEmpty(id)) { runs.sawEmpty(id, surroundings.recordMicros(id));
             }
             holders.put(
                     id,

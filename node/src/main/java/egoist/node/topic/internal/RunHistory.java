@@ -1,5 +1,6 @@
 package egoist.node.topic.internal;
 
+import java.util.concurrent.TimeUnit;
 import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
 import egoist.node.topic.internal.message.DurableWire.Runs;
@@ -58,7 +59,7 @@ final class RunHistory {
                     GlobalId.parse(key.substring(MEMBER.length())),
                     contents.fact(key, Runs.parser(), Runs.getDefaultInstance()));
         }
-        return !members.isEmpty();
+        return seen.values().stream().anyMatch(one -> one.getSeenCount() > 0);
     }
 
     private void save(SavedRuns.Builder next) {
@@ -86,7 +87,18 @@ final class RunHistory {
         }
     }
 
-    private Runs seen(GlobalId member) {
+    /** Notes that a member's record of some time has announced no log. */
+void sawEmpty(GlobalId member, long micros) {
+note(member, seen(member).toBuilder().setSeenEmpty(micros).build());
+}
+
+/** Returns the time of {@link #sawEmpty} in milliseconds, or {@link Long#MAX_VALUE}. */
+long emptyMillis(GlobalId member) {
+long micros = seen(member).getSeenEmpty();
+return micros == 0 ? Long.MAX_VALUE : TimeUnit.MICROSECONDS.toMillis(micros);
+}
+
+private Runs seen(GlobalId member) {
         return seen.getOrDefault(member, Runs.getDefaultInstance());
     }
 
@@ -97,7 +109,7 @@ final class RunHistory {
 
     /** Returns what to tell a member. A run that the store has not recorded must stay unknown, or the next would take it for lost. */
     Runs tell(GlobalId member, boolean recorded) {
-        return seen(member).toBuilder().setOwn(recorded ? run : 0).build();
+        return seen(member).toBuilder().clearSeenEmpty().setOwn(recorded ? run : 0).build();
     }
 
     /** Returns whether a member has seen a run that the store has missed. */

@@ -128,6 +128,9 @@ final class Fleet implements AutoCloseable {
         }
 
         @Override
+public long recordMicros(GlobalId member) { return node((int) member.low()).state.clock.millis() * 1000; }
+
+@Override
         public boolean listens(GlobalId member) {
             return !node((int) member.low()).rules.isEmpty();
         }

@@ -136,6 +136,9 @@ class Machine implements Surroundings, Store.Host {
     }
 
     @Override
+public long recordMicros(GlobalId member) { return 0; }
+
+@Override
     public boolean listens(GlobalId member) {
         return false;
     }
