@@ -112,6 +112,9 @@ final class Deliveries implements Inbox {
                 .forEach(will -> wills.restore(will.getKey(), will.getValue()));
         recovery.history.load(contents);
         boolean hasWitnesses = recovery.runs.load(contents);
+        if (recovery.runs.restored() != 0) {
+            calls.add(Publisher::announce);
+        }
         subscriptions.run(() -> {
             sessions.load(contents, this::add);
             sessions.hold(hasWitnesses);

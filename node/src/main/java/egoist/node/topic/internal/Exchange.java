@@ -43,6 +43,11 @@ final class Exchange implements Publisher {
     }
 
     @Override
+    public void announce() {
+        state.publishing.announce();
+    }
+
+    @Override
     public void request(List<GlobalId> sources) {
         if (sources.contains(self)) {
             synchronized (queue) {
@@ -162,7 +167,15 @@ final class Exchange implements Publisher {
 
     private void send(GlobalId asker, Ask ask, Page.Builder page) {
         long now = state.clock.millis();
-        page.setNowMillis(now).setUptimeMillis(state.clock.steadyMillis() - state.clock.startMillis());
+        long uptime = state.clock.steadyMillis() - state.clock.startMillis();
+        page.setNowMillis(now).setUptimeMillis(uptime);
+        for (int i = 0; i < page.getItemsCount(); i++) {
+            Item item = page.getItems(i);
+            // A clock that was set back must not make a message of an earlier run look later than this run's start.
+            if (item.getMark().getSequence() < state.clock.firstNumber() && item.getAgeMillis() <= uptime) {
+                page.setItems(i, item.toBuilder().setAgeMillis(uptime + 1));
+            }
+        }
         state.deliveries.addRuns(asker, page);
         synchronized (queue) {
             if (asker.equals(self)) {

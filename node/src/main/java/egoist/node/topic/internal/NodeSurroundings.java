@@ -84,9 +84,11 @@ final class NodeSurroundings implements Surroundings {
     }
 
     @Override
-public long recordMicros(GlobalId id) { return links.issuedMicros(id); }
+    public long recordMicros(GlobalId id) {
+        return links.issuedMicros(id);
+    }
 
-@Override
+    @Override
     public boolean listens(GlobalId id) {
         MemberProfile profile = links.profile(id);
         String text = id.toString();

@@ -139,13 +139,14 @@ final class Positions {
     }
 
     /** Notes that a member runs without a log, so that whatever it logs will be later than the current rules. Returns whether that is news. */
-boolean seenEmpty(GlobalId id) {
-boolean news = empty.getOrDefault(id, 0L) < period;
-if (news) {
+    boolean seenEmpty(GlobalId id) {
+        boolean news = empty.getOrDefault(id, 0L) < period;
+        if (news) {
             empty.put(id, period);
             changed.add(id);
             urgent = true;
-        } return news;
+        }
+        return news;
     }
 
     /** Returns, once, whether a position has changed in a way that a clock would have to replace after a crash. */

@@ -12,6 +12,9 @@ interface Publisher {
     /** Returns whether members may ask this node for something. */
     boolean isAnnounced();
 
+    /** Tells the members that they can ask this node, even if it has nothing. */
+    void announce();
+
     /** Asks sources to restate their retained messages. */
     void request(List<GlobalId> sources);
 

@@ -148,6 +148,7 @@ final class Recovery {
         intake.store.distrustLoaded();
         want();
         subscriptions.run(sessions::leavePast);
+        publisher.accept(Publisher::announce); // members then keep the values that this store has missed
         publisher.accept(own -> surroundings.warn(
                 "store",
                 "messages.db is older than this node's last run, as after a restore or a downgrade;"
@@ -253,8 +254,13 @@ final class Recovery {
         }
         heard(id, page.getRuns());
         intake.store.protect(id, page.getRestored());
-        Replay.Reading reading =
-                new Replay.Reading(positions.of(id), positions.liveAfter(id), sentMillis, startMillis(), wantedMillis, runs.emptyMillis(id));
+        Replay.Reading reading = new Replay.Reading(
+                positions.of(id),
+                positions.liveAfter(id),
+                sentMillis,
+                startMillis(),
+                wantedMillis,
+                runs.emptyMillis(id));
         long position = positions.accept(id, page);
         if (position != Long.MAX_VALUE) {
             page.getGapsList().forEach(gap -> report(source, gap));
@@ -332,7 +338,8 @@ final class Recovery {
                 positions.poll(id, standing, mayAsk);
             } else if (standing.run() != 0) {
                 positions.stopFollowing(id);
-            } else if (standing.alive() && positions.seenEmpty(id)) { runs.sawEmpty(id, surroundings.recordMicros(id));
+            } else if (standing.alive() && positions.seenEmpty(id)) {
+                runs.sawEmpty(id, surroundings.recordMicros(id));
             }
             holders.put(
                     id,

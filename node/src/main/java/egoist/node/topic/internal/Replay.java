@@ -43,7 +43,8 @@ final class Replay {
      * @param wantedMillis since when this run has had rules
      * @param emptyMillis the source's own time at {@link Position#empty}
      */
-    record Reading(Position known, long liveAfter, long sentMillis, long startMillis, long wantedMillis, long emptyMillis) {}
+    record Reading(
+            Position known, long liveAfter, long sentMillis, long startMillis, long wantedMillis, long emptyMillis) {}
 
     private enum Order {
         BEFORE,
@@ -165,7 +166,9 @@ final class Replay {
         margin -= ownRestart ? 0 : clock.sleptMillis() - Math.max(0, rule.sleptMillis());
         margin -= needsClocks ? skewMillis() : 0;
         // A source that starts seems to have no log until it has read its store.
-        boolean seenEmpty = rule.id() <= reading.known.empty() && (item.getIncarnation() == source.origin.incarnation() || item.getMark().getMillis() > reading.emptyMillis);
+        boolean seenEmpty = rule.id() <= reading.known.empty()
+                && (item.getIncarnation() == source.origin.incarnation()
+                        || item.getMark().getMillis() > reading.emptyMillis);
         if (margin < 0 && !seenEmpty) {
             return Order.UNKNOWN;
         }

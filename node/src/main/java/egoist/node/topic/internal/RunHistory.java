@@ -1,6 +1,5 @@
 package egoist.node.topic.internal;
 
-import java.util.concurrent.TimeUnit;
 import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
 import egoist.node.topic.internal.message.DurableWire.Runs;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /**
@@ -88,17 +88,17 @@ final class RunHistory {
     }
 
     /** Notes that a member's record of some time has announced no log. */
-void sawEmpty(GlobalId member, long micros) {
-note(member, seen(member).toBuilder().setSeenEmpty(micros).build());
-}
+    void sawEmpty(GlobalId member, long micros) {
+        note(member, seen(member).toBuilder().setSeenEmpty(micros).build());
+    }
 
-/** Returns the time of {@link #sawEmpty} in milliseconds, or {@link Long#MAX_VALUE}. */
-long emptyMillis(GlobalId member) {
-long micros = seen(member).getSeenEmpty();
-return micros == 0 ? Long.MAX_VALUE : TimeUnit.MICROSECONDS.toMillis(micros);
-}
+    /** Returns the time of {@link #sawEmpty} in milliseconds, or {@link Long#MAX_VALUE}. */
+    long emptyMillis(GlobalId member) {
+        long micros = seen(member).getSeenEmpty();
+        return micros == 0 ? Long.MAX_VALUE : TimeUnit.MICROSECONDS.toMillis(micros);
+    }
 
-private Runs seen(GlobalId member) {
+    private Runs seen(GlobalId member) {
         return seen.getOrDefault(member, Runs.getDefaultInstance());
     }
 
@@ -109,7 +109,10 @@ private Runs seen(GlobalId member) {
 
     /** Returns what to tell a member. A run that the store has not recorded must stay unknown, or the next would take it for lost. */
     Runs tell(GlobalId member, boolean recorded) {
-        return seen(member).toBuilder().clearSeenEmpty().setOwn(recorded ? run : 0).build();
+        return seen(member).toBuilder()
+                .clearSeenEmpty()
+                .setOwn(recorded ? run : 0)
+                .build();
     }
 
     /** Returns whether a member has seen a run that the store has missed. */

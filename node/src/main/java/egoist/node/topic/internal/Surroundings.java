@@ -36,9 +36,9 @@ interface Surroundings {
     Map<GlobalId, UntoldRun> untoldRuns();
 
     /** Returns when a member has signed its current record, by its own clock, which never goes back between its runs. */
-long recordMicros(GlobalId id);
+    long recordMicros(GlobalId id);
 
-/** Returns whether a member answers a request for its log although it announces none, because it has rules. */
+    /** Returns whether a member answers a request for its log although it announces none, because it has rules. */
     boolean listens(GlobalId id);
 
     /** Returns whether a node is no longer admitted. One that has failed or left, or was forgotten, still is. */

@@ -128,9 +128,11 @@ final class Fleet implements AutoCloseable {
         }
 
         @Override
-public long recordMicros(GlobalId member) { return node((int) member.low()).state.clock.millis() * 1000; }
+        public long recordMicros(GlobalId member) {
+            return node((int) member.low()).state.clock.millis() * 1000;
+        }
 
-@Override
+        @Override
         public boolean listens(GlobalId member) {
             return !node((int) member.low()).rules.isEmpty();
         }

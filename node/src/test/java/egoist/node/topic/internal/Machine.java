@@ -136,9 +136,11 @@ class Machine implements Surroundings, Store.Host {
     }
 
     @Override
-public long recordMicros(GlobalId member) { return 0; }
+    public long recordMicros(GlobalId member) {
+        return 0;
+    }
 
-@Override
+    @Override
     public boolean listens(GlobalId member) {
         return false;
     }

@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
@@ -60,6 +61,15 @@ class OperatorHistoryTest {
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError(action + ", seed " + seed + ": " + e, e);
             }
+        }
+    }
+
+    /** These histories restore two backups in a row, and restart a source with its clock set back. */
+    @ParameterizedTest
+    @CsvSource({"RESTORE, 29", "ALL, 41"})
+    void rareHistories(Action action, int seed) throws Exception {
+        try (Fleet fleet = new Fleet(directory, StoreLimits.DEFAULT, BASE, MORE, "")) {
+            new History(fleet, action, seed).check();
         }
     }
 

@@ -124,21 +124,21 @@ class RuleStartTest extends StoreFixture {
     }
 
     @Test
-void aSourceThatHadNoLogUnderTheRuleNeedsNoClockAfterItsRestart() {
-Feed feed = hub.subscribe("#");
-fleet.run(1);
-sensor.cut = true;
-fleet.run(1);
-sensor.publish(durable("a", "1"));
-fleet.run(1);
-sensor.wallMillis += 60_000;
-sensor.restart();
-sensor.cut = false;
-fleet.run(5);
-assertEquals("a=1", read(feed));
-}
+    void aSourceThatHadNoLogUnderTheRuleNeedsNoClockAfterItsRestart() {
+        Feed feed = hub.subscribe("#");
+        fleet.run(1);
+        sensor.cut = true;
+        fleet.run(1);
+        sensor.publish(durable("a", "1"));
+        fleet.run(1);
+        sensor.wallMillis += 60_000;
+        sensor.restart();
+        sensor.cut = false;
+        fleet.run(5);
+        assertEquals("a=1", read(feed));
+    }
 
-@Test
+    @Test
     void aSourceWhoseClockHasJumpedSinceItsFirstMessageCausesAGap() {
         Feed feed = hub.subscribe("#");
         sensor.cut = true;
