@@ -11,7 +11,6 @@ import egoist.node.topic.internal.message.MessageClock;
 import egoist.node.topic.internal.store.Contents;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +22,6 @@ import java.util.function.Consumer;
  * each source's stream, and finds its gaps. Its lock guards its parts. Thread-safe.
  */
 final class Deliveries implements Inbox {
-    /** How long a gap waits for its source to show that only durable messages were lost. */
-    private static final int DOUBT_SECONDS = 10;
 
     /** A position that no session's queue depends on is saved this seldom. */
     private static final int POSITION_SECONDS = 60;
@@ -40,10 +37,8 @@ final class Deliveries implements Inbox {
     private final HeldWills wills;
     private final Intake intake;
     private final Recovery recovery;
+    private final StreamLosses losses;
     private final Map<GlobalId, SourceRun> sources = new LinkedHashMap<>(16, 0.75f, true);
-
-    /** The sources with missed batches that the subscribers have not been told about. */
-    private final Set<SourceRun> unreported = new HashSet<>();
 
     /** The calls for the publisher, whose lock comes before this one. */
     private List<Consumer<Publisher>> calls = new ArrayList<>();
@@ -68,6 +63,7 @@ final class Deliveries implements Inbox {
         this.intake = new Intake(subscriptions, store, wills, surroundings, clock, this::offerReplacement);
         this.recovery =
                 new Recovery(intake, positions, wills, sessions, surroundings, checkpoints, call -> calls.add(call));
+        this.losses = new StreamLosses(intake, recovery, positions, surroundings);
         positions.start(surroundings.self(), 0);
     }
 
@@ -231,9 +227,9 @@ final class Deliveries implements Inbox {
         SourceRun source = sources.get(id);
         if (source == null || source.origin.incarnation() < incarnation) {
             boolean own = id.equals(surroundings.self());
-            reportLost();
+            losses.report();
             if (source != null) {
-                endDoubt(source, true);
+                losses.endDoubt(source, true);
             }
             if (!own) {
                 recovery.missed(id);
@@ -296,7 +292,7 @@ final class Deliveries implements Inbox {
         change(() -> {
             SourceRun source = source(id, incarnation);
             if (source.origin.incarnation() == incarnation && first >= source.next) {
-                advance(source, first, first + body.count(), body.entries());
+                losses.advance(source, first, first + body.count(), body.entries());
                 deliver(source, body, clock.nanos() - 1_000_000 * ageMillis);
             }
         });
@@ -310,7 +306,7 @@ final class Deliveries implements Inbox {
                     && source.origin.incarnation() == incarnation
                     && first >= 0
                     && first == source.next
-                    && !unreported.contains(source)) {
+                    && !losses.hasUnreported(source)) {
                 before.run();
                 source.next += body.count();
                 deliver(source(id, incarnation), body, clock.nanos() - 1_000_000 * ageMillis);
@@ -324,7 +320,7 @@ final class Deliveries implements Inbox {
         for (Body.Entry sent : body.entries()) {
             Body.Entry entry = sent.shifted(clock.toMillis(signedNanos));
             if (source.doubtedFrom >= 0 && (entry.isPlain() || entry.isMarked())) {
-                endDoubt(source, entry.isPlain() || entry.mark().getPlainEnd() > source.doubtedFrom);
+                losses.endDoubt(source, entry.isPlain() || entry.mark().getPlainEnd() > source.doubtedFrom);
             }
             if (entry.kind() != Body.Kind.MESSAGE) {
                 subscriptions.add(live);
@@ -364,49 +360,8 @@ final class Deliveries implements Inbox {
             if (source == null || source.origin.incarnation() != incarnation || end <= source.next) {
                 return;
             }
-            if (unreported.contains(source) && first == source.lostEnd && !positions.follows(id)) {
-                // The batch after the range may still show how many messages were lost before it.
-                source.next += end - first;
-                source.lostEnd = end;
-            } else {
-                advance(source, first, end, List.of());
-            }
+            losses.skip(source, first, end);
         });
-    }
-
-    private void advance(SourceRun source, long first, long end, List<Body.Entry> entries) {
-        if (unreported.remove(source) || (source.next >= 0 && first > source.next)) {
-            lost(source, first, entries);
-        }
-        source.next = end;
-    }
-
-    /** Reports the lost messages below a number. If they may all be durable, or requests, the source's next entries decide. */
-    private void lost(SourceRun source, long end, List<Body.Entry> following) {
-        GlobalId id = source.origin.member();
-        recovery.missed(id);
-        boolean plain = !following.isEmpty() && following.get(0).isPlain();
-        boolean marked = !following.isEmpty() && following.get(0).isMarked();
-        boolean asks = positions.follows(id) || (!plain && !marked && surroundings.listens(id));
-        if (plain ? positions.logs(id) : marked || asks) {
-            source.unknownGaps++; // the numbers of topics no longer show what is missing
-            if (source.doubtedFrom < 0) {
-                source.doubtedFrom = source.next;
-                source.doubtedSeconds = 0;
-            }
-        } else {
-            intake.report(source, end - source.next, following);
-        }
-        if (asks) {
-            positions.ask(id);
-        }
-    }
-
-    private void endDoubt(SourceRun source, boolean report) {
-        if (report && source.doubtedFrom >= 0) {
-            intake.reportUnknown(source, Set.of());
-        }
-        source.doubtedFrom = -1;
     }
 
     @Override
@@ -416,9 +371,7 @@ final class Deliveries implements Inbox {
             if (source != null && source.origin.incarnation() != incarnation) {
                 intake.reportUnknown(source, Set.of());
             } else if (source != null && end > source.next) {
-                source.next = source.next < 0 ? first : source.next;
-                source.lostEnd = end;
-                unreported.add(source);
+                losses.add(source, first, end);
             }
         });
     }
@@ -436,25 +389,13 @@ final class Deliveries implements Inbox {
 
     @Override
     public void settle() {
-        change(this::reportLost);
-    }
-
-    private void reportLost() {
-        for (SourceRun source : unreported) {
-            lost(source, source.lostEnd, List.of());
-            source.next = source.lostEnd;
-        }
-        unreported.clear();
+        change(losses::report);
     }
 
     /** Must be called once a second. */
     void poll() {
         change(() -> {
-            for (SourceRun source : sources.values()) {
-                if (source.doubtedFrom >= 0 && ++source.doubtedSeconds > DOUBT_SECONDS) {
-                    endDoubt(source, true);
-                }
-            }
+            sources.values().forEach(losses::poll);
             intake.store.expire(clock.nanos());
             if (!rules().all().isEmpty()) {
                 recovery.poll();

@@ -1,0 +1,101 @@
+package egoist.node.topic.internal;
+
+import egoist.node.identity.GlobalId;
+import egoist.node.topic.internal.message.Body;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Turns the holes in the sources' streams into gaps, unless a log will bring what is missing. Guarded by {@link Deliveries}. */
+final class StreamLosses {
+    /** How long a gap waits for its source to show that only durable messages were lost. */
+    private static final int DOUBT_SECONDS = 10;
+
+    private final Intake intake;
+    private final Recovery recovery;
+    private final Positions positions;
+    private final Surroundings surroundings;
+
+    /** The sources with missed batches that the subscribers have not been told about. */
+    private final Set<SourceRun> unreported = new HashSet<>();
+
+    StreamLosses(Intake intake, Recovery recovery, Positions positions, Surroundings surroundings) {
+        this.intake = intake;
+        this.recovery = recovery;
+        this.positions = positions;
+        this.surroundings = surroundings;
+    }
+
+    boolean hasUnreported(SourceRun source) {
+        return unreported.contains(source);
+    }
+
+    /** Notes a lost range. The next batch, or else {@link #report}, makes it a gap. */
+    void add(SourceRun source, long first, long end) {
+        source.next = source.next < 0 ? first : source.next;
+        source.lostEnd = end;
+        unreported.add(source);
+    }
+
+    /** Moves past a range that has no message for this node. */
+    void skip(SourceRun source, long first, long end) {
+        if (unreported.contains(source) && first == source.lostEnd && !positions.follows(source.origin.member())) {
+            // The batch after the range may still show how many messages were lost before it.
+            source.next += end - first;
+            source.lostEnd = end;
+        } else {
+            advance(source, first, end, List.of());
+        }
+    }
+
+    /** Moves past a range of messages, and reports those that are missing before it. */
+    void advance(SourceRun source, long first, long end, List<Body.Entry> entries) {
+        if (unreported.remove(source) || (source.next >= 0 && first > source.next)) {
+            lost(source, first, entries);
+        }
+        source.next = end;
+    }
+
+    /** Reports the lost messages below a number. If they may all be durable, or requests, the source's next entries decide. */
+    private void lost(SourceRun source, long end, List<Body.Entry> following) {
+        GlobalId id = source.origin.member();
+        recovery.missed(id);
+        boolean plain = !following.isEmpty() && following.get(0).isPlain();
+        boolean marked = !following.isEmpty() && following.get(0).isMarked();
+        boolean asks = positions.follows(id) || (!plain && !marked && surroundings.listens(id));
+        if (plain ? positions.logs(id) : marked || asks) {
+            source.unknownGaps++; // the numbers of topics no longer show what is missing
+            if (source.doubtedFrom < 0) {
+                source.doubtedFrom = source.next;
+                source.doubtedSeconds = 0;
+            }
+        } else {
+            intake.report(source, end - source.next, following);
+        }
+        if (asks) {
+            positions.ask(id);
+        }
+    }
+
+    void endDoubt(SourceRun source, boolean report) {
+        if (report && source.doubtedFrom >= 0) {
+            intake.reportUnknown(source, Set.of());
+        }
+        source.doubtedFrom = -1;
+    }
+
+    void report() {
+        for (SourceRun source : unreported) {
+            lost(source, source.lostEnd, List.of());
+            source.next = source.lostEnd;
+        }
+        unreported.clear();
+    }
+
+    /** Must be called once a second for each source. */
+    void poll(SourceRun source) {
+        if (source.doubtedFrom >= 0 && ++source.doubtedSeconds > DOUBT_SECONDS) {
+            endDoubt(source, true);
+        }
+    }
+}
