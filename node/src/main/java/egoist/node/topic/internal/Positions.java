@@ -138,9 +138,14 @@ final class Positions {
         return source(id).settled >= period;
     }
 
-    /** Notes that a member runs without a log, so that whatever it logs will be later than the current rules. Returns whether that is news. */
-    boolean seenEmpty(GlobalId id) {
-        boolean news = empty.getOrDefault(id, 0L) < period;
+    /**
+     * Notes that a member runs without a log, so that whatever it logs will be later than the current rules.
+     * Returns whether that is news.
+     *
+     * @param unchangedSince the first period with these rules. The earliest sighting since then says the most.
+     */
+    boolean seenEmpty(GlobalId id, long unchangedSince) {
+        boolean news = empty.getOrDefault(id, 0L) < unchangedSince;
         if (news) {
             empty.put(id, period);
             changed.add(id);

@@ -338,7 +338,7 @@ final class Recovery {
                 positions.poll(id, standing, mayAsk);
             } else if (standing.run() != 0) {
                 positions.stopFollowing(id);
-            } else if (standing.alive() && positions.seenEmpty(id)) {
+            } else if (standing.alive() && positions.seenEmpty(id, history.unchangedSince())) {
                 runs.sawEmpty(id, surroundings.recordMicros(id));
             }
             holders.put(

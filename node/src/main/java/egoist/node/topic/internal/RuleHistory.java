@@ -120,6 +120,19 @@ final class RuleHistory {
         return periods.isEmpty() ? 0 : periods.get(periods.size() - 1).id;
     }
 
+    /** Returns the id of the period since which the rules have been as they are now. There must be one. */
+    long unchangedSince() {
+        int first = periods.size() - 1;
+        while (first > 0
+                && periods.get(first - 1)
+                        .rules
+                        .setting()
+                        .equals(periods.get(first).rules.setting())) {
+            first--;
+        }
+        return periods.get(first).id;
+    }
+
     /** Returns the period since which a source is accepted on a topic, or on some topic of a filter, or null if it is not now. */
     @Nullable
     Period since(String filter, Predicate<Audience> hasSource) {

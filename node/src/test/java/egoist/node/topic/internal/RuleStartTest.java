@@ -125,17 +125,20 @@ class RuleStartTest extends StoreFixture {
 
     @Test
     void aSourceThatHadNoLogUnderTheRuleNeedsNoClockAfterItsRestart() {
-        Feed feed = hub.subscribe("#");
+        session(hub);
         fleet.run(1);
         sensor.cut = true;
         fleet.run(1);
         sensor.publish(durable("a", "1"));
         fleet.run(1);
+        hub.restart();
+        hub.members.put(sensor.id, new Surroundings.Standing(0, false, true)); // as while it reads its store
+        hub.state.poll();
         sensor.wallMillis += 60_000;
         sensor.restart();
         sensor.cut = false;
         fleet.run(5);
-        assertEquals("a=1", read(feed));
+        assertEquals("a=1", drain(session(hub)));
     }
 
     @Test
