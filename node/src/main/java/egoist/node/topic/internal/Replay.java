@@ -149,8 +149,11 @@ final class Replay {
                 && item.getIncarnation() != source.origin.incarnation()) {
             return Order.UNKNOWN; // the source has regained a log that it had lost, or its clock was set back
         }
-        RuleHistory.Period rule = settled >= history.current() ? null : history.since(item.getTopic(), source::isIn);
-        if (rule == null || rule.id() <= settled) {
+        // A restored log may have messages that the source did not show when this node passed their place.
+        boolean restored = item.getIncarnation() < page.getRestored();
+        long passed = restored ? 0 : settled;
+        RuleHistory.Period rule = passed >= history.current() ? null : history.since(item.getTopic(), source::isIn);
+        if (rule == null || rule.id() <= passed) {
             return Order.AFTER; // Intake counts what the rules refuse
         }
         long sinceMillis = Math.max(rule.startMillis(), reading.startMillis);
@@ -166,13 +169,14 @@ final class Replay {
         margin -= ownRestart ? 0 : clock.sleptMillis() - Math.max(0, rule.sleptMillis());
         margin -= needsClocks ? skewMillis() : 0;
         // A source that starts seems to have no log until it has read its store.
-        boolean seenEmpty = rule.id() <= reading.known.empty()
+        boolean seenEmpty = !restored
+                && rule.id() <= reading.known.empty()
                 && (item.getIncarnation() == source.origin.incarnation()
                         || item.getMark().getMillis() > reading.emptyMillis);
         if (margin < 0 && !seenEmpty) {
             return Order.UNKNOWN;
         }
-        settled = rule.id();
+        settled = Math.max(settled, rule.id());
         return Order.AFTER;
     }
 }

@@ -64,9 +64,9 @@ class OperatorHistoryTest {
         }
     }
 
-    /** These histories restore two backups in a row, and restart a source with its clock set back. */
+    /** These histories restore several backups in a row, or restart a source with its clock set back. */
     @ParameterizedTest
-    @CsvSource({"RESTORE, 29", "ALL, 41"})
+    @CsvSource({"RESTORE, 29", "RESTORE, 51", "ALL, 41"})
     void rareHistories(Action action, int seed) throws Exception {
         try (Fleet fleet = new Fleet(directory, StoreLimits.DEFAULT, BASE, MORE, "")) {
             new History(fleet, action, seed).check();
