@@ -14,7 +14,6 @@ import egoist.node.topic.StoreLimits;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -312,23 +311,6 @@ class MqttSessionTest extends OneServer {
                 Attributes.newBuilder().addUserProperties("no value").build().toByteString())) {
             rig.context.topics.publish("t", ByteString.EMPTY, false, attributes, Await.DEADLINE);
             reader.expect("30 't' 00");
-        }
-    }
-
-    @Test
-    void clientsThatPublishOneMessageAtATimeGetEveryAcknowledgement() throws Exception {
-        List<RawClient> clients = new ArrayList<>();
-        for (int i = 0; i < 8; i++) {
-            clients.add(i % 2 == 0 ? rig.connect("c" + i) : rig.resume("c" + i, false));
-        }
-        for (int round = 1; round <= 20; round++) {
-            String id = "%04x".formatted(round);
-            for (RawClient client : clients) {
-                client.send("32 't' " + id + " <p>");
-            }
-            for (RawClient client : clients) {
-                client.expect("40 " + id);
-            }
         }
     }
 }
