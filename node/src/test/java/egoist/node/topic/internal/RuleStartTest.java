@@ -142,6 +142,23 @@ class RuleStartTest extends StoreFixture {
     }
 
     @Test
+    void aSubscriberThatHasHadAMessageGetsTheNextAfterTheSourcesClockIsCorrected() {
+        hub.wallMillis += 60_000;
+        hub.restart();
+        Feed feed = hub.subscribe("#");
+        fleet.skip(Duration.ofSeconds(1));
+        sensor.publish(durable("a", "1"));
+        sensor.runStore();
+        sensor.send();
+        hub.receive(sensor);
+        sensor.publish(durable("a", "2"));
+        sensor.wallMillis += 60_000;
+        sensor.restart();
+        fleet.run(5);
+        assertEquals("a=1, a=2", read(feed));
+    }
+
+    @Test
     void aSourceWhoseClockHasJumpedSinceItsFirstMessageCausesAGap() {
         Feed feed = hub.subscribe("#");
         sensor.cut = true;
