@@ -275,7 +275,7 @@ final class Recovery {
             Replay replay = new Replay(intake, history, sessions.clock, source, page, reading);
             replay.deliver(items, subscriptions);
             positions.settle(id, replay.settled());
-            positions.live(id, replay.firstLive());
+            positions.live(id, replay.liveAfter());
             if (id.equals(surroundings.self())
                     && !items.isEmpty()
                     && items.get(0).getIncarnation() != surroundings.incarnation()) {

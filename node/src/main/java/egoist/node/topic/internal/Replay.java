@@ -1,6 +1,7 @@
 package egoist.node.topic.internal;
 
 import egoist.node.topic.TopicGap;
+import egoist.node.topic.internal.PublicationTime.Order;
 import egoist.node.topic.internal.message.Body;
 import egoist.node.topic.internal.message.DurableWire.Item;
 import egoist.node.topic.internal.message.DurableWire.Page;
@@ -28,10 +29,14 @@ final class Replay {
     private final List<Delivery> earlier = new ArrayList<>();
     private final List<Delivery> current = new ArrayList<>();
 
+    /** For each topic, how many of the earlier messages may have been for the subscribers of this run after all. */
+    private final Map<String, Long> doubtedEarlier = new LinkedHashMap<>();
+
     /** The latest period of the rules that a message is known to have followed. */
     private long settled;
 
-    private long firstLive = Long.MAX_VALUE;
+    /** See {@link Reading#liveAfter}. */
+    private long liveAfter;
 
     /**
      * The state of this node when a page arrives. Times are by its own clock.
@@ -46,12 +51,6 @@ final class Replay {
     record Reading(
             Position known, long liveAfter, long sentMillis, long startMillis, long wantedMillis, long emptyMillis) {}
 
-    private enum Order {
-        BEFORE,
-        UNKNOWN,
-        AFTER
-    }
-
     Replay(Intake intake, RuleHistory history, MessageClock clock, SourceRun source, Page page, Reading reading) {
         this.intake = intake;
         this.history = history;
@@ -60,6 +59,7 @@ final class Replay {
         this.page = page;
         this.reading = reading;
         this.settled = reading.known.settled();
+        this.liveAfter = reading.liveAfter;
     }
 
     /** Gives the subscribers what they get of some valid items of the page. */
@@ -82,15 +82,20 @@ final class Replay {
                 case BEFORE -> {}
             }
         }
-        doubted.forEach((topic, count) ->
-                subscriptions.add(List.of(Delivery.ofGap(source.origin, topic, count, TopicGap.Reason.LOST))));
+        subscriptions.add(gaps(doubted));
         wanted.forEach(item -> add(item, outdated.getOrDefault(item.getTopic(), 0L)));
         Map<String, Delivery> values = new LinkedHashMap<>();
         earlier.stream().filter(Delivery::publishedRetained).forEach(value -> values.put(value.topic(), value));
         current.stream().filter(Delivery::publishedRetained).forEach(value -> values.remove(value.topic()));
         values.values().removeIf(value -> !intake.store.holds(value));
-        subscriptions.addEarlier(earlier, values.values(), hadValues);
+        subscriptions.addEarlier(earlier, gaps(doubtedEarlier), values.values(), hadValues);
         subscriptions.add(current);
+    }
+
+    private List<Delivery> gaps(Map<String, Long> counts) {
+        return counts.entrySet().stream()
+                .map(count -> Delivery.ofGap(source.origin, count.getKey(), count.getValue(), TopicGap.Reason.LOST))
+                .toList();
     }
 
     private void add(Item item, long outdatedBelow) {
@@ -100,13 +105,17 @@ final class Replay {
                 .shifted(reading.sentMillis - page.getNowMillis());
         Origin origin =
                 new Origin(source.origin.member(), source.origin.id(), source.origin.name(), item.getIncarnation());
-        // In doubt, the subscribers of this run get a message that may be a little older than they are.
-        long latest = latestMillis(item) + (restartedSince(item, reading.wantedMillis) ? skewMillis() : 0);
-        boolean early = reading.liveAfter == Long.MAX_VALUE
-                ? current.isEmpty() && latest < reading.wantedMillis
-                : sequence <= reading.liveAfter;
-        List<Delivery> items = early ? earlier : current;
-        firstLive = early ? firstLive : Math.min(firstLive, sequence);
+        List<Delivery> items = switch (orderInRun(item)) {
+            case AFTER -> {
+                liveAfter = Math.min(liveAfter, sequence - 1);
+                yield current;
+            }
+            case UNKNOWN -> {
+                doubtedEarlier.merge(item.getTopic(), 1L, Long::sum);
+                yield earlier;
+            }
+            case BEFORE -> earlier;
+        };
         if (entry.isRetained() && sequence < outdatedBelow) {
             items.add(Delivery.ofGap(origin, item.getTopic(), 1, TopicGap.Reason.LOST));
         } else {
@@ -123,24 +132,21 @@ final class Replay {
         return settled;
     }
 
-    /** Returns the first sequence that was for the subscribers of this run, or {@link Long#MAX_VALUE}. */
-    long firstLive() {
-        return firstLive;
+    /** Returns the {@link Reading#liveAfter} after the page. */
+    long liveAfter() {
+        return liveAfter;
     }
 
-    /** Returns whether the source has started since a message and since a time, so that the message's age rests on its clock. */
-    private boolean restartedSince(Item item, long millis) {
-        return page.hasUptimeMillis()
-                && item.getAgeMillis() > page.getUptimeMillis()
-                && reading.sentMillis - page.getUptimeMillis() > millis;
+    private PublicationTime time(Item item) {
+        return PublicationTime.of(item, page, reading.sentMillis);
     }
 
-    private long skewMillis() {
-        return Math.abs(reading.sentMillis - page.getNowMillis());
-    }
-
-    private long latestMillis(Item item) {
-        return reading.sentMillis - item.getAgeMillis();
+    /** Returns whether a message came before the subscribers of this run. */
+    private Order orderInRun(Item item) {
+        if (liveAfter == Long.MAX_VALUE) {
+            return time(item).sinceSubscribers(reading.wantedMillis);
+        }
+        return item.getMark().getSequence() > liveAfter ? Order.AFTER : Order.BEFORE;
     }
 
     /** Returns whether a message came before its rule. Positions decide if they can, then elapsed times, and clocks last. */
@@ -157,24 +163,16 @@ final class Replay {
             return Order.AFTER; // Intake counts what the rules refuse
         }
         long sinceMillis = Math.max(rule.startMillis(), reading.startMillis);
-        boolean ownRestart = sinceMillis < clock.startMillis();
-        boolean needsClocks = ownRestart || restartedSince(item, sinceMillis);
-        long margin = latestMillis(item) - sinceMillis;
-        if (margin < (needsClocks ? -RuleHistory.CLOCK_DOUBT_MILLIS : 0)) {
-            return Order.BEFORE;
-        }
-        // Sleep cannot be told from a clock that was set forward, and either of two clocks that differ may be the wrong
-        // one.
-        margin -= page.getNowMillis() - item.getMark().getMillis() - item.getAgeMillis();
-        margin -= ownRestart ? 0 : clock.sleptMillis() - Math.max(0, rule.sleptMillis());
-        margin -= needsClocks ? skewMillis() : 0;
+        boolean restarted = sinceMillis < clock.startMillis();
+        long sleptMillis = restarted ? 0 : clock.sleptMillis() - Math.max(0, rule.sleptMillis());
+        Order order = time(item).since(sinceMillis, restarted, sleptMillis);
         // A source that starts seems to have no log until it has read its store.
         boolean seenEmpty = !restored
                 && rule.id() <= reading.known.empty()
                 && (item.getIncarnation() == source.origin.incarnation()
                         || item.getMark().getMillis() > reading.emptyMillis);
-        if (margin < 0 && !seenEmpty) {
-            return Order.UNKNOWN;
+        if (order == Order.BEFORE || (order == Order.UNKNOWN && !seenEmpty)) {
+            return order;
         }
         settled = Math.max(settled, rule.id());
         return Order.AFTER;

@@ -179,23 +179,28 @@ final class Subscriptions {
     /**
      * Adds items from before this run for the sessions of an earlier run.
      *
+     * @param gaps for the other subscriptions, in place of the items that may have been for them too
      * @param values the retained messages that result, for the other subscriptions
      * @param changed the topics that have had a value before
      */
-    void addEarlier(List<Delivery> items, Collection<Delivery> values, Set<String> changed) {
+    void addEarlier(List<Delivery> items, List<Delivery> gaps, Collection<Delivery> values, Set<String> changed) {
+        Predicate<Binding> restored = binding -> binding.since <= restoredVersion && binding.reader.session != null;
         run(() -> {
-            for (Delivery item : items) {
-                matches++;
-                index.match(item.topic(), binding -> {
-                    if (binding.since <= restoredVersion && binding.reader.session != null) {
-                        appendOnce(binding.reader, item);
-                    }
-                });
-                memory.trim();
-            }
+            items.forEach(item -> addFor(restored, item));
+            gaps.forEach(gap -> addFor(restored.negate(), gap));
             values.forEach(
                     value -> addRetained(value, restoredVersion, changed.contains(value.topic()) ? version : -1));
         });
+    }
+
+    private void addFor(Predicate<Binding> wanted, Delivery item) {
+        matches++;
+        index.match(item.topic(), binding -> {
+            if (wanted.test(binding)) {
+                appendOnce(binding.reader, item);
+            }
+        });
+        memory.trim();
     }
 
     /** Adds a fetched retained message that replaces another source's or a will, whatever the subscribers have had. */

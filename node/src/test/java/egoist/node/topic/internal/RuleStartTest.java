@@ -97,6 +97,26 @@ class RuleStartTest extends StoreFixture {
     }
 
     @Test
+    void aSubscriberOfThisRunGetsAGapIfASourcesCorrectedClockHidesWhichCameFirst() {
+        session(hub);
+        sensor.publish(durable("a", "1"));
+        fleet.run(3);
+        sensor.cut = true;
+        hub.wallMillis += 60_000;
+        hub.restart();
+        Feed feed = hub.subscribe("#");
+        fleet.run(1);
+        sensor.publish(durable("a", "2"));
+        fleet.run(1);
+        sensor.wallMillis += 60_000;
+        sensor.restart();
+        sensor.cut = false;
+        fleet.run(5);
+        assertEquals("a LOST 1", read(feed));
+        assertEquals("a=1, a=2", drain(session(hub)));
+    }
+
+    @Test
     void aPageThatIsNotTheLastShowsThatLaterMessagesFollowTheRule() {
         session(hub);
         sensor.cut = true;
