@@ -2,6 +2,7 @@ package egoist.node.topic.internal;
 
 import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
+import egoist.node.topic.internal.message.DurableWire.Item;
 import egoist.node.topic.internal.store.Database;
 import egoist.node.topic.internal.store.Position;
 import egoist.node.topic.internal.store.Store;
@@ -82,7 +83,7 @@ final class Checkpoints {
         }
         List<StoredSessions.Row> rows = sessions.subscriptions.get(sessions::takeRows);
         Map<GlobalId, Position> reached = hasSessions ? positions.takeChanges() : Map.of();
-        Map<String, Optional<Delivery>> values = retained.takeChanges();
+        Map<String, Optional<RetainedStore.Saved>> values = retained.takeChanges();
         if (hasFacts()) {
             Map<String, ByteString> taken = unsavedFacts();
             facts.clear();
@@ -125,14 +126,18 @@ final class Checkpoints {
     }
 
     /** This node's own values have a table of their own. */
-    private void writeRetained(Database database, Map<String, Optional<Delivery>> values)
+    private void writeRetained(Database database, Map<String, Optional<RetainedStore.Saved>> values)
             throws SQLException, IOException {
-        for (Map.Entry<String, Optional<Delivery>> value : values.entrySet()) {
-            Delivery message = value.getValue().orElse(null);
-            if (message == null || message.origin.member().equals(self)) {
+        for (Map.Entry<String, Optional<RetainedStore.Saved>> value : values.entrySet()) {
+            RetainedStore.Saved saved = value.getValue().orElse(null);
+            if (saved == null || saved.message().origin.member().equals(self)) {
                 Tables.deleteRetained(database, value.getKey());
             } else {
-                Tables.putRetained(database, Items.of(message, sessions.clock));
+                Item.Builder item = Items.of(saved.message(), sessions.clock).toBuilder();
+                item.getMarkBuilder()
+                        .setPublishedIn(Revision.of(saved.message()).incarnation());
+                Tables.putRetained(
+                        database, item.setWithdrawn(saved.withdrawn()).build());
             }
         }
     }

@@ -98,9 +98,7 @@ final class Deliveries implements Inbox {
      */
     synchronized void load(Contents contents, Collection<Body.Entry> own) {
         Set<String> unsaved = intake.store.takeChanges().keySet();
-        contents.retained.stream()
-                .filter(item -> !item.getSource().isEmpty())
-                .forEach(item -> intake.restore(Items.delivery(item, Items.origin(item), clock)));
+        contents.retained.stream().filter(item -> !item.getSource().isEmpty()).forEach(item -> intake.restore(item));
         own.forEach(entry -> intake.restore(message(ownRun(), entry, clock.nanos())));
         intake.store.loadedExcept(unsaved);
         contents.wills.stream()
@@ -109,7 +107,7 @@ final class Deliveries implements Inbox {
         recovery.history.load(contents);
         boolean hasWitnesses = recovery.runs.load(contents);
         if (recovery.runs.restored() != 0) {
-            calls.add(Publisher::announce);
+            recovery.announceRestored();
         }
         subscriptions.run(() -> {
             sessions.load(contents, this::add);

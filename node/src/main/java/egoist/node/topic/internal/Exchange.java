@@ -43,7 +43,8 @@ final class Exchange implements Publisher {
     }
 
     @Override
-    public void announce() {
+    public void restored(long incarnation) {
+        queue.update(own -> own.restored(incarnation));
         state.publishing.announce();
     }
 
@@ -105,11 +106,13 @@ final class Exchange implements Publisher {
     @Override
     public void outdated(List<Item> values, long latestStamp) {
         synchronized (queue) {
-            if (values.stream()
-                            .filter(value ->
-                                    queue.own.giveUp(value.getTopic(), Math.min(value.getStamp() - 1, latestStamp)))
-                            .count()
-                    > 0) {
+            boolean any = false;
+            for (Item value : values) {
+                any |= queue.own.giveUp(
+                        value.getTopic(),
+                        new Revision(value.getIncarnation(), Math.min(value.getStamp(), latestStamp)));
+            }
+            if (any) {
                 queue.addReset(); // other members may have had the values meanwhile
             }
         }

@@ -129,6 +129,16 @@ final class Intake {
         }
     }
 
+    /** Takes another member's retained message from the disk. */
+    void restore(Item stored) {
+        Delivery message = Items.delivery(stored, Items.origin(stored), clock);
+        if (stored.getWithdrawn()) {
+            store.restoreWithdrawn(message);
+        } else {
+            restore(message);
+        }
+    }
+
     /** Takes a retained message from the disk, unless this run has one already. */
     void restore(Delivery message) {
         if (store.stamp(message.topic()) == 0 || (isOwn(message) && !store.holds(message))) {
@@ -168,12 +178,15 @@ final class Intake {
         if (!accepts(source, message)) {
             return;
         }
-        if (store.outdates(message)) {
-            long stamp = store.stamp(message.topic());
-            if (!message.payload().isEmpty() || message.entry.stamp() < stamp - 1) {
+        Revision newer = store.outdates(message);
+        if (newer != null) {
+            // The source has been told already if it restates the deletion that stands for the newer message.
+            if (!message.payload().isEmpty()
+                    || newer.before(message.entry.stamp()).isAfter(Revision.of(message))) {
                 outdated.add(Item.newBuilder()
                         .setTopic(message.topic())
-                        .setStamp(stamp)
+                        .setStamp(newer.stamp())
+                        .setIncarnation(newer.incarnation())
                         .build());
             }
             return;
@@ -198,7 +211,7 @@ final class Intake {
         subscriptions.addRetained(message, seen, changedFor);
     }
 
-    /** Returns the topics and stamps of the restated messages since the last call that were from their source's past. */
+    /** Returns the replacements of the restated messages since the last call that were from their source's past. */
     List<Item> takeOutdated() {
         List<Item> taken = outdated;
         outdated = taken.isEmpty() ? taken : new ArrayList<>();

@@ -41,6 +41,10 @@ final class OwnTopics {
     private final Set<String> deleted = new LinkedHashSet<>();
 
     private final Set<String> expiring = new HashSet<>();
+
+    /** The {@link Revision#incarnation} of each retained message of an earlier run. */
+    private final Map<String, Long> earlier = new HashMap<>();
+
     private final MessageClock clock;
     private Map<String, Change> changes = new HashMap<>();
 
@@ -49,8 +53,8 @@ final class OwnTopics {
     private long bytes;
     private long numberBase;
 
-    /** The highest stamp among the messages from the disk. */
-    private long restoredStamp;
+    /** The incarnation that has last found the store to be older than its last run, or 0. */
+    private long restored;
 
     private boolean retains;
     private boolean yielded;
@@ -65,8 +69,12 @@ final class OwnTopics {
     private long allowanceBytes;
     private long pauseSeconds;
 
-    /** A retained message that the disk lacks, or must no longer have. */
-    record Change(Body.Entry entry, boolean removed) {}
+    /**
+     * A retained message that the disk lacks, or must no longer have.
+     *
+     * @param incarnation the one that has published it; 0 for this one
+     */
+    record Change(Body.Entry entry, long incarnation, boolean removed) {}
 
     OwnTopics(long maxBytes, long sourceBytesPerSecond, MessageClock clock) {
         this.clock = clock;
@@ -84,14 +92,13 @@ final class OwnTopics {
     }
 
     /** Takes a retained message of the previous run. Its topic's numbers go on, so that version 0.5 can tell them apart. */
-    void restore(Body.Entry entry) {
+    void restore(Body.Entry entry, long incarnation) {
         retains = true;
         if (!retained.containsKey(entry.topic())) { // the disk may have become readable only now
             numbers.put(
                     entry.topic(),
                     Math.max(entry.number(), Objects.requireNonNullElse(numbers.get(entry.topic()), 0L)));
-            restoredStamp = Math.max(restoredStamp, entry.stamp());
-            put(entry);
+            put(entry, Math.max(Revision.UNKNOWN, incarnation));
             changes.remove(entry.topic());
         }
     }
@@ -102,20 +109,34 @@ final class OwnTopics {
         doubted = yes;
     }
 
+    void restored(long incarnation) {
+        restored = incarnation;
+    }
+
+    /** Returns the {@link Revision#incarnation} of a message from before the store was restored, or 0 for a later one. */
+    private long past(String topic) {
+        long incarnation = earlier.getOrDefault(topic, 0L);
+        return incarnation < restored ? incarnation : 0;
+    }
+
     /**
-     * Deletes a message from the disk that this node has replaced in a run which the disk has missed, and returns whether it has.
-     *
-     * @param stamp just below that of the replacement, so that members keep that one, and no earlier one
+     * Deletes a message that this node has replaced in a run which its store has missed, and returns whether it has. The deletion
+     * comes just before the replacement, so that members keep that one, and no earlier one.
      */
-    boolean giveUp(String topic, long stamp) {
+    boolean giveUp(String topic, Revision reported) {
         Body.Entry own = retained.get(topic);
-        if (own == null
-                || own.stamp() > Math.min(stamp, restoredStamp)
-                || (own.stamp() == stamp && own.payload().isEmpty())) {
+        if (own == null || past(topic) == 0) {
             return false;
         }
-        put(own.emptied().stamped(stamp));
-        return true;
+        // The deletion must count as past too, and the disk takes no lower stamp.
+        Revision replacement = new Revision(Math.min(reported.incarnation(), restored - 1), reported.stamp());
+        Revision deletion = replacement.before(own.stamp());
+        boolean outdated =
+                (own.payload().isEmpty() ? deletion : replacement).isAfter(new Revision(past(topic), own.stamp()));
+        if (outdated) {
+            put(own.emptied().stamped(deletion.stamp()), deletion.incarnation());
+        }
+        return outdated;
     }
 
     /**
@@ -143,7 +164,7 @@ final class OwnTopics {
         }
         // Messages that were waiting for the disk together may exceed the limit, by at most the queue.
         if (makeRoom(entry) || !entry.payload().isEmpty() || retained.containsKey(entry.topic())) {
-            put(entry.payload().isEmpty() ? entry.emptied() : entry);
+            put(entry.payload().isEmpty() ? entry.emptied() : entry, 0);
         }
         if (entry.isDurable() && retained.containsKey(entry.topic())) {
             changes.remove(entry.topic()); // it was written with the log
@@ -160,8 +181,13 @@ final class OwnTopics {
         return fits(entry);
     }
 
-    private void put(Body.Entry entry) {
+    private void put(Body.Entry entry, long incarnation) {
         String topic = entry.topic();
+        if (incarnation == 0) {
+            earlier.remove(topic);
+        } else {
+            earlier.put(topic, incarnation);
+        }
         Body.Entry old = retained.put(topic, entry);
         bytes += RetainedStore.bytes(entry) - (old == null ? 0 : RetainedStore.bytes(old));
         if (old == null) {
@@ -174,7 +200,7 @@ final class OwnTopics {
         } else if (entry.mark().hasLifetimeMillis()) {
             expiring.add(topic);
         }
-        changes.put(topic, new Change(entry, false));
+        changes.put(topic, new Change(entry, incarnation, false));
     }
 
     private void expire() {
@@ -183,7 +209,7 @@ final class OwnTopics {
                 .map(topic -> Objects.requireNonNull(retained.get(topic)))
                 .filter(entry -> entry.expiryMillis() <= now)
                 .toList()
-                .forEach(entry -> put(entry.emptied()));
+                .forEach(entry -> put(entry.emptied(), earlier.getOrDefault(entry.topic(), 0L)));
     }
 
     long stamp(String topic) {
@@ -218,7 +244,8 @@ final class OwnTopics {
             deleted.remove(topic);
             sorted.remove(topic);
             expiring.remove(topic);
-            changes.put(topic, new Change(old.emptied(), true));
+            earlier.remove(topic);
+            changes.put(topic, new Change(old.emptied(), 0, true));
         }
     }
 
@@ -264,6 +291,10 @@ final class OwnTopics {
         if (next != null) {
             Body.Entry entry = Objects.requireNonNull(retained.get(next));
             restated = entry.topic();
+            if (past(next) != 0) {
+                entry = entry.with(
+                        entry.mark().toBuilder().setPublishedIn(past(next)).build());
+            }
             allowanceBytes -= entry.maxEncodedBytes();
             boolean last = Objects.equals(numbers.get(entry.topic()), entry.number());
             return entry.as(last ? Body.Kind.RESTATED_LAST : Body.Kind.RESTATED);

@@ -12,8 +12,8 @@ interface Publisher {
     /** Returns whether members may ask this node for something. */
     boolean isAnnounced();
 
-    /** Tells the members that they can ask this node, even if it has nothing. */
-    void announce();
+    /** Learns that an incarnation of this node has found its store to be older than its last run. */
+    void restored(long incarnation);
 
     /** Asks sources to restate their retained messages. */
     void request(List<GlobalId> sources);

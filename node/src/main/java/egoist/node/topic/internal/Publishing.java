@@ -89,7 +89,8 @@ final class Publishing {
     /** Restores the retained messages, and lets members ask for them and for the log. */
     void load(Contents contents) {
         logs |= contents.tail > 0;
-        queue.update(own -> contents.ownRetained.forEach(item -> own.restore(Body.Entry.of(item))));
+        queue.update(
+                own -> contents.ownRetained.forEach(item -> own.restore(Body.Entry.of(item), item.getIncarnation())));
         if (logs || !contents.ownRetained.isEmpty()) {
             announce();
         }
@@ -187,7 +188,7 @@ final class Publishing {
             }
             Body.Entry logged = log.append(database, one.entry, surroundings.incarnation(), one.draft.attempt);
             if (logged != null && logged.isRetained()) {
-                Tables.putOwnRetained(database, logged);
+                Tables.putOwnRetained(database, logged, surroundings.incarnation());
             }
             if (logged == null
                     && one.draft.attempt != null
@@ -255,7 +256,12 @@ final class Publishing {
                                 if (change.removed()) {
                                     Tables.deleteOwnRetained(database, change.entry());
                                 } else {
-                                    Tables.putOwnRetained(database, change.entry());
+                                    Tables.putOwnRetained(
+                                            database,
+                                            change.entry(),
+                                            change.incarnation() == 0
+                                                    ? surroundings.incarnation()
+                                                    : change.incarnation());
                                 }
                             }
                         },

@@ -148,11 +148,17 @@ final class Recovery {
         intake.store.distrustLoaded();
         want();
         subscriptions.run(sessions::leavePast);
-        publisher.accept(Publisher::announce); // members then keep the values that this store has missed
+        announceRestored();
         publisher.accept(own -> surroundings.warn(
                 "store",
                 "messages.db is older than this node's last run, as after a restore or a downgrade;"
                         + " its sessions get a gap in place of the messages until this start"));
+    }
+
+    /** Lets members ask this node, even if it has nothing. They then keep the values that its store has missed. */
+    void announceRestored() {
+        long incarnation = runs.restored();
+        publisher.accept(own -> own.restored(incarnation));
     }
 
     /** Tells the sources what the current rules want. */

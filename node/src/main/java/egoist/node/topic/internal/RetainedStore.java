@@ -1,5 +1,6 @@
 package egoist.node.topic.internal;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import egoist.node.identity.GlobalId;
 import egoist.node.internal.Filters;
 import egoist.node.topic.TopicGap;
@@ -55,6 +56,9 @@ final class RetainedStore {
     private boolean exposed;
 
     private boolean distrustsLoaded;
+
+    /** A value for the disk. A withdrawn one is stored too, because it still shows that an older one must not return. */
+    record Saved(Delivery message, boolean withdrawn) {}
 
     private static final class Value {
         private Delivery message;
@@ -118,9 +122,7 @@ final class RetainedStore {
         boolean invisible = message.payload().isEmpty() && (old == null || old.isTombstone());
         long result = old == null ? -1 : compare(message, old, replayed);
         if (old == null) {
-            Value value = new Value(message);
-            values.put(message.topic(), value);
-            count(value, 1).put(message.topic(), value);
+            add(message);
         } else if (result == NO_NEWS || result == OUTDATED) {
             return result;
         } else {
@@ -142,12 +144,10 @@ final class RetainedStore {
         } else if (isSame(old, entry)) {
             old.confirmed = true;
             return old.withdrawn < 0 ? NO_NEWS : old.withdrawn;
-        } else if (entry.stamp() >= known.stamp()) {
-            return -1;
-        } else if (replayed && old.withdrawn < 0) {
+        } else if (replayed && Revision.of(old.message).isAfter(Revision.of(message))) {
             return known.isDurable() ? NO_NEWS : OUTDATED; // a durable one is replayed after this message
         }
-        return CORRECTION;
+        return entry.stamp() >= known.stamp() ? -1 : CORRECTION;
     }
 
     /** Expiry and withdrawal empty a message. After a crash, its source may use its stamp and number again. */
@@ -175,23 +175,28 @@ final class RetainedStore {
         share(source).restored = incarnation;
     }
 
-    /** Returns whether the source of a value may have forgotten it, so that its silence or an older value does not end it. */
+    /** Returns whether the source of a value may have forgotten it, so that its silence does not end it. */
     private boolean isProtected(Value value) {
         return value.message.origin.incarnation() < share(value.message.origin.member()).restored;
     }
 
-    /** Returns whether a restated message is from its source's past, and then confirms the known one. */
-    boolean outdates(Delivery restated) {
+    /** If a restated message is from its source's past, confirms the known one and returns its revision. Otherwise returns null. */
+    @Nullable
+    Revision outdates(Delivery restated) {
         Value value = values.get(restated.topic());
-        if (value == null || value.withdrawn >= 0 || !value.message.source().equals(restated.source())) {
-            return false;
+        if (value == null
+                || !value.message.source().equals(restated.source())
+                || value.message.entry.mark().getPresumed()) {
+            return null;
         }
-        Body.Entry known = value.message.entry;
-        boolean newer = known.stamp() > restated.entry.stamp()
-                && !known.mark().getPresumed()
-                && (known.isDurable() || isProtected(value));
+        Mark mark = restated.entry.mark();
+        Revision known = Revision.of(value.message);
+        // A source cannot always tell that it was restored, but the places in its log still show the order.
+        boolean newer = mark.getPublishedIn() != 0
+                ? known.isAfter(Revision.of(restated)) && !isSame(value, restated.entry)
+                : restated.entry.isDurable() && value.message.entry.mark().getSequence() > mark.getSequence();
         value.confirmed |= newer;
-        return newer;
+        return newer ? known : null;
     }
 
     /** Returns whether a message is the current one of its topic. */
@@ -222,14 +227,22 @@ final class RetainedStore {
     }
 
     /** Returns the topics that have changed since the last call, with their messages or tombstones. */
-    Map<String, Optional<Delivery>> takeChanges() {
-        Map<String, Optional<Delivery>> changes = new HashMap<>();
+    Map<String, Optional<Saved>> takeChanges() {
+        Map<String, Optional<Saved>> changes = new HashMap<>();
         for (String topic : changed) {
             Value value = values.get(topic);
-            changes.put(topic, value == null || value.withdrawn >= 0 ? Optional.empty() : Optional.of(value.message));
+            changes.put(topic, Optional.ofNullable(value).map(one -> new Saved(one.message, one.withdrawn >= 0)));
         }
         changed = new HashSet<>();
         return changes;
+    }
+
+    /** Takes a withdrawn message from the disk, unless this run has one already. */
+    void restoreWithdrawn(Delivery message) {
+        if (!values.containsKey(message.topic())) {
+            add(message).withdrawn = 0;
+            trim();
+        }
     }
 
     /** Notes that the disk has all values but some. */
@@ -270,6 +283,14 @@ final class RetainedStore {
         Share share = shares.get(expected);
         Value value = share == null ? null : share.values.get(topic);
         return value != null ? value : values.get(topic);
+    }
+
+    @CanIgnoreReturnValue
+    private Value add(Delivery message) {
+        Value value = new Value(message);
+        values.put(message.topic(), value);
+        count(value, 1).put(message.topic(), value);
+        return value;
     }
 
     private void replace(Value value, Delivery message, long withdrawn) {

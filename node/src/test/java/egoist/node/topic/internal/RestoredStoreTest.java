@@ -228,4 +228,83 @@ class RestoredStoreTest extends StoreFixture {
         assertTrue(store.exists() && store.recordsRun());
         store.close();
     }
+
+    @Test
+    void aValueThatEndedWithItsStoreStillOutdatesABackup() throws IOException {
+        sensor.publish(draft("set", "60").retained(true));
+        Map<String, byte[]> backup = backUp(sensor);
+        sensor.publish(draft("set", "20").retained(true));
+        fleet.run(3);
+        sensor.restore(Map.of());
+        fleet.run(10);
+        hub.restart();
+        other.restart();
+        assertEquals("", read(hub.subscribe("#")));
+        sensor.restore(backup);
+        fleet.run(10);
+        assertEquals("", read(hub.subscribe("#")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aValueOfALaterRunOutdatesABackupWhateverTheClocksSay(boolean membersRestart) throws IOException {
+        sensor.wallMillis += 120_000;
+        sensor.publish(draft("set", "60").retained(true));
+        Map<String, byte[]> backup = backUp(sensor);
+        sensor.wallMillis -= 120_000;
+        sensor.restore(Map.of());
+        sensor.publish(draft("set", "20").retained(true));
+        fleet.run(3);
+        sensor.crash();
+        if (membersRestart) {
+            hub.restart();
+            other.restart();
+        }
+        sensor.restore(backup);
+        fleet.run(10);
+        sensor.restart();
+        fleet.run(10);
+        assertEquals("set=20*", read(hub.subscribe("#")));
+        assertTrue(sensor.state.queue.own.retained().stream()
+                .allMatch(value -> value.payload().isEmpty()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aValueFromAfterARestoreReplacesOneWithALaterStamp(boolean durable) throws IOException {
+        sensor.publish(durable("a", "1"));
+        Map<String, byte[]> backup = backUp(sensor);
+        sensor.wallMillis += 200_000;
+        sensor.publish(durable("set", "60").retained(true));
+        fleet.run(3);
+        hub.cut = true;
+        sensor.wallMillis -= 200_000;
+        sensor.restore(backup);
+        fleet.run(5);
+        sensor.publish(draft("set", "20").retained(true).durable(durable));
+        fleet.run(70);
+        sensor.restart();
+        hub.cut = false;
+        fleet.run(10);
+        assertEquals("set=20*", read(hub.subscribe("set")));
+    }
+
+    @Test
+    void aValueThatAnOlderBackupHasRestatedYieldsToANewerBackup() throws IOException {
+        other.cut = true;
+        sensor.publish(draft("set", "60").retained(true));
+        Map<String, byte[]> older = backUp(sensor);
+        hub.cut = true;
+        sensor.publish(draft("set", "20").retained(true));
+        Map<String, byte[]> newer = backUp(sensor);
+        sensor.restore(older);
+        other.cut = false;
+        fleet.run(10);
+        other.restart();
+        fleet.run(10);
+        assertEquals("set=60*", read(other.subscribe("#")), "no member can tell");
+        sensor.restore(newer);
+        fleet.run(10);
+        assertEquals("set=20*", read(other.subscribe("#")));
+    }
 }

@@ -37,10 +37,11 @@ public final class Tables {
     }
 
     /** The stamps keep a late write from replacing a durable message that is stored, but not released yet. */
-    public static void putOwnRetained(Database database, Body.Entry entry) throws SQLException {
+    public static void putOwnRetained(Database database, Body.Entry entry, long incarnation) throws SQLException {
+        byte[] item = entry.item().setIncarnation(incarnation).build().toByteArray();
         database.update("""
     INSERT INTO own_retained VALUES (?1, ?2, ?3)
-      ON CONFLICT DO UPDATE SET stamp = ?2, item = ?3 WHERE stamp <= ?2""", entry.topic(), entry.stamp(), entry.item().build().toByteArray());
+      ON CONFLICT DO UPDATE SET stamp = ?2, item = ?3 WHERE stamp <= ?2""", entry.topic(), entry.stamp(), item);
     }
 
     public static void deleteOwnRetained(Database database, Body.Entry entry) throws SQLException {
