@@ -32,6 +32,9 @@ final class Fleet implements AutoCloseable {
     final List<Member> nodes = new ArrayList<>();
     long nanos;
 
+    /** When any node has last sent a batch. */
+    long sentNanos;
+
     private record Batch(long first, Body body, ByteString encoded, long nanos) {}
 
     /** A node, and its view of the others. */
@@ -147,6 +150,7 @@ final class Fleet implements AutoCloseable {
             for (Body body = state.queue.poll(64 << 10); body != null; body = state.queue.poll(64 << 10)) {
                 sent.add(new Batch(next, body, body.encode(), nanos));
                 next += body.count();
+                sentNanos = nanos;
                 any = true;
             }
             return any;

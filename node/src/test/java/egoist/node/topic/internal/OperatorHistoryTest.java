@@ -36,6 +36,9 @@ class OperatorHistoryTest {
     private static final String MORE = BASE + ", cmd/# from all";
     private static final int STEPS = 150;
 
+    /** After this time without failures, every member has caught up. */
+    private static final int CONVERGED_SECONDS = 60;
+
     @TempDir
     Path directory;
 
@@ -66,7 +69,7 @@ class OperatorHistoryTest {
 
     /** These histories restore several backups in a row, or restart a source with its clock set back. */
     @ParameterizedTest
-    @CsvSource({"RESTORE, 29", "RESTORE, 51", "ALL, 41"})
+    @CsvSource({"RESTORE, 29", "RESTORE, 51", "RESTORE, 61", "ALL, 41", "ALL, 49"})
     void rareHistories(Action action, int seed) throws Exception {
         try (Fleet fleet = new Fleet(directory, StoreLimits.DEFAULT, BASE, MORE, "")) {
             new History(fleet, action, seed).check();
@@ -76,32 +79,65 @@ class OperatorHistoryTest {
     /** A published message, with the nodes whose rules accepted it then. Its number orders all messages. */
     private record Sent(int number, String topic, Set<Recorder> ruled, CompletableFuture<Void> stored) {}
 
-    /** The subscriber on a node. Like a device, it cannot tell a repetition. */
-    private static final class Recorder {
-        final Fleet.Member node;
-        final List<Map<String, byte[]>> backups = new ArrayList<>();
-        final Set<Integer> got = new HashSet<>();
+    private record Backup(Map<String, byte[]> files, Map<String, String> values) {}
 
-        /** The messages that a rule accepted when they were acknowledged, even if none did when they were published. */
-        final Set<Integer> ruledWhenStored = new HashSet<>();
+    /** What a subscription has yielded. */
+    private static final class Received {
+        final Set<Integer> got = new HashSet<>();
 
         /** For each topic or filter with a gap, the number of the last message that was published before that gap. */
         final Map<String, Integer> gaps = new HashMap<>();
 
+        void add(Delivery item, List<Sent> sent, Recorder reader) {
+            if (item.gap() != null) {
+                gaps.put(item.topic(), sent.size());
+                return;
+            }
+            Sent message = sent.get(Integer.parseInt(item.payload().toStringUtf8()));
+            assertTrue(got.add(message.number), () -> message + " came twice to " + reader);
+            assertTrue(
+                    message.ruled.contains(reader) || reader.ruledWhenStored.contains(message.number),
+                    () -> message + " is from before the rule of " + reader);
+        }
+
+        boolean hasGapFor(Sent message) {
+            return gaps.entrySet().stream()
+                    .anyMatch(gap -> Filters.matches(gap.getKey(), message.topic) && gap.getValue() > message.number);
+        }
+    }
+
+    /** The subscriber on a node. Like a device, it cannot tell a repetition. */
+    private static final class Recorder {
+        final Fleet.Member node;
+        final List<Backup> backups = new ArrayList<>();
+        final Received bySession = new Received();
+
+        /** The messages that a rule accepted when they were acknowledged, even if none did when they were published. */
+        final Set<Integer> ruledWhenStored = new HashSet<>();
+
         StoredSession session;
         Feed feed;
+
+        /** An ordinary subscription to the topics of all rules, which begins with each run. */
+        Feed live;
+
+        Received byLive;
+        int firstLive;
 
         Recorder(Fleet.Member node) {
             this.node = node;
         }
 
-        void attach() {
+        void attach(int nextNumber) {
             if (node.rules.isEmpty()) {
                 return;
             }
             session = node.limits.bytes() == 0 ? null : node.state.deliveries.session("recorder");
             feed = session == null ? node.state.deliveries.subscribe(List.of(), CatchUp.NONE, false) : session.feed();
             List.of("log/#", "cmd/#").forEach(filter -> feed.add(filter, CatchUp.NONE));
+            live = node.subscribe(CatchUp.NONE, "log/#");
+            byLive = new Received();
+            firstLive = nextNumber;
             node.runStore();
         }
 
@@ -112,25 +148,16 @@ class OperatorHistoryTest {
             }
             do {
                 for (Delivery item = feed.next(); item != null; item = feed.next()) {
-                    if (item.gap() == null) {
-                        Sent message = sent.get(Integer.parseInt(item.payload().toStringUtf8()));
-                        assertTrue(got.add(message.number), () -> message + " came twice to " + this);
-                        assertTrue(
-                                message.ruled.contains(this) || ruledWhenStored.contains(message.number),
-                                () -> message + " is from before the rule of " + this);
-                    } else {
-                        gaps.put(item.topic(), sent.size());
-                    }
+                    bySession.add(item, sent, this);
                     if (item.storedId() > 0) {
                         session.release(item.storedId());
                     }
                 }
             } while (node.stepStore());
-        }
 
-        boolean hasGapFor(Sent message) {
-            return gaps.entrySet().stream()
-                    .anyMatch(gap -> Filters.matches(gap.getKey(), message.topic) && gap.getValue() > message.number);
+            for (Delivery item = live.next(); item != null; item = live.next()) {
+                byLive.add(item, sent, this);
+            }
         }
 
         @Override
@@ -145,7 +172,7 @@ class OperatorHistoryTest {
         private final SplittableRandom random;
         private final List<Recorder> all;
         private final List<Sent> sent = new ArrayList<>();
-        private final Map<String, String> values = new TreeMap<>();
+        private final ExpectedValues values = new ExpectedValues();
 
         History(Fleet fleet, Action action, int seed) {
             this.fleet = fleet;
@@ -155,7 +182,7 @@ class OperatorHistoryTest {
         }
 
         void check() throws IOException {
-            all.forEach(Recorder::attach);
+            all.forEach(one -> one.attach(0));
             fleet.run(random.nextInt(2)); // the nodes may not have met
             for (int step = 0; step < STEPS; step++) {
                 fleet.skip(Duration.ofMillis(10));
@@ -166,17 +193,24 @@ class OperatorHistoryTest {
                     start(one);
                 }
             }
-            calm(70);
-            for (Recorder one : all.subList(0, 2)) {
-                for (Sent message : sent) {
-                    boolean owed = message.ruled.contains(one)
-                            && message.stored.isDone()
-                            && !message.stored.isCompletedExceptionally();
-                    boolean excused = action != Action.STALL && one.hasGapFor(message);
-                    assertTrue(!owed || one.got.contains(message.number) || excused, () -> one + " lacks " + message);
+            calm(CONVERGED_SECONDS);
+        }
+
+        private void checkMessages(Recorder one) {
+            for (Sent message : sent) {
+                if (message.ruled.contains(one)
+                        && message.stored.isDone()
+                        && !message.stored.isCompletedExceptionally()) {
+                    assertTrue(covers(one.bySession, message), () -> one + " lacks " + message);
+                    boolean live = message.number >= one.firstLive && message.topic.startsWith("log/");
+                    assertTrue(
+                            !live || covers(one.byLive, message), () -> "a subscriber of " + one + " lacks " + message);
                 }
-                checkValues(one);
             }
+        }
+
+        private boolean covers(Received received, Sent message) {
+            return received.got.contains(message.number) || (action != Action.STALL && received.hasGapFor(message));
         }
 
         /** An operator's action can end a value, but cannot bring back an earlier one. */
@@ -187,11 +221,11 @@ class OperatorHistoryTest {
                     retained.put(item.topic(), item.payload().toStringUtf8());
                 }
             }
-            retained.forEach((topic, value) -> assertEquals(values.get(topic), value, topic + " at " + one));
-            if (Set.of(Action.RULES, Action.STALL, Action.CLOCK).contains(action)) {
-                values.forEach(
-                        (topic, value) -> assertEquals(value, retained.getOrDefault(topic, ""), topic + " at " + one));
-            }
+            boolean lasting = Set.of(Action.RULES, Action.STALL, Action.CLOCK).contains(action);
+            values.latest()
+                    .forEach((topic, value) -> assertEquals(
+                            value, retained.getOrDefault(topic, lasting ? "" : value), topic + " at " + one));
+            values.caughtUp(one);
         }
 
         private void start(Recorder one) {
@@ -200,7 +234,7 @@ class OperatorHistoryTest {
                 one.node.wallMillis = 1_800_000_000_000L + random.nextInt(-140_000, 140_000);
             }
             one.node.start();
-            one.attach();
+            one.attach(sent.size());
         }
 
         /** Ends all failures, and lets every member learn what has happened. */
@@ -214,6 +248,14 @@ class OperatorHistoryTest {
             }
             fleet.run(seconds);
             all.forEach(one -> one.read(sent));
+            if (seconds >= CONVERGED_SECONDS) {
+                assertTrue(
+                        fleet.nanos - fleet.sentNanos > Duration.ofSeconds(5).toNanos(), "the nodes never fall silent");
+                for (Recorder one : all.subList(0, 2)) {
+                    checkMessages(one);
+                    checkValues(one);
+                }
+            }
         }
 
         private void act(Recorder one) throws IOException {
@@ -226,7 +268,7 @@ class OperatorHistoryTest {
                 case 8, 9 -> fleet.run(random.nextInt(15));
                 case 10 -> node.crash();
                 case 11 -> node.cut = !node.cut && random.nextBoolean();
-                case 12 -> one.backups.add(node.backUp());
+                case 12 -> one.backups.add(new Backup(node.backUp(), values.backUp(one)));
                 default ->
                     operate(one, action == Action.ALL ? Action.values()[random.nextInt(Action.ALL.ordinal())] : action);
             }
@@ -276,38 +318,42 @@ class OperatorHistoryTest {
             if (!one.backups.isEmpty()) {
                 calm(0);
                 one.node.crash();
-                calm(60);
-                one.node.restore(one.backups.get(random.nextInt(one.backups.size())));
-
-                one.attach();
-
+                calm(CONVERGED_SECONDS);
+                Backup backup = one.backups.get(random.nextInt(one.backups.size()));
+                one.node.restore(backup.files);
+                values.restore(one, "state/" + one, backup.values);
+                one.attach(sent.size());
                 calm(15);
             }
         }
 
         /** Gives a node a new identity, with its own files or with a copy of another node's. */
         private void rejoin(Recorder one, boolean copied) throws IOException {
-            calm(60);
+            calm(CONVERGED_SECONDS);
             Map<String, byte[]> files = all.get(random.nextInt(all.size())).node.backUp();
             one.node.rejoin();
             if (copied) {
                 one.node.restore(files);
             }
             one.backups.clear();
-            one.attach();
+            values.restore(one, "state/" + one, Map.of());
+            one.attach(sent.size());
             calm(5);
         }
 
         private void runWithoutStore(Recorder one) {
-            calm(60);
+            calm(CONVERGED_SECONDS);
             one.node.crash();
             one.node.limits = StoreLimits.OFF;
             calm(5);
             all.stream().filter(other -> other != one).forEach(this::publish);
             String topic = "state/" + one + "/0";
-            values.put(topic, "v" + fleet.nanos);
-            one.node.publish(draft(topic, values.get(topic)).retained(true));
+            String value = "v" + fleet.nanos;
+            values.put(topic, value);
+            one.node.publish(draft(topic, value).retained(true));
             calm(15);
+            all.subList(0, 2).stream().filter(other -> other != one).forEach(values::caughtUp);
+            values.restore(one, "state/" + one, values.backUp(one));
             one.node.crash();
             one.node.limits = StoreLimits.DEFAULT;
             calm(15);
