@@ -10,9 +10,10 @@ import egoist.node.topic.internal.message.DurableWire.Page;
  * @param millis the time if all clocks were right, and the source has not slept
  * @param jumpMillis how long the source has slept since, or how far its clock was set forward; the two cannot be told apart
  * @param skewMillis the difference between the two nodes' clocks, either of which may be the wrong one
+ * @param aheadMillis how far the source's clock may have been ahead, if a restart has undone its earlier jumps
  * @param restartMillis when the source's run began, if the message is of an earlier one; otherwise {@link Long#MIN_VALUE}
  */
-record PublicationTime(long millis, long jumpMillis, long skewMillis, long restartMillis) {
+record PublicationTime(long millis, long jumpMillis, long skewMillis, long aheadMillis, long restartMillis) {
     /** Where a message stands relative to some moment. */
     enum Order {
         BEFORE,
@@ -27,6 +28,7 @@ record PublicationTime(long millis, long jumpMillis, long skewMillis, long resta
                 sentMillis - item.getAgeMillis(),
                 page.getNowMillis() - item.getMark().getMillis() - item.getAgeMillis(),
                 Math.abs(sentMillis - page.getNowMillis()),
+                restarted ? Math.min(item.getAheadMillis(), RuleHistory.CLOCK_DOUBT_MILLIS) : 0,
                 restarted ? sentMillis - page.getUptimeMillis() : Long.MIN_VALUE);
     }
 
@@ -41,7 +43,7 @@ record PublicationTime(long millis, long jumpMillis, long skewMillis, long resta
         if (millis + (needsClocks ? RuleHistory.CLOCK_DOUBT_MILLIS : 0) < sinceMillis) {
             return Order.BEFORE;
         }
-        long earliest = millis - jumpMillis - sleptMillis - (needsClocks ? skewMillis : 0);
+        long earliest = millis - jumpMillis - sleptMillis - (needsClocks ? skewMillis + aheadMillis : 0);
         return earliest < sinceMillis ? Order.UNKNOWN : Order.AFTER;
     }
 

@@ -191,6 +191,20 @@ class RuleStartTest extends StoreFixture {
     }
 
     @Test
+    void aMessageFromBeforeItsRuleIsNotDeliveredBecauseTheSourcesClockWasAhead() {
+        sensor.sleptNanos = Duration.ofSeconds(50).toNanos();
+        sensor.publish(durable("a", "1"));
+        fleet.run(20);
+        sensor.crash();
+        hub.restart();
+        Feed feed = hub.subscribe("#");
+        fleet.run(60);
+        sensor.start();
+        fleet.run(5);
+        assertEquals("a LOST 1", read(feed));
+    }
+
+    @Test
     void aSourceThatSeemsEmptyWhileItStartsReplaysNothing() {
         sensor.publish(durable("a", "1"));
         fleet.run(5);

@@ -282,7 +282,7 @@ public final class DurableLog {
         long size = 0;
         try (ResultSet row = database.query(
                 "SELECT sequence, topic, items, " + TIME
-                        + ", item FROM log JOIN content USING (sequence) WHERE sequence > ?2 ORDER BY sequence",
+                        + ", item, max(0, millis - steady_millis) FROM log JOIN content USING (sequence) WHERE sequence > ?2 ORDER BY sequence",
                 firstOfRun,
                 after)) {
             for (int scanned = 0; scanned < MAX_SCANNED && row.next(); scanned += row.getInt(3)) {
@@ -301,7 +301,7 @@ public final class DurableLog {
                         if (size > maxBytes && page.getItemsCount() > 0) {
                             return item.getMark().getPrevious();
                         }
-                        page.addItems(item.toBuilder().setAgeMillis(ageMillis));
+                        page.addItems(item.toBuilder().setAgeMillis(ageMillis).setAheadMillis(row.getLong(6)));
                     }
                 }
                 end = row.getLong(1);
