@@ -346,8 +346,13 @@ final class Deliveries implements Inbox {
     }
 
     private void published(SourceRun source, Body.Entry entry, long publishedNanos, List<Delivery> live) {
-        if (!rules().all().isEmpty() && (!entry.isDurable() || recovery.isNext(source, entry))) {
+        if (rules().all().isEmpty()) {
+            return;
+        }
+        if (!entry.isDurable() || recovery.isNext(source, entry)) {
             intake.published(source, message(source, entry, publishedNanos), false, live);
+        } else if (entry.isRetained()) { // the page may leave it out, or have a gap in its place
+            intake.retained.missed(source.origin.member());
         }
     }
 

@@ -9,7 +9,7 @@ import egoist.node.topic.internal.message.DurableWire.Page;
  *
  * @param millis the time if all clocks were right, and the source has not slept
  * @param jumpMillis how long the source has slept since, or how far its clock was set forward; the two cannot be told apart
- * @param skewMillis the difference between the two nodes' clocks, either of which may be the wrong one
+ * @param skewMillis the difference between the two nodes' clocks, or its change if that is larger; either may be the wrong one
  * @param aheadMillis how far the source's clock may have been ahead, if a restart has undone its earlier jumps
  * @param restartMillis when the source's run began, if the message is of an earlier one; otherwise {@link Long#MIN_VALUE}
  */
@@ -21,13 +21,19 @@ record PublicationTime(long millis, long jumpMillis, long skewMillis, long ahead
         AFTER
     }
 
-    /** Returns the time of an item of a page that its source sent at {@code sentMillis}, at the latest. */
-    static PublicationTime of(Item item, Page page, long sentMillis) {
+    /**
+     * Returns the time of an item of a page.
+     *
+     * @param sentMillis when the source sent the page, at the latest
+     * @param earlierSkewMillis how far this node's clock was ahead of the source's at an earlier page
+     */
+    static PublicationTime of(Item item, Page page, long sentMillis, long earlierSkewMillis) {
+        long skewMillis = sentMillis - page.getNowMillis();
         boolean restarted = page.hasUptimeMillis() && item.getAgeMillis() > page.getUptimeMillis();
         return new PublicationTime(
                 sentMillis - item.getAgeMillis(),
                 page.getNowMillis() - item.getMark().getMillis() - item.getAgeMillis(),
-                Math.abs(sentMillis - page.getNowMillis()),
+                Math.max(Math.abs(skewMillis), Math.abs(skewMillis - earlierSkewMillis)),
                 restarted ? Math.min(item.getAheadMillis(), RuleHistory.CLOCK_DOUBT_MILLIS) : 0,
                 restarted ? sentMillis - page.getUptimeMillis() : Long.MIN_VALUE);
     }

@@ -107,7 +107,7 @@ final class Recovery {
         RuleHistory.Period rule = positions.isSettled(id) ? null : history.since(entry.topic(), source::isIn);
         if (rule != null
                 && rule.id() > positions.of(id).settled()
-                && entry.mark().getMillis() < rule.startMillis()) {
+                && entry.mark().getMillis() - history.sleptSince(rule) < rule.startMillis()) {
             positions.missed(id); // the message may be older than its rule, which the page will show
             positions.ask(id);
             return false;
@@ -266,7 +266,8 @@ final class Recovery {
                 sentMillis,
                 startMillis(),
                 wantedMillis,
-                runs.emptyMillis(id));
+                runs.emptyMillis(id),
+                runs.skewMillis(id));
         long position = positions.accept(id, page);
         if (position != Long.MAX_VALUE) {
             page.getGapsList().forEach(gap -> report(source, gap));
@@ -288,6 +289,7 @@ final class Recovery {
                 subscriptions.run(sessions::countAsRestored);
             }
             if (page.getLast()) {
+                runs.sawSkew(id, sentMillis - page.getNowMillis());
                 wills.replace(id, accepted(source, page.getWillsList()), positions.run(id));
                 request(intake.retained.requestNow(id));
             }

@@ -47,9 +47,16 @@ final class Replay {
      * @param startMillis since when any subscriber wants messages
      * @param wantedMillis since when this run has had rules
      * @param emptyMillis the source's own time at {@link Position#empty}
+     * @param skewMillis how far this node's clock was ahead of the source's when it last caught up
      */
     record Reading(
-            Position known, long liveAfter, long sentMillis, long startMillis, long wantedMillis, long emptyMillis) {}
+            Position known,
+            long liveAfter,
+            long sentMillis,
+            long startMillis,
+            long wantedMillis,
+            long emptyMillis,
+            long skewMillis) {}
 
     Replay(Intake intake, RuleHistory history, MessageClock clock, SourceRun source, Page page, Reading reading) {
         this.intake = intake;
@@ -138,7 +145,7 @@ final class Replay {
     }
 
     private PublicationTime time(Item item) {
-        return PublicationTime.of(item, page, reading.sentMillis);
+        return PublicationTime.of(item, page, reading.sentMillis, reading.skewMillis);
     }
 
     /** Returns whether a message came before the subscribers of this run. */
@@ -163,9 +170,11 @@ final class Replay {
             return Order.AFTER; // Intake counts what the rules refuse
         }
         long sinceMillis = Math.max(rule.startMillis(), reading.startMillis);
-        boolean restarted = sinceMillis < clock.startMillis();
-        long sleptMillis = restarted ? 0 : clock.sleptMillis() - Math.max(0, rule.sleptMillis());
-        Order order = time(item).since(sinceMillis, restarted, sleptMillis);
+        Order order = time(item).since(Math.max(sinceMillis, clock.startMillis()), false, history.sleptSince(rule));
+        if (order != Order.AFTER
+                && sinceMillis < clock.startMillis()) { // the rule is older than this run, and the message may be
+            order = time(item).since(sinceMillis, true, 0);
+        }
         // A source that starts seems to have no log until it has read its store.
         boolean seenEmpty = !restored
                 && rule.id() <= reading.known.empty()

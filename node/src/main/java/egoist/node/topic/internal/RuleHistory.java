@@ -62,8 +62,14 @@ final class RuleHistory {
         save();
     }
 
-    private static Period earlier(long id, long startMillis, String rules) {
-        return new Period(id, startMillis, -1, RuleIndex.NONE.replacedBy(TopicRules.parse(rules)));
+    private Period earlier(long id, long startMillis, String rules) {
+        return new Period(
+                id, clock.earlierMillis(startMillis, id), -1, RuleIndex.NONE.replacedBy(TopicRules.parse(rules)));
+    }
+
+    /** Returns how long the machine has slept in this run since a period began, or how far its clock was set forward. */
+    long sleptSince(Period period) {
+        return clock.sleptMillis() - Math.max(0, period.sleptMillis);
     }
 
     /** Returns whether this run has been given its rules. */

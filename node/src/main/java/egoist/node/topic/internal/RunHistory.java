@@ -20,6 +20,7 @@ final class RunHistory {
     private static final String KEY = "runs";
     private static final String MEMBER = KEY + "/";
     private static final int MAX_OWN = 64;
+    private static final long SKEW_STEP_MILLIS = 1000;
 
     /** More than one, because a restored node may start again before it has heard the answer. */
     private static final int MAX_SEEN = 4;
@@ -98,6 +99,17 @@ final class RunHistory {
         return micros == 0 ? Long.MAX_VALUE : TimeUnit.MICROSECONDS.toMillis(micros);
     }
 
+    /** Notes how far this node's clock is ahead of a member's, unless the change could be due to the network. */
+    void sawSkew(GlobalId member, long millis) {
+        if (Math.abs(millis - skewMillis(member)) > SKEW_STEP_MILLIS) {
+            note(member, seen(member).toBuilder().setSkewMillis(millis).build());
+        }
+    }
+
+    long skewMillis(GlobalId member) {
+        return seen(member).getSkewMillis();
+    }
+
     private Runs seen(GlobalId member) {
         return seen.getOrDefault(member, Runs.getDefaultInstance());
     }
@@ -111,6 +123,7 @@ final class RunHistory {
     Runs tell(GlobalId member, boolean recorded) {
         return seen(member).toBuilder()
                 .clearSeenEmpty()
+                .clearSkewMillis()
                 .setOwn(recorded ? run : 0)
                 .build();
     }

@@ -199,7 +199,7 @@ final class StoredSessions {
     long oldestMillis() {
         return sessions.values().stream()
                 .filter(session -> session.restored)
-                .mapToLong(session -> session.saved().getCreatedMillis())
+                .mapToLong(session -> clock.earlierMillis(session.saved().getCreatedMillis(), session.id))
                 .min()
                 .orElse(Long.MAX_VALUE);
     }

@@ -69,7 +69,18 @@ class OperatorHistoryTest {
 
     /** These histories restore several backups in a row, or restart a source with its clock set back. */
     @ParameterizedTest
-    @CsvSource({"RESTORE, 29", "RESTORE, 51", "RESTORE, 61", "ALL, 41", "ALL, 49", "ALL, 113"})
+    @CsvSource({
+        "RESTORE, 29",
+        "RESTORE, 51",
+        "RESTORE, 61",
+        "ALL, 41",
+        "ALL, 49",
+        "ALL, 113",
+        "ALL, 400",
+        "ALL, 659",
+        "ALL, 771",
+        "CLOCK, 159"
+    })
     void rareHistories(Action action, int seed) throws Exception {
         try (Fleet fleet = new Fleet(directory, StoreLimits.DEFAULT, BASE, MORE, "")) {
             new History(fleet, action, seed).check();

@@ -205,6 +205,93 @@ class RuleStartTest extends StoreFixture {
     }
 
     @Test
+    void aFirstValueFromJustBeforeTheRuleIsRetained() {
+        hub.rules = "b from all";
+        hub.restart();
+        fleet.run(1);
+        sensor.publish(durable("a", "1").retained(true));
+        sensor.runStore();
+        sensor.send();
+        fleet.skip(Duration.ofSeconds(1));
+        hub.state.deliveries.follow(TopicRules.parse("+/# from all"));
+        fleet.run(10);
+        assertEquals("a=1*", read(hub.subscribe("#")));
+    }
+
+    @Test
+    void aRuleAndASessionFromWhenTheClockWasADayAheadSkipNothing() {
+        hub.sleptNanos = Duration.ofDays(1).toNanos();
+        hub.rules = "a from all";
+        hub.state.deliveries.follow(TopicRules.parse(hub.rules));
+        session(hub);
+        hub.runStore();
+        hub.crash();
+        fleet.run(1);
+        sensor.publish(durable("a", "1"));
+        fleet.run(700);
+        hub.start();
+        fleet.run(5);
+        assertEquals("a=1", drain(session(hub)));
+    }
+
+    @Test
+    void aMessageFromAfterTheReceiversRestartNeedsNoClock() {
+        session(hub);
+        hub.runStore();
+        hub.wallMillis += 5_000;
+        hub.cut = true;
+        hub.restart();
+        fleet.run(1);
+        sensor.wallMillis += 120_000;
+        sensor.restart();
+        fleet.run(1);
+        sensor.publish(durable("a", "1"));
+        fleet.run(70);
+        hub.cut = false;
+        fleet.run(5);
+        assertEquals("a=1", drain(session(hub)));
+    }
+
+    @Test
+    void aDelayedMessageDoesNotPassANewRuleBecauseTheReceiversClockHasJumped() {
+        hub.rules = "b from all";
+        hub.restart();
+        sensor.publish(durable("b", "1"));
+        fleet.run(3);
+        hub.cut = true;
+        sensor.publish(durable("a", "2"));
+        fleet.run(3);
+        hub.state.deliveries.follow(TopicRules.parse("+/# from all"));
+        Feed feed = hub.subscribe("a");
+        hub.sleptNanos = Duration.ofSeconds(60).toNanos();
+        hub.cut = false;
+        fleet.run(5);
+        assertEquals("a LOST 1", read(feed));
+    }
+
+    @Test
+    void aMessageDoesNotPassARuleThatWasSetWhileTheReceiversClockWasBehind() {
+        sensor.wallMillis += 60_000;
+        sensor.restart();
+        hub.rules = "b from all";
+        hub.restart();
+        session(hub);
+        sensor.publish(durable("b", "1"));
+        fleet.run(3);
+        hub.cut = true;
+        sensor.publish(durable("a", "2"));
+        fleet.run(10);
+        hub.rules = "+/# from all";
+        hub.restart();
+        fleet.run(1);
+        hub.wallMillis += 60_000;
+        hub.restart();
+        hub.cut = false;
+        fleet.run(5);
+        assertEquals("b=1, a LOST 1", drain(session(hub)));
+    }
+
+    @Test
     void aSourceThatSeemsEmptyWhileItStartsReplaysNothing() {
         sensor.publish(durable("a", "1"));
         fleet.run(5);

@@ -52,6 +52,16 @@ public final class MessageClock {
         return TimeUnit.MILLISECONDS.toMicros(startMillis);
     }
 
+    /**
+     * Returns a time that an earlier run has stored. If it is later than this run's start, that run's clock had jumped ahead, and
+     * the result is the time of a number that was counted from its {@link #firstNumber}.
+     */
+    public long earlierMillis(long storedMillis, long number) {
+        return storedMillis < startMillis
+                ? storedMillis
+                : Math.min(startMillis - 1, TimeUnit.MICROSECONDS.toMillis(number));
+    }
+
     public long toMillis(long nanos) {
         return startMillis + Math.floorDiv(nanos - startNanos, 1_000_000);
     }
