@@ -496,7 +496,7 @@ public final class Node implements NodeView, AutoCloseable {
 
     /**
      * Returns why this node should be closed and started again, which is how it recovers from a start with a clock that was
-     * wrong by more than a day. {@code egoist node start} does so by itself.
+     * wrong by more than a day, or behind its last run after a restore. {@code egoist node start} does so by itself.
      */
     public Optional<String> restartReason() {
         return lifetime.restartReason();

@@ -218,10 +218,8 @@ class MessagesTest {
         return (System.nanoTime() - began) / 1_000_000;
     }
 
-    @Test
-    @Tag("live")
-    void aSourceThatLostItsDataAndWhoseClockWasSetBackIsHeardAgain() throws Exception {
-        Inbox inbox = Inbox.of(overlay.start(settings(0)));
+    /** Runs a source whose clock is ahead, crashes it, and returns its file "life". Its next run has the right time. */
+    private Path crashWithTheClockAhead(Inbox inbox) throws Exception {
         overlay.clockAheadMillis.put(overlay.endpoint(1), 200_000L);
         Node source = overlay.start(settings(1));
         join();
@@ -230,10 +228,31 @@ class MessagesTest {
         assertTrue(source.topics().flush(Await.DEADLINE)); // or the next run would report a gap
         overlay.crash(source);
         overlay.clockAheadMillis.clear();
-        Files.delete(source.settings().dataDirectory().resolve("life"));
+        return source.settings().dataDirectory().resolve("life");
+    }
+
+    @Test
+    @Tag("live")
+    void aSourceThatLostItsDataAndWhoseClockWasSetBackIsHeardAgain() throws Exception {
+        Inbox inbox = Inbox.of(overlay.start(settings(0)));
+        Files.delete(crashWithTheClockAhead(inbox));
         Node again = overlay.start(settings(1));
         Inbox.publish(again, "at once");
         inbox.expect(again, "at once");
+    }
+
+    @Test
+    @Tag("live")
+    void aSourceThatWasRestoredWithItsClockBehindIsHeardOrAsksForARestart() throws Exception {
+        Inbox inbox = Inbox.of(overlay.start(settings(0)));
+        Files.writeString(crashWithTheClockAhead(inbox), "1700000000000000");
+        Node restored = overlay.start(settings(1));
+        Inbox.publish(restored, "at once"); // usually before a member has shown it the later record
+        overlay.await(
+                "the message, or a reason to restart",
+                Await.DEADLINE,
+                () -> inbox.node().topics().traffic().received() == 2
+                        || restored.restartReason().isPresent());
     }
 
     @Test

@@ -196,6 +196,11 @@ public final class MessageLinks {
         return node == null ? 0 : node.issuedMicros();
     }
 
+    /** Returns the version of Egoist in a node's current record, or an empty string. */
+    public String version(GlobalId id) {
+        return legs.reach().version(id);
+    }
+
     public boolean isHidden(GlobalId id) {
         return legs.reach().isHidden(id);
     }

@@ -48,6 +48,9 @@ public final class StoredTime {
     /** The bound that was last given up, or 0. */
     private long abandonedMicros;
 
+    /** Whether a run has ended that members held to be old. A running copy of the node could cause that again and again. */
+    private boolean wasOutranked;
+
     StoredTime(Path dataDirectory) {
         this.file = dataDirectory.resolve("life");
     }
@@ -103,6 +106,7 @@ public final class StoredTime {
     public final class Run {
         private final long earlierMicros;
         private final long formerMicros = abandonedMicros;
+        private final boolean restartsIfOutranked = !wasOutranked;
         private final LongSupplier wallMillis;
         private final Reporter reporter;
         private final WallClock clock;
@@ -172,6 +176,10 @@ public final class StoredTime {
             if (clock.evidence().isTooFarAhead()) {
                 return Optional.of("members refuse timestamps from a clock that was ahead");
             }
+            if (restartsIfOutranked && clock.evidence().isOutranked()) {
+                return Optional.of(
+                        "members know a later run of this node, as after a restore with a clock that is behind");
+            }
             // The member that confirmed the machine's clock may have had the same wrong time.
             boolean loweredInError =
                     wallMicros() > formerMicros - MAX_MARGIN_MICROS && clock.micros() < formerMicros - DAY_MICROS / 2;
@@ -183,6 +191,7 @@ public final class StoredTime {
         /** Stores the bound for the next run, without a margin. The node must have stopped sending. */
         public void end() {
             synchronized (StoredTime.this) {
+                wasOutranked |= clock.evidence().isOutranked();
                 if (clock.evidence().isTooFarAhead()) {
                     abandonedMicros = usedMicros();
                     endedMicros = 0;

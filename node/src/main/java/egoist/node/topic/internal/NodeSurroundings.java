@@ -10,7 +10,9 @@ import egoist.protocol.forwarding.internal.MemberProfile;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 
 /** The {@link Surroundings} on a real node. Thread-safe. */
@@ -46,6 +48,7 @@ final class NodeSurroundings implements Surroundings {
     synchronized long finalIncarnation() {
         if (incarnation == 0) {
             incarnation = links.incarnation();
+            links.clock().evidence().beganMessages();
         }
         return incarnation;
     }
@@ -72,12 +75,24 @@ final class NodeSurroundings implements Surroundings {
 
     @Override
     public Map<GlobalId, UntoldRun> untoldRuns() {
+        return untoldRuns(members.get(), links::issuedMicros, links::version);
+    }
+
+    /**
+     * The list of members may be older than their records. A time therefore counts only if the record still has an earlier version
+     * after it was read. Otherwise an upgrade would look like a downgrade.
+     */
+    static Map<GlobalId, UntoldRun> untoldRuns(
+            List<Member> listed, ToLongFunction<GlobalId> issuedMicros, Function<GlobalId, String> version) {
         Map<GlobalId, UntoldRun> runs = new HashMap<>();
-        for (Member member : members.get()) {
-            boolean hasStore = member.version().startsWith("0.6.");
-            if (hasStore || WITHOUT_STORE.matcher(member.version()).lookingAt()) {
+        for (Member member : listed) {
+            if (member.version().startsWith("0.6.")
+                    || WITHOUT_STORE.matcher(member.version()).lookingAt()) {
                 GlobalId id = GlobalId.parse(member.id());
-                runs.put(id, new UntoldRun(recordMicros(id), hasStore));
+                long micros = issuedMicros.applyAsLong(id);
+                if (version.apply(id).equals(member.version())) {
+                    runs.put(id, new UntoldRun(micros, isLater(member.version())));
+                }
             }
         }
         return runs;

@@ -8,6 +8,8 @@ public final class ClockEvidence {
     private final AtomicLong aheadMillis = new AtomicLong();
     private volatile boolean metMember;
     private volatile boolean tooFarAhead;
+    private volatile boolean beganMessages;
+    private volatile boolean outranked;
 
     /**
      * Records a time that the next run must exceed, because this node has signed or stored it. It is ahead of the node's
@@ -36,6 +38,23 @@ public final class ClockEvidence {
     /** Records by how much a member's clock is ahead of this node's steady clock. */
     public void sawAhead(long millis) {
         aheadMillis.accumulateAndGet(millis, Math::max);
+    }
+
+    /** Records that the incarnation of this run's messages is fixed. */
+    public void beganMessages() {
+        beganMessages = true;
+    }
+
+    /** Records that members hold a record of this node that is later than its own. */
+    public void sawLaterRecord() {
+        if (beganMessages) {
+            outranked = true;
+        }
+    }
+
+    /** Returns whether members may know a later incarnation of this node, and therefore refuse the messages of this run. */
+    public boolean isOutranked() {
+        return outranked;
     }
 
     public long aheadMillis() {

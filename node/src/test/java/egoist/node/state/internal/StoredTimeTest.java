@@ -1,6 +1,7 @@
 package egoist.node.state.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.node.FaultyDisk;
@@ -56,6 +57,21 @@ class StoredTimeTest {
         return problems.current().stream()
                 .map(problem -> problem.cause().label())
                 .toList();
+    }
+
+    @Test
+    void aRunWhoseMessagesMembersRefuseIsReplacedOnce() {
+        StoredTime.Run run = boot();
+        run.clock().evidence().sawLaterRecord();
+        run.clock().evidence().beganMessages();
+        assertFalse(run.restartReason().isPresent(), "its incarnation is that of the superseding record");
+        run.clock().evidence().sawLaterRecord();
+        assertTrue(run.restartReason().isPresent());
+        run.end();
+        StoredTime.Run next = begin();
+        next.clock().evidence().beganMessages();
+        next.clock().evidence().sawLaterRecord();
+        assertFalse(next.restartReason().isPresent(), "a copy of the node may be running");
     }
 
     @Test

@@ -130,5 +130,6 @@ public final class OwnRecord {
                             + " after this one started; this node now advertises " + own.endpoint()));
         }
         renew(shown.issuedMicros());
+        clock.evidence().sawLaterRecord();
     }
 }
