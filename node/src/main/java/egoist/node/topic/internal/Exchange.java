@@ -46,6 +46,7 @@ final class Exchange implements Publisher {
     public void restored(long incarnation) {
         queue.update(own -> own.restored(incarnation));
         state.publishing.announce();
+        queue.addReset(); // some members may have had their pages already
     }
 
     @Override

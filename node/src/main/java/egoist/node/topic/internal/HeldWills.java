@@ -154,6 +154,15 @@ final class HeldWills {
         }
     }
 
+    /** Notes that a source's store may lack the wills from before an incarnation, so that only members can deliver them. */
+    void forgotten(GlobalId id, long incarnation) {
+        for (Testament will : List.copyOf(source(id).wills.values())) {
+            if (will.getMessage().getIncarnation() < incarnation) {
+                put(id, will.toBuilder().setStored(false).build());
+            }
+        }
+    }
+
     /** Takes all current wills of a source. It cannot list or publish those that it had not stored in an earlier run. */
     void replace(GlobalId id, List<Testament> current, long run) {
         Set<Long> keys = current.stream().map(Testament::getKey).collect(Collectors.toSet());

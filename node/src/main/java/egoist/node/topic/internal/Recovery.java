@@ -40,6 +40,7 @@ final class Recovery {
     private final Intake intake;
     private final Positions positions;
     private final HeldWills wills;
+    private final LostLogs lostLogs;
     private final StoredSessions sessions;
     private final Subscriptions subscriptions;
     private final Surroundings surroundings;
@@ -66,6 +67,7 @@ final class Recovery {
         this.intake = intake;
         this.positions = positions;
         this.wills = wills;
+        this.lostLogs = new LostLogs(runs, positions, wills);
         this.sessions = sessions;
         this.subscriptions = sessions.subscriptions;
         this.surroundings = surroundings;
@@ -104,6 +106,7 @@ final class Recovery {
     /** Returns whether a durable message in a source's stream is to be delivered. Otherwise a page will bring it. */
     boolean isNext(SourceRun source, Body.Entry entry) {
         GlobalId id = source.origin.member();
+        lostLogs.sawMessage(id);
         RuleHistory.Period rule = positions.isSettled(id) ? null : history.since(entry.topic(), source::isIn);
         if (rule != null
                 && rule.id() > positions.of(id).settled()
@@ -268,13 +271,16 @@ final class Recovery {
                 wantedMillis,
                 runs.emptyMillis(id),
                 runs.skewMillis(id));
+        boolean restored = !id.equals(surroundings.self()) && lostLogs.take(id, page, sentMillis - sinceMillis(source));
         long position = positions.accept(id, page);
+        if (restored && (position == Long.MAX_VALUE || !page.getGapsList().contains(DurableLog.unknownGap()))) {
+            report(source, DurableLog.unknownGap());
+        }
         if (position != Long.MAX_VALUE) {
             page.getGapsList().forEach(gap -> report(source, gap));
             if (page.hasSkippedAgeMillis() && sentMillis - page.getSkippedAgeMillis() >= sinceMillis(source)) {
-                report(
-                        source,
-                        DurableLog.unknownGap()); // the request was under way for longer than the source has allowed
+                // the request was under way for longer than the source has allowed
+                report(source, DurableLog.unknownGap());
             }
             List<Item> items = page.getItemsList().stream()
                     .filter(item -> item.getMark().getSequence() > position && isValid(item))
@@ -348,6 +354,10 @@ final class Recovery {
                 positions.stopFollowing(id);
             } else if (standing.alive() && positions.seenEmpty(id, history.unchangedSince())) {
                 runs.sawEmpty(id, surroundings.recordMicros(id));
+            }
+            if (lostLogs.poll(id, standing)) {
+                Origin named = new Origin(id, id.toString(), surroundings.verifiedName(id), 0);
+                report(new SourceRun(named, surroundings), DurableLog.unknownGap());
             }
             holders.put(
                     id,

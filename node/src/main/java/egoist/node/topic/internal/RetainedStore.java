@@ -186,7 +186,7 @@ final class RetainedStore {
         Value value = values.get(restated.topic());
         if (value == null
                 || !value.message.source().equals(restated.source())
-                || value.message.entry.mark().getPresumed()) {
+                || (value.message.entry.mark().getPresumed() && !isProtected(value))) {
             return null;
         }
         Mark mark = restated.entry.mark();
@@ -194,7 +194,9 @@ final class RetainedStore {
         // A source cannot always tell that it was restored, but the places in its log still show the order.
         boolean newer = mark.getPublishedIn() != 0
                 ? known.isAfter(Revision.of(restated)) && !isSame(value, restated.entry)
-                : restated.entry.isDurable() && value.message.entry.mark().getSequence() > mark.getSequence();
+                : share(restated.origin.member()).restored == 0
+                        && restated.entry.isDurable()
+                        && value.message.entry.mark().getSequence() > mark.getSequence();
         value.confirmed |= newer;
         return newer ? known : null;
     }

@@ -1,5 +1,6 @@
 package egoist.node.topic.internal;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
 import egoist.node.topic.internal.message.DurableWire.Runs;
@@ -99,6 +100,25 @@ final class RunHistory {
         return micros == 0 ? Long.MAX_VALUE : TimeUnit.MICROSECONDS.toMillis(micros);
     }
 
+    /** Notes a member's {@link #restored}, and returns whether that is news. */
+    boolean sawRestored(GlobalId member, long incarnation) {
+        boolean news = incarnation != 0 && incarnation != seen(member).getSeenRestored();
+        if (news) {
+            note(member, seen(member).toBuilder().setSeenRestored(incarnation).build());
+        }
+        return news;
+    }
+
+    /** Notes whether a member runs without the log that it had, and returns whether that is news. */
+    @CanIgnoreReturnValue
+    boolean sawWithoutLog(GlobalId member, boolean yes) {
+        boolean news = yes != seen(member).getSeenWithoutLog();
+        if (news) {
+            note(member, seen(member).toBuilder().setSeenWithoutLog(yes).build());
+        }
+        return news;
+    }
+
     /** Notes how far this node's clock is ahead of a member's, unless the change could be due to the network. */
     void sawSkew(GlobalId member, long millis) {
         if (Math.abs(millis - skewMillis(member)) > SKEW_STEP_MILLIS) {
@@ -121,9 +141,9 @@ final class RunHistory {
 
     /** Returns what to tell a member. A run that the store has not recorded must stay unknown, or the next would take it for lost. */
     Runs tell(GlobalId member, boolean recorded) {
-        return seen(member).toBuilder()
-                .clearSeenEmpty()
-                .clearSkewMillis()
+        return Runs.newBuilder()
+                .addAllSeen(seen(member).getSeenList())
+                .setSeenUnconverted(seen(member).getSeenUnconverted())
                 .setOwn(recorded ? run : 0)
                 .build();
     }

@@ -154,7 +154,7 @@ class OperatorHistoryTest {
 
         /** Reads what there is, and completes each delivery. */
         void read(List<Sent> sent) {
-            if (feed == null || node.diskStalls) {
+            if (feed == null || node.diskStalls || !node.up) {
                 return;
             }
             do {
@@ -184,6 +184,9 @@ class OperatorHistoryTest {
         private final List<Recorder> all;
         private final List<Sent> sent = new ArrayList<>();
         private final ExpectedValues values = new ExpectedValues();
+
+        /** A member that stays down while the others converge. */
+        private Recorder absent;
 
         History(Fleet fleet, Action action, int seed) {
             this.fleet = fleet;
@@ -253,13 +256,13 @@ class OperatorHistoryTest {
             for (Recorder one : all) {
                 one.node.cut = false;
                 one.node.diskStalls = false;
-                if (!one.node.up) {
+                if (!one.node.up && one != absent) {
                     start(one);
                 }
             }
             fleet.run(seconds);
             all.forEach(one -> one.read(sent));
-            if (seconds >= CONVERGED_SECONDS) {
+            if (seconds >= CONVERGED_SECONDS && absent == null) {
                 assertTrue(
                         fleet.nanos - fleet.sentNanos > Duration.ofSeconds(5).toNanos(), "the nodes never fall silent");
                 for (Recorder one : all.subList(0, 2)) {
@@ -328,6 +331,9 @@ class OperatorHistoryTest {
         private void restore(Recorder one) throws IOException {
             if (!one.backups.isEmpty()) {
                 calm(0);
+                if (one.node.rules.isEmpty() && sent.size() % 2 == 1) {
+                    leaveBehind(all.get(0), one);
+                }
                 one.node.crash();
                 calm(CONVERGED_SECONDS);
                 Backup backup = one.backups.get(random.nextInt(one.backups.size()));
@@ -335,7 +341,19 @@ class OperatorHistoryTest {
                 values.restore(one, "state/" + one, backup.values);
                 one.attach(sent.size());
                 calm(15);
+                absent = null;
             }
+        }
+
+        /** Lets a member that knows a source's log miss the next message, and the restore after it. */
+        private void leaveBehind(Recorder member, Recorder source) throws IOException {
+            publish(source);
+            calm(CONVERGED_SECONDS);
+            source.backups.add(new Backup(source.node.backUp(), values.backUp(source)));
+            absent = member;
+            member.node.crash();
+            publish(source);
+            calm(1);
         }
 
         /** Gives a node a new identity, with its own files or with a copy of another node's. */

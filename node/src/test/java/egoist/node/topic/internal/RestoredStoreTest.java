@@ -43,7 +43,7 @@ class RestoredStoreTest extends StoreFixture {
         fleet.run(10);
         other.cut = false;
         fleet.run(10);
-        assertEquals("", read(feed));
+        assertEquals("# LOST -1", read(feed));
         assertEquals("later=new*, name=old*, set=new*", read(hub.subscribe("#")));
         assertEquals("name=old*", read(other.subscribe("#")));
         assertEquals(1, sensor.warnings.size(), sensor.warnings::toString);
@@ -137,7 +137,7 @@ class RestoredStoreTest extends StoreFixture {
         fleet.run(5);
         sensor.restore(newer);
         fleet.run(5);
-        assertEquals("a=1, a=2, # LOST -1, a LOST 1", read(feed));
+        assertEquals("a=1, a=2, # LOST -1, # LOST -1, a LOST 1", read(feed));
     }
 
     @Test
@@ -306,5 +306,75 @@ class RestoredStoreTest extends StoreFixture {
         sensor.restore(newer);
         fleet.run(10);
         assertEquals("set=20*", read(other.subscribe("#")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMemberThatWasAwayGetsOneGapForWhatARestoreHasLost(boolean hasPosition) throws IOException {
+        session(hub);
+        hub.runStore();
+        hub.cut = !hasPosition;
+        fleet.run(1);
+        sensor.publish(durable("a", "1"));
+        Map<String, byte[]> backup = backUp(sensor);
+        hub.crash();
+        sensor.publish(durable("a", "2"));
+        fleet.run(3);
+        sensor.restore(backup);
+        fleet.run(3);
+        sensor.publish(durable("a", "3"));
+        fleet.run(3);
+        hub.cut = false;
+        hub.start();
+        fleet.run(3);
+        hub.restart();
+        sensor.restart();
+        fleet.run(3);
+        assertEquals(hasPosition ? "a=1, # LOST -1, a=3" : "# LOST -1, a=1, a=3", drain(session(hub)));
+    }
+
+    @Test
+    void aMemberGetsAGapIfAnotherShowsTheRestoreLater() throws IOException {
+        Feed feed = hub.subscribe("#");
+        sensor.publish(durable("a", "1"));
+        fleet.run(3);
+        hub.cut = true;
+        Map<String, byte[]> backup = backUp(sensor);
+        sensor.publish(durable("a", "2"));
+        fleet.run(3);
+        other.cut = true;
+        sensor.restore(backup);
+        hub.cut = false;
+        fleet.run(5);
+        other.cut = false;
+        fleet.run(5);
+        assertEquals("a=1, # LOST -1", read(feed));
+    }
+
+    @Test
+    void aMemberThatStartsAfterARestoreGetsNoGap() throws IOException {
+        sensor.publish(durable("a", "1"));
+        sensor.restore(backUp(sensor));
+        fleet.run(3);
+        hub.restore(Map.of());
+        Feed feed = hub.subscribe("#");
+        fleet.run(3);
+        assertEquals("", read(feed));
+    }
+
+    @Test
+    void aSourceThatHasLostItsLogCausesOneGapAlthoughItPublishesNothing() throws IOException {
+        session(hub);
+        sensor.publish(durable("a", "1"));
+        fleet.run(3);
+        hub.crash();
+        sensor.publish(durable("a", "2"));
+        fleet.run(3);
+        sensor.restore(Map.of());
+        hub.start();
+        fleet.run(15);
+        hub.restart();
+        fleet.run(15);
+        assertEquals("a=1, # LOST -1", drain(session(hub)));
     }
 }

@@ -8,7 +8,9 @@ import com.google.protobuf.ByteString;
 import egoist.node.topic.internal.message.DurableWire.Item;
 import egoist.node.topic.internal.message.DurableWire.Testament;
 import egoist.node.topic.internal.store.Tables;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +47,22 @@ class StoredWillsTest extends StoreFixture {
         sensor.start();
         fleet.run(20);
         assertEquals("plug=offline, plug LOST 1", read(feed));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0", "10"})
+    void membersDeliverAWillThatARestoredSourceHasForgotten(int secondsOff) throws IOException {
+        sensor.publish(durable("plug", "online").retained(true));
+        fleet.run(3);
+        Map<String, byte[]> backup = sensor.backUp();
+        sensor.restart();
+        connect(sensor);
+        fleet.run(3);
+        sensor.crash();
+        fleet.run(secondsOff);
+        sensor.restore(backup);
+        fleet.run(30);
+        assertEquals("plug=offline*", read(hub.subscribe("#")));
     }
 
     @Test
