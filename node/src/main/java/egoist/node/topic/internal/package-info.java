@@ -9,7 +9,7 @@
  *   <li>Subscribing: {@code Deliveries} follows each source's stream, {@code StreamLosses} finds its gaps,
  *       {@code Recovery} fetches what it lacks, {@code Intake}
  *       applies the rules, and {@code Subscriptions} and {@code StoredSessions} queue for readers.
- *   <li>Storing: {@code Checkpoints} writes what was received. {@code RunHistory} notices a store from the past, and {@code Replay}
+ *   <li>Storing: {@code Checkpoints} writes what was received. {@code RunHistory} and {@code LostLogs} notice stores from the past. {@code Replay}
  *       compares messages with the {@code RuleHistory}. The package {@code store} has the file, and all SQL.
  * </ul>
  *
