@@ -23,8 +23,8 @@ record Revision(long incarnation, long stamp) {
     }
 
     boolean isAfter(Revision other) {
-        boolean known = incarnation != UNKNOWN && other.incarnation != UNKNOWN;
-        return known && incarnation != other.incarnation ? incarnation > other.incarnation : stamp > other.stamp;
+        boolean byStamp = incarnation == UNKNOWN || other.incarnation == UNKNOWN || incarnation == other.incarnation;
+        return byStamp ? stamp > other.stamp : incarnation > other.incarnation;
     }
 
     /** Returns a revision just before this one whose stamp is not below some limit. */
