@@ -377,4 +377,57 @@ class RestoredStoreTest extends StoreFixture {
         fleet.run(15);
         assertEquals("a=1, # LOST -1", drain(session(hub)));
     }
+
+    @Test
+    void eachLossOfALogCausesAGapButAStartOfSomeSecondsDoesNot() throws IOException {
+        Feed feed = hub.subscribe("#");
+        for (int loss = 0; loss < 2; loss++) {
+            sensor.publish(durable("a", "1"));
+            fleet.run(3);
+            assertTrue(read(feed).endsWith("a=1"));
+            sensor.restore(Map.of());
+            fleet.run(5);
+            assertEquals("", read(feed));
+            fleet.run(10);
+            assertEquals("# LOST -1", read(feed));
+        }
+    }
+
+    @Test
+    void aDurableValueOutdatesACopyThatItsSourceTakesForCurrent() throws IOException {
+        sensor.publish(durable("set", "60").retained(true));
+        fleet.run(3);
+        Map<String, byte[]> copy = sensor.backUp();
+        sensor.publish(durable("set", "20").retained(true));
+        fleet.run(3);
+        sensor.crash();
+        hub.restart(); // without a session, it forgets its position
+        other.crash();
+        sensor.restore(copy);
+        fleet.run(10);
+        assertEquals(List.of(), sensor.warnings);
+        assertEquals("set=20*", read(hub.subscribe("set")));
+    }
+
+    /** A crash loses the last second of plain values. What the disk has then holds, unless it is from before a restore. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCrashAfterARestoreBringsBackNoValueOfTheBackup(boolean replacedOnDisk) throws IOException {
+        sensor.publish(draft("set", "60").retained(true));
+        sensor.restore(backUp(sensor));
+        fleet.run(5);
+        if (replacedOnDisk) {
+            sensor.publish(draft("set", "40").retained(true));
+            fleet.run(3);
+        }
+        sensor.publish(draft("set", "20").retained(true));
+        fleet.settle();
+        sensor.crash();
+        sensor.start();
+        fleet.run(20);
+        assertEquals(replacedOnDisk ? "set=40*" : "set=20*", read(hub.subscribe("set")));
+        long sentNanos = fleet.sentNanos;
+        fleet.run(70);
+        assertEquals(sentNanos, fleet.sentNanos, "the nodes fall silent");
+    }
 }
