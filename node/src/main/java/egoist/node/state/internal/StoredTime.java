@@ -48,7 +48,7 @@ public final class StoredTime {
     /** The bound that was last given up, or 0. */
     private long abandonedMicros;
 
-    /** Whether a run has ended that members held to be old. A running copy of the node could cause that again and again. */
+    /** Whether members have refused an earlier run of this process. It restarts only once, or two copies of a node would do so for ever. */
     private boolean wasOutranked;
 
     StoredTime(Path dataDirectory) {

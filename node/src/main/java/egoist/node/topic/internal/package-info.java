@@ -9,8 +9,8 @@
  *   <li>Subscribing: {@code Deliveries} follows each source's stream, {@code StreamLosses} finds its gaps,
  *       {@code Recovery} fetches what it lacks, {@code Intake}
  *       applies the rules, and {@code Subscriptions} and {@code StoredSessions} queue for readers.
- *   <li>Storing: {@code Checkpoints} writes what was received. {@code RunHistory} and {@code LostLogs} notice stores from the past. {@code Replay}
- *       compares messages with the {@code RuleHistory}. The package {@code store} has the file, and all SQL.
+ *   <li>Storing: {@code Checkpoints} writes what was received. {@code RunHistory} and {@code LostLogs} notice stores from the past.
+ *       {@code Replay} compares messages with the {@code RuleHistory}. The package {@code store} has the file, and all SQL.
  * </ul>
  *
  * <p>The package {@code forwarding} has the connections. A durable message between the MQTT clients of two linked nodes passes
