@@ -1,6 +1,7 @@
 package egoist.protocol;
 
 import egoist.protocol.message.Message;
+import egoist.protocol.overlay.OverlayEvent;
 import egoist.protocol.policy.WiringProblem;
 
 /**
@@ -98,6 +99,18 @@ public interface Environment {
      * changed.
      */
     default void floodTargetsChanged() {}
+
+    /**
+     * Reports that one of this peer's own links has opened, has closed or was refused. A peer that leaves does not report
+     * its last links. It cannot tell why a far end has dropped a link, and calls that a timeout.
+     */
+    default void linkChanged(OverlayEvent.Kind kind, int other, OverlayEvent.Cause cause) {}
+
+    /**
+     * Reports whether this peer's policy has refused or closed the link of another peer, which learns of it later. A request to
+     * which the policy has no objection is reported too, because it outdates an earlier rejection.
+     */
+    default void inLinkJudged(int opener, boolean rejected) {}
 
     /** Returns the machine's current load, like the Unix load average. The peer smooths it. */
     double localLoad();

@@ -25,6 +25,10 @@ final class Links {
         final int partner;
         Own own = Own.NONE;
         boolean ownDonated;
+
+        /** Whether this peer's own link was drawn at random, and not chosen by the policy. */
+        boolean drawn;
+
         boolean incoming;
         boolean incomingDonated;
         /**

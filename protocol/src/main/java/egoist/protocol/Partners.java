@@ -9,6 +9,8 @@ import egoist.protocol.message.LinkClose;
 import egoist.protocol.message.LinkOpen;
 import egoist.protocol.message.Nack;
 import egoist.protocol.overlay.LinkStateDatabase;
+import egoist.protocol.overlay.OverlayEvent;
+import egoist.protocol.overlay.OverlayEvent.Cause;
 import egoist.protocol.policy.internal.InLinkLimit;
 import java.util.random.RandomGenerator;
 
@@ -80,12 +82,15 @@ final class Partners {
     /**
      * Asks a peer to accept a link from this one. If the link is already open, informs that peer of any change in
      * whether the link is donated (kept for the overlay's connectivity).
+     *
+     * @param drawn whether the partner was drawn at random, and not chosen by the policy
      */
-    void open(int partner, boolean donated) {
+    void open(int partner, boolean donated, boolean drawn) {
         Link link = links.findOrAdd(partner);
         link.kept = 0;
         if (link.own == Own.NONE) {
             link.own = Own.OPENING;
+            link.drawn = drawn;
             link.asked = 0;
         } else if (link.ownDonated == donated) {
             return;
@@ -101,7 +106,10 @@ final class Partners {
     }
 
     /** Closes this peer's link to a partner. */
-    void close(Link link) {
+    void close(Link link, Cause cause) {
+        if (link.own == Own.OPEN) {
+            environment.linkChanged(OverlayEvent.Kind.CLOSE, link.partner, link.ownDonated ? Cause.RING : cause);
+        }
         link.own = Own.NONE;
         link.ownDonated = false;
         link.kept = 0;
@@ -111,6 +119,7 @@ final class Partners {
     void onLinkOpen(int from, LinkOpen open) {
         membership.heardFrom(from);
         news.contacted();
+        environment.inLinkJudged(from, false);
         Link link = links.find(from);
         int limit = open.donated() ? config.maxInLinks() : Math.min(config.maxInLinks(), policyInLinks);
         if ((link == null || !link.incoming) && links.incoming() >= limit) {
@@ -150,6 +159,7 @@ final class Partners {
     void refuse(int from) {
         membership.heardFrom(from);
         news.contacted();
+        environment.inLinkJudged(from, true);
         environment.send(from, new Nack(Nack.Reason.FULL, "the policy refuses this link"));
     }
 
@@ -157,6 +167,7 @@ final class Partners {
     void evict(int peer) {
         Link link = links.find(peer);
         if (link != null && link.incoming) {
+            environment.inLinkJudged(peer, true);
             environment.send(peer, new Nack(Nack.Reason.FULL, "the policy closed this link"));
             dropIncoming(link);
         }
@@ -175,6 +186,10 @@ final class Partners {
             link.opening(environment.nowMicros());
             link.own = Own.OPEN;
             counters.linksOpened++;
+            environment.linkChanged(
+                    OverlayEvent.Kind.OPEN,
+                    from,
+                    link.ownDonated ? Cause.RING : link.drawn ? Cause.START : Cause.CHOICE);
             links.changed();
             news.linkOpened();
         }
@@ -199,6 +214,9 @@ final class Partners {
         Link link = links.find(from);
         if (link != null && link.own != Own.NONE && nack.reason() != Nack.Reason.TOO_MUCH) {
             counters.refusals++;
+            if (link.own == Own.OPENING) {
+                environment.linkChanged(OverlayEvent.Kind.REFUSE, from, Cause.LIMIT);
+            }
             news.linkLost(link, true);
         }
     }

@@ -7,6 +7,8 @@ import egoist.protocol.Links.Own;
 import egoist.protocol.overlay.IdSet;
 import egoist.protocol.overlay.LinkStateDatabase;
 import egoist.protocol.overlay.Overlay;
+import egoist.protocol.overlay.OverlayEvent;
+import egoist.protocol.overlay.OverlayEvent.Cause;
 import egoist.protocol.overlay.RandomSample;
 import egoist.protocol.overlay.StrongConnectivity;
 import egoist.protocol.overlay.Wiring;
@@ -55,6 +57,10 @@ final class Rewirer {
     private final DecisionThrottle pace;
 
     private Wiring chosen = Wiring.EMPTY;
+
+    /** The policy's latest answer, before a link gave way to the ring. */
+    private Wiring wanted = Wiring.EMPTY;
+
     private Memory memory = Memory.NONE;
     private @Nullable WiringProblem pending;
     private boolean again;
@@ -195,7 +201,7 @@ final class Rewirer {
         boolean closed = false;
         for (Link link : links.copy()) {
             if (link.kept > 0 && ++link.kept > EPOCHS_KEPT) {
-                partners.close(link);
+                partners.close(link, Cause.DEPARTURE);
                 closed = true;
             }
         }
@@ -245,6 +251,7 @@ final class Rewirer {
         WiringProblem problem = pending;
         pending = null;
         Wiring next = withoutTheDead(answer);
+        wanted = next;
         if (problem != null) {
             memory = config.policy().remember(problem, answer);
             next = keepConnected(problem, next);
@@ -257,7 +264,7 @@ final class Rewirer {
         if (!next.equals(chosen) && !own.draining()) {
             counters.rewirings++;
             counters.linksChanged += next.linksNotIn(chosen);
-            moveTo(next);
+            moveTo(next, false);
         }
         if (again) {
             again = false;
@@ -355,18 +362,18 @@ final class Rewirer {
                 .stronglyConnected(selfish, LinkAcceptance.reachable(config.policy(), problem.members()));
     }
 
-    private void moveTo(Wiring next) {
+    private void moveTo(Wiring next, boolean drawn) {
         chosen = next;
         unsettled = true;
         stranded = false;
         failed = 0;
         for (Link link : links.copy()) {
             if (link.own == Own.OPENING && !next.contains(link.partner)) {
-                partners.close(link);
+                partners.close(link, Cause.CHOICE);
             }
         }
         for (int i = 0; i < next.size(); i++) {
-            partners.open(next.neighbour(i), next.donated(i));
+            partners.open(next.neighbour(i), next.donated(i), drawn);
             if (prober.cost(next.neighbour(i)) == NO_LINK) {
                 prober.pingSoon(next.neighbour(i));
             }
@@ -399,7 +406,7 @@ final class Rewirer {
      */
     private void drop(Link link) {
         if (!database.draining(link.partner)) {
-            partners.close(link);
+            partners.close(link, wanted.contains(link.partner) && chosen.hasDonated() ? Cause.RING : Cause.CHOICE);
         } else if (link.kept == 0) {
             link.kept = 1;
             link.ownDonated = false;
@@ -441,6 +448,7 @@ final class Rewirer {
         chosen = chosen.without(link.partner);
         if (wasOpen) {
             counters.linksLost++;
+            environment.linkChanged(OverlayEvent.Kind.CLOSE, link.partner, refusal ? Cause.LIMIT : Cause.TIMEOUT);
             own.changed();
         }
         settle();
@@ -486,7 +494,7 @@ final class Rewirer {
         int count = own.draining() ? 0 : Math.min(pool.length, config.degree());
         RandomSample.draw(pool, 0, count, pool.length, random);
         if (count > 0) {
-            moveTo(Wiring.of(Arrays.copyOf(pool, count)));
+            moveTo(Wiring.of(Arrays.copyOf(pool, count)), true);
         }
         return count > 0;
     }

@@ -63,8 +63,12 @@ public final class KeyListing {
         lines.add("");
         lines.add("### " + Character.toUpperCase(kind.charAt(0)) + kind.substring(1));
         lines.add("");
-        lines.add(
-                "A name alone, or `{" + selected.discriminator() + ": name, parameter: value}`" + more(selected) + ".");
+        lines.add((selected.registry().names().isEmpty() ? "A file" : "A name") + " alone, or `{"
+                + selected.discriminator() + (selected.registry().names().isEmpty() ? ": file" : ": name")
+                + ", parameter: value}`" + more(selected) + ".");
+        if (selected.registry().names().isEmpty()) {
+            return;
+        }
         lines.add("");
         lines.add("| " + kind + " | description |");
         lines.add("| --- | --- |");

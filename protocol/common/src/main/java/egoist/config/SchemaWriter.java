@@ -60,7 +60,7 @@ final class SchemaWriter {
             ObjectNode schema = JSON.objectNode();
             schema.putObject("if").put("type", "array");
             ObjectNode items = schema.putObject("then");
-            items.put("minItems", 1);
+            items.put("minItems", several.mayBeEmpty() ? 0 : 1);
             items.set("items", shape(several.item()));
             schema.set("else", shape(several.item()));
             return schema;
@@ -204,7 +204,10 @@ final class SchemaWriter {
         ArrayNode names = known.putArray("enum");
         selected.registry().names().forEach(names::add);
         if (programs != null) {
-            schema.putArray("anyOf").add(known).addObject().put("pattern", "^(?:" + programs.names() + ")$");
+            ObjectNode files = names.isEmpty()
+                    ? schema
+                    : schema.putArray("anyOf").add(known).addObject();
+            files.put("pattern", "^(?:" + programs.names() + ")$");
         }
         return schema;
     }
@@ -221,7 +224,8 @@ final class SchemaWriter {
         ObjectNode named = names(selected, JSON.objectNode().put("type", "string"));
         schema.putObject("properties").set(selected.discriminator(), named);
         schema.putArray("required").add(selected.discriminator());
-        ArrayNode cases = schema.putArray("allOf");
+        // A schema may not have an empty list of cases.
+        ArrayNode cases = selected.registry().names().isEmpty() ? JSON.arrayNode() : schema.putArray("allOf");
         for (Registry.Entry<?> entry : selected.registry().entries()) {
             ObjectNode one = cases.addObject();
             ObjectNode condition = one.putObject("if");

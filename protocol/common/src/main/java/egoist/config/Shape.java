@@ -223,6 +223,12 @@ public sealed interface Shape {
      */
     @Internal
     record Several(Shape item, String plural) implements Shape {
+        /** Returns whether the list may be empty. That is so if it names only programs, because then no entry stands for none. */
+        boolean mayBeEmpty() {
+            return item instanceof Selected selected
+                    && selected.registry().names().isEmpty();
+        }
+
         @Override
         public String expects() {
             return "a list of " + plural + ", each " + item.expects();

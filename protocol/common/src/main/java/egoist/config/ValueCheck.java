@@ -69,7 +69,7 @@ final class ValueCheck {
      */
     private void check(Shape shape, Shape reportedShape, YamlValue value, KeyPath path) {
         if (shape instanceof Shape.Several several && value instanceof YamlList list) {
-            if (list.items().isEmpty()) {
+            if (list.items().isEmpty() && !several.mayBeEmpty()) {
                 found(path, violations.empty(value, path));
             }
             for (int i = 0; i < list.items().size(); i++) {

@@ -109,7 +109,8 @@ final class Violations {
         if (inner instanceof Shape.Selected selected) {
             allowed = selected.registry().names();
             message = "there is no " + selected.registry().kind() + " " + shown
-                    + (shown.startsWith("'{") ? "; a map needs quotes only in a sweep" : "");
+                    + (shown.startsWith("'{") ? "; a map needs quotes only in a sweep" : "")
+                    + (allowed.isEmpty() ? "; name a file that ends in .py, .java or .jar" : "");
         } else if (inner instanceof Shape.Scalar scalar) {
             allowed = scalar.parameter().allowed();
             message = shown + " is not an allowed value";

@@ -11,6 +11,7 @@ import egoist.protocol.StateMachine;
 import egoist.protocol.Timer;
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.message.Message;
+import egoist.protocol.overlay.OverlayEvent;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.Arrivals;
@@ -315,6 +316,17 @@ public final class JournaledPeer implements Machine, StateMachine {
         @Override
         public boolean carriesBack(int opener, boolean own) {
             return world.carriesBack(opener, own);
+        }
+
+        /** Reports only describe the other outputs, so they are not hashed, and older journals still replay. */
+        @Override
+        public void linkChanged(OverlayEvent.Kind kind, int other, OverlayEvent.Cause cause) {
+            world.linkChanged(kind, other, cause);
+        }
+
+        @Override
+        public void inLinkJudged(int opener, boolean rejected) {
+            world.inLinkJudged(opener, rejected);
         }
 
         @Override

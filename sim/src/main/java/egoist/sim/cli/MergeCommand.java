@@ -247,6 +247,7 @@ final class MergeCommand implements Callable<Integer> {
             }
             spec.commandLine().getOut().flush();
             messages.printNotes(folder);
+            messages.failedMeasures(folder.failedMeasures());
             if (!quiet) {
                 err.println(cells.size() + " cells of " + byIndex.size() + " parts; results in " + out + otherBuild);
                 err.flush();

@@ -41,6 +41,7 @@ import picocli.CommandLine.Spec;
             "  delays.csv         median round trips in ms between the members at the end",
             "  delays.nodes.csv   their names",
             "  delays.links.csv   their links",
+            "  history.csv.gz     what changed between the samples, for 'egoist sim measure'",
             "  sessions.csv       when each member was present, if any joined or left",
             "  all-delays.csv     round trips including members that left, if any did",
             "",

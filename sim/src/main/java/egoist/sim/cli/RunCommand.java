@@ -28,6 +28,7 @@ import egoist.sim.run.RunFolder;
 import egoist.sim.run.RunSpec;
 import egoist.sim.run.Stopwatch;
 import egoist.sim.run.SweepRun;
+import egoist.sim.run.internal.HistorySize;
 import egoist.sim.scenario.Mode;
 import egoist.sim.scenario.ScenarioCodes;
 import egoist.sim.scenario.Sweep;
@@ -70,7 +71,7 @@ import picocli.CommandLine.Spec;
             "1:a bug in Egoist",
             "2:the scenario or its data cannot be used, or the results cannot be written",
             "3:an assertion of the scenario failed",
-            "4:some cells failed; the results of the others are written",
+            "4:some cells or measures failed; the other results are written",
             "130:interrupted; finished results are written"
         })
 final class RunCommand implements Callable<Integer> {
@@ -223,6 +224,9 @@ final class RunCommand implements Callable<Integer> {
                 force,
                 engine,
                 given == null ? heapBytes : given.heapBytes());
+        HistorySize.warning(job.grid, before.left())
+                .ifPresent(line -> spec.commandLine().getErr().println("warning: " + line));
+        spec.commandLine().getErr().flush();
         if (dryRun) {
             spec.commandLine().getOut().print(before.text(job.directory));
             spec.commandLine().getOut().flush();
@@ -304,11 +308,16 @@ final class RunCommand implements Callable<Integer> {
     }
 
     private int outcome(RunFolder folder, boolean all, RunMessages messages) {
+        messages.failedMeasures(folder.failedMeasures());
         if (folder.failures().isEmpty()) {
             if (!all) {
                 throw new IllegalStateException("cells were neither run nor failed");
             }
-            return ExitCodes.OK;
+            if (!folder.failedMeasures().isEmpty()) {
+                messages.info("the histories are kept, so the same command repeats only the measures");
+                return SimExitCodes.PARTIAL;
+            }
+            return folder.lacksAskedMeasure() ? ExitCodes.USAGE : ExitCodes.OK;
         }
         boolean bug = messages.failures(folder, arguments.command());
         return folder.finished() > 0 ? SimExitCodes.PARTIAL : bug ? ExitCodes.ERROR : ExitCodes.USAGE;

@@ -4,6 +4,7 @@ import egoist.cli.Version;
 import egoist.config.InvalidProgramException;
 import egoist.sim.check.Assertion;
 import egoist.sim.data.FileSummary;
+import egoist.sim.report.figure.Figures;
 import egoist.sim.report.internal.GroupNotes;
 import egoist.sim.run.RunFolder;
 import egoist.sim.run.Stopwatch;
@@ -172,6 +173,14 @@ final class RunMessages {
         }
         err.flush();
         return all;
+    }
+
+    /** Prints each different error of the user's measures once, with the first cell that had it. */
+    void failedMeasures(List<RunFolder.Failure> failures) {
+        Figures.groups(failures, failure -> String.valueOf(failure.cause().getMessage()))
+                .forEach((message, cells) -> always("egoist sim: a measure failed in "
+                        + cells.get(0).cell() + (cells.size() > 1 ? " and " + (cells.size() - 1) + " more cells" : "")
+                        + ": " + message + "\n"));
     }
 
     /**

@@ -39,6 +39,7 @@ import picocli.CommandLine.Spec;
             ConfigCommand.class,
             ExplainCommand.class,
             RecordCommand.class,
+            MeasureCommand.class,
             ReplayCommand.class,
             MergeCommand.class,
             VerifyCommand.class,

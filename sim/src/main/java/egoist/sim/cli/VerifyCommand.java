@@ -144,6 +144,9 @@ final class VerifyCommand implements Callable<Integer> {
                 folder.failures()
                         .forEach(failure -> differences.add(failure.cell() + " fails now: "
                                 + failure.cause().getMessage()));
+                folder.failedMeasures()
+                        .forEach(failure -> differences.add("a measure of " + failure.cell() + " fails now: "
+                                + failure.cause().getMessage()));
             } finally {
                 interruption.allowExit();
             }

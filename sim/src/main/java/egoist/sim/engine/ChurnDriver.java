@@ -1,6 +1,7 @@
 package egoist.sim.engine;
 
 import egoist.protocol.OverlayPeer;
+import egoist.protocol.overlay.OverlayEvent.Cause;
 import egoist.protocol.overlay.Wiring;
 import egoist.sim.churn.ChurnEvent;
 import java.util.List;
@@ -73,6 +74,9 @@ final class ChurnDriver {
         }
         OverlayPeer peer = population.begin(id);
         if (peer != null) {
+            if (population.history != null) {
+                population.history.joined(queue.nowMicros(), id, Cause.START);
+            }
             delivery.forget(id);
             if (spreading != null) {
                 spreading.joined(id);
@@ -91,7 +95,11 @@ final class ChurnDriver {
      */
     void depart(int id, boolean gracefully) {
         Wiring last = links != null && population.present(id) ? population.carrying(id) : null;
+        boolean orderly = gracefully || (population.history != null && isGone(id));
         if (population.depart(id, gracefully)) {
+            if (population.history != null) {
+                population.history.left(queue.nowMicros(), id, orderly ? Cause.DEPARTURE : Cause.CRASH);
+            }
             if (links != null && last != null) {
                 links.left(id, last);
             }
@@ -101,6 +109,12 @@ final class ChurnDriver {
             }
             settled(id);
         }
+    }
+
+    /** Returns whether a peer has finished draining, so that stopping it is no crash. */
+    private boolean isGone(int id) {
+        OverlayPeer peer = population.machine(id);
+        return peer != null && peer.gone();
     }
 
     private void settled(int id) {

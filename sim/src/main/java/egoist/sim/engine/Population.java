@@ -8,6 +8,7 @@ import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.partial.internal.PartialPeer;
 import egoist.protocol.partial.internal.Workspace;
+import egoist.sim.history.internal.HistoryLog;
 import egoist.sim.misbehaviour.Claims;
 import egoist.sim.network.LinkCosts;
 import egoist.sim.random.SeedStreams;
@@ -44,6 +45,10 @@ final class Population {
 
     /** The working memory of peers with partial views; null with full views. */
     private final @Nullable Workspace workspace;
+
+    /** Null unless the history is recorded. */
+    @Nullable
+    HistoryLog history;
 
     private final RewiringCounter rewirings;
 

@@ -7,6 +7,7 @@ import egoist.protocol.Peer;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.Timer;
 import egoist.protocol.message.Message;
+import egoist.protocol.overlay.OverlayEvent;
 import egoist.protocol.policy.WiringProblem;
 import org.jspecify.annotations.Nullable;
 
@@ -110,6 +111,16 @@ final class SimEnvironment implements Environment {
     @Override
     public boolean carriesBack(int opener, boolean own) {
         return simulator.opensBothWays(opener);
+    }
+
+    @Override
+    public void linkChanged(OverlayEvent.Kind kind, int other, OverlayEvent.Cause cause) {
+        simulator.linkChanged(kind, id, other, cause);
+    }
+
+    @Override
+    public void inLinkJudged(int opener, boolean rejected) {
+        simulator.inLinkJudged(opener, id, rejected);
     }
 
     /** Returns this peer's configuration, which is {@code common} unless its group has another. */

@@ -9,12 +9,14 @@ import egoist.protocol.Timer;
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.message.Message;
 import egoist.protocol.overlay.Overlay;
+import egoist.protocol.overlay.OverlayEvent;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.sim.engine.internal.ObservedPeers;
 import egoist.sim.engine.internal.PeerView;
 import egoist.sim.engine.internal.RunningLinks;
+import egoist.sim.history.internal.HistoryLog;
 import egoist.sim.measure.Measured;
 import egoist.sim.measure.internal.DeliveryCosts;
 import egoist.sim.messages.internal.UnrepairedMessages;
@@ -142,6 +144,17 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
         if (peer != null) {
             peer.adopt(wiring);
         }
+    }
+
+    /**
+     * Returns the log of the overlay's events, which the caller must drain. The first call starts it, and so must precede the
+     * first event.
+     */
+    public HistoryLog history() {
+        if (population.history == null) {
+            population.history = new HistoryLog();
+        }
+        return population.history;
     }
 
     /** Checks {@code invariant} after every subsequent event, which slows the run. */
@@ -331,6 +344,18 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
         delivery.floodTargetsChanged(id);
         if (spreading != null) {
             spreading.linksChanged(id);
+        }
+    }
+
+    void linkChanged(OverlayEvent.Kind kind, int id, int other, OverlayEvent.Cause cause) {
+        if (population.history != null) {
+            population.history.linkChanged(nowMicros(), kind, id, other, cause);
+        }
+    }
+
+    void inLinkJudged(int opener, int id, boolean rejected) {
+        if (population.history != null) {
+            population.history.linkJudged(nowMicros(), opener, id, rejected);
         }
     }
 

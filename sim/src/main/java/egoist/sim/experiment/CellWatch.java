@@ -55,6 +55,11 @@ public interface CellWatch {
         return null;
     }
 
+    /** Returns the folder for the history of a cell, or null to keep none. */
+    default @Nullable Path history(Cell cell) {
+        return null;
+    }
+
     /** Returns the checkpoint file of a cell, or null to keep no checkpoints. */
     default @Nullable CheckpointFile checkpoint(Cell cell) {
         return null;

@@ -4,7 +4,6 @@ import egoist.protocol.PeerConfig;
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.overlay.Overlay;
-import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Preference;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.application.Application;
@@ -12,7 +11,6 @@ import egoist.sim.application.Routing;
 import egoist.sim.application.Surroundings;
 import egoist.sim.application.graph.Eclipse;
 import egoist.sim.churn.ChurnEvent;
-import egoist.sim.churn.ChurnRate;
 import egoist.sim.engine.Setting;
 import egoist.sim.engine.internal.ObservedPeers;
 import egoist.sim.experiment.LiveRun.Stage;
@@ -21,6 +19,9 @@ import egoist.sim.game.GameWatch;
 import egoist.sim.game.RewiringLog;
 import egoist.sim.group.internal.Membership;
 import egoist.sim.group.internal.MixedPolicy;
+import egoist.sim.history.Measure;
+import egoist.sim.history.internal.HistoryWriter;
+import egoist.sim.history.internal.StoredHistory;
 import egoist.sim.measure.CostTable;
 import egoist.sim.measure.Measured;
 import egoist.sim.measure.OverlayShape;
@@ -33,22 +34,20 @@ import egoist.sim.network.World;
 import egoist.sim.realtime.internal.Distortion;
 import egoist.sim.realtime.internal.Journals;
 import egoist.sim.realtime.internal.LiveCell;
-import egoist.sim.result.ResultColumn;
-import egoist.sim.result.RunSamples;
 import egoist.sim.scenario.Mode;
 import egoist.sim.scenario.Scenario;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -146,12 +145,17 @@ public final class Experiment implements CellRun {
             if (scenario.floods()) {
                 FloodRun floods = new FloodRun(scenario, cell);
                 Replication run = floods.run(watch, stopped);
-                return run == null ? null : new Outcome(run.with(overhead(run)), floods.world());
+                return run == null ? null : new Outcome(run.with(SimulationResults.overhead(run)), floods.world());
             }
-            try (CellPublishing messages = new CellPublishing(scenario, cell, worlds.of(cell), watch)) {
+            Path folder = scenario.keepsHistory() ? watch.history(cell) : null;
+            try (CellPublishing messages = new CellPublishing(scenario, cell, worlds.of(cell), watch);
+                    HistoryWriter history = folder == null ? null : new HistoryWriter(folder)) {
                 Replication run = scenario.simulated()
-                        ? simulate(scenario, cell, messages, stopped)
-                        : play(scenario, cell, messages, stopped);
+                        ? simulate(scenario, cell, messages, history, stopped)
+                        : play(scenario, cell, messages, history, stopped);
+                if (run != null && history != null) {
+                    history.sync();
+                }
                 return run == null ? null : new Outcome(run, worlds.of(cell).world);
             }
         }
@@ -195,6 +199,23 @@ public final class Experiment implements CellRun {
         return then.apply(new RecordedCell(scenario, cell, shared, seen).measure(samples, ownLinks), shared.world);
     }
 
+    /**
+     * Lets a measure read the history that a cell has left in a folder. A measure cannot be stopped, so it is abandoned instead.
+     *
+     * @return null if it was stopped
+     */
+    public @Nullable List<Measure.Result> measure(Cell cell, Path folder, Measure measure, BooleanSupplier stopped) {
+        Supplier<List<Measure.Result>> work = () -> {
+            try (CellPolicies policies = new CellPolicies();
+                    StoredHistory history = CellHistory.open(prepared(cell, policies), cell, worlds.of(cell), folder)) {
+                return List.copyOf(measure.measure(history));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        };
+        return new BackgroundValue<>("measure", work).takeUnless(stopped);
+    }
+
     private int threadsEach() {
         return Math.max(1, threads / Math.max(1, left.get()));
     }
@@ -224,7 +245,12 @@ public final class Experiment implements CellRun {
         return notes;
     }
 
-    private @Nullable Replication play(Scenario scenario, Cell cell, CellPublishing messages, BooleanSupplier stopped) {
+    private @Nullable Replication play(
+            Scenario scenario,
+            Cell cell,
+            CellPublishing messages,
+            @Nullable HistoryWriter history,
+            BooleanSupplier stopped) {
         GameRun game = new GameRun(scenario, cell, worlds.of(cell), keepsRewirings(cell), this::threadsEach);
         GameWatch listener = watch.game(cell);
         Replication run = game.play(
@@ -233,6 +259,7 @@ public final class Experiment implements CellRun {
                         listener.turned(progress);
                     }
                 },
+                history,
                 stopped);
         if (run == null) {
             return null;
@@ -316,7 +343,11 @@ public final class Experiment implements CellRun {
     }
 
     private @Nullable Replication simulate(
-            Scenario scenario, Cell cell, CellPublishing messages, BooleanSupplier stopped) {
+            Scenario scenario,
+            Cell cell,
+            CellPublishing messages,
+            @Nullable HistoryWriter history,
+            BooleanSupplier stopped) {
         Worlds.Shared shared = worlds.of(cell);
         Metric metric = scenario.metric(cell.metric()).made();
         Scenario.Chosen<WiringPolicy> choice = scenario.policies().get(cell.policy());
@@ -337,7 +368,7 @@ public final class Experiment implements CellRun {
             observations.among(claims, true);
             honest.among(claims, false);
             try (ObservedPeers twin =
-                    drive(scenario, cell, settings.honest(), honest, Stage.BASELINE, messages, stopped)) {
+                    drive(scenario, cell, settings.honest(), honest, Stage.BASELINE, messages, null, stopped)) {
                 if (twin == null) {
                     return null;
                 }
@@ -346,7 +377,7 @@ public final class Experiment implements CellRun {
         }
         Stage stage = claims.honest() ? Stage.ONLY : Stage.AFTER_BASELINE;
         Setting actual = settings.actual().withMessages(messages.repaired());
-        try (ObservedPeers simulator = drive(scenario, cell, actual, observations, stage, messages, stopped)) {
+        try (ObservedPeers simulator = drive(scenario, cell, actual, observations, stage, messages, history, stopped)) {
             if (simulator == null) {
                 return null;
             }
@@ -355,8 +386,8 @@ public final class Experiment implements CellRun {
                     .filter(simulator::present)
                     .toArray();
             int relays = choice.made().mostRelays();
-            Replication observed = observed(scenario, cell, simulator, observations, epochs)
-                    .with(underChurn(scenario, cell, churn, observations))
+            Replication observed = SimulationResults.observed(scenario, cell, simulator, observations, epochs)
+                    .with(SimulationResults.underChurn(scenario, cell, churn, observations))
                     .with(
                             claims.honest()
                                     ? List.of()
@@ -385,7 +416,7 @@ public final class Experiment implements CellRun {
                     .alive(present, simulator.carriage());
             return finished(
                     scenario,
-                    observed.with(overhead(observed)),
+                    observed.with(SimulationResults.overhead(observed)),
                     end,
                     () -> observations.paths(simulator, end.overlay()));
         }
@@ -399,6 +430,7 @@ public final class Experiment implements CellRun {
             Observations seen,
             Stage stage,
             CellPublishing messages,
+            @Nullable HistoryWriter history,
             BooleanSupplier stopped) {
         return scenario.mode() == Mode.LIVE
                 ? new LiveRun(
@@ -406,12 +438,15 @@ public final class Experiment implements CellRun {
                                 stage,
                                 seen,
                                 watch,
+                                history,
                                 stopped,
                                 scenario.timing().durationMicros())
                         .run(scenario, setting)
                 : (stage == Stage.BASELINE
                                 ? new SimulationRun(cell, setting, seen, CellWatch.NONE)
-                                : new SimulationRun(cell, setting, seen, watch).with(messages))
+                                : new SimulationRun(cell, setting, seen, watch)
+                                        .with(messages)
+                                        .recording(history))
                         .run(scenario.timing(), stopped);
     }
 
@@ -434,76 +469,6 @@ public final class Experiment implements CellRun {
     }
 
     /**
-     * Returns the churn measures of the EGOIST paper (CoNEXT 2008, section 4.4): the churn rate and the efficiency of
-     * the overlay. Peers with partial views have no routes, so the measures of their routing are left out.
-     */
-    static List<Measured> underChurn(Scenario scenario, Cell cell, List<ChurnEvent> churn, Observations observations) {
-        if (churn.isEmpty()) {
-            return List.of();
-        }
-        Scenario.Timing timing = scenario.timing();
-        ChurnRate rate = ChurnRate.of(churn, cell.peers(), timing.warmupMicros(), timing.durationMicros());
-        List<EpochSample> measured = observations.afterWarmup();
-        RoutingViews views = observations.views();
-        return Stream.of(
-                        new Measured("churn-per-s", rate.perSecond()),
-                        new Measured("mean-present", rate.meanPresent()),
-                        new Measured(
-                                "efficiency-per-ms",
-                                RunSamples.mean(
-                                        measured, sample -> sample.costs().efficiencyMean())),
-                        views == null ? null : new Measured("routed-efficiency-per-ms", views.efficiency()),
-                        new Measured(
-                                "unreachable-share",
-                                RunSamples.mean(
-                                        measured, sample -> sample.costs().unreachableShare())),
-                        views == null ? null : new Measured("undelivered-share", views.undelivered()))
-                .filter(Objects::nonNull)
-                .toList();
-    }
-
-    /**
-     * Returns the measured traffic by message type, in the same units as the traffic formulas of the EGOIST papers.
-     */
-    private static List<Measured> overhead(Replication run) {
-        List<Measured> measured = new ArrayList<>();
-        for (KindTraffic share : run.traffic()) {
-            measured.add(new Measured("originated-bits-per-s", share.kind(), share.originated()));
-            measured.add(new Measured("forwarded-bits-per-s", share.kind(), share.forwarded()));
-        }
-        return measured;
-    }
-
-    /**
-     * Builds the result of a simulation, with the figures that every simulation has.
-     *
-     * @param epochs the number of samples per epoch, which converts rewirings per sample to rewirings per epoch
-     */
-    static Replication observed(
-            Scenario scenario, Cell cell, ObservedPeers simulator, Observations observations, double epochs) {
-        List<EpochSample> measured = observations.afterWarmup();
-        double seconds = (scenario.timing().durationMicros() - scenario.timing().warmupMicros()) / 1e6;
-        double bits = observations.measured(simulator).bits() / seconds;
-        double present = measured.stream()
-                .mapToInt(sample -> sample.costs().perMember().length)
-                .average()
-                .orElse(cell.peers());
-        return new Replication(
-                cell,
-                ResultColumn.of(
-                        new RunSamples(
-                                observations.all(), measured, measured, epochs, bits / Math.max(1, present), false),
-                        ResultColumn.ALL),
-                observations.all(),
-                IntStream.range(0, cell.peers()).mapToObj(simulator::wiring).toArray(Wiring[]::new),
-                simulator.overlay(),
-                simulator.traceHash(),
-                observations.byKind(simulator, seconds * Math.max(1, present)),
-                leftOut(measured),
-                WiringPolicy.ANY_RELAYS);
-    }
-
-    /**
      * Returns whether a run logs every change of links. Only the first replication (seed number 0) does, and not if
      * its overlay is a large full mesh.
      */
@@ -518,15 +483,5 @@ public final class Experiment implements CellRun {
     static long penalty(Scenario scenario, Worlds.Shared shared, Metric metric) {
         boolean large = scenario.sampled(shared.world.peers());
         return scenario.penalty() > 0 ? scenario.penalty() : shared.penalty(metric, large);
-    }
-
-    /**
-     * Returns a measure that counts the samples for which no cost could be computed; empty if every sample has a cost.
-     */
-    private static List<Measured> leftOut(List<EpochSample> measured) {
-        long without = measured.stream()
-                .filter(sample -> Double.isNaN(sample.costs().mean()))
-                .count();
-        return without == 0 ? List.of() : List.of(new Measured(Measured.LEFT_OUT, without));
     }
 }

@@ -57,7 +57,7 @@ final class FloodRun {
             if (!run.runToEnd(simulator, scenario.timing(), stopped)) {
                 return null;
             }
-            return Experiment.observed(scenario, cell, simulator, observations, 0)
+            return SimulationResults.observed(scenario, cell, simulator, observations, 0)
                     .with(List.of(new Measured("delivered-messages", observations.delivered(simulator))));
         }
     }

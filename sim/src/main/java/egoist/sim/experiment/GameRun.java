@@ -11,6 +11,7 @@ import egoist.sim.game.GameWatch;
 import egoist.sim.game.NewcomerStudy;
 import egoist.sim.game.WiringGame;
 import egoist.sim.group.internal.MixedPolicy;
+import egoist.sim.history.internal.HistoryWriter;
 import egoist.sim.measure.CoordinateError;
 import egoist.sim.measure.Measured;
 import egoist.sim.measure.MeshOverhead;
@@ -57,7 +58,7 @@ final class GameRun {
 
     /** Plays the game; returns null if it was stopped. */
     @Nullable
-    Replication play(GameWatch watch, BooleanSupplier stopped) {
+    Replication play(GameWatch watch, @Nullable HistoryWriter history, BooleanSupplier stopped) {
         Metric metric = scenario.metric(cell.metric()).made();
         Claims claims = shared.groups.claims(scenario.misbehaviour(), cell.peers(), shared.seeds);
         boolean byCoordinates = claims.audit() == PeerConfig.Audit.COORDINATES;
@@ -66,6 +67,7 @@ final class GameRun {
         int[] liars = IntStream.of(all).filter(claims::misbehaves).toArray();
         WiringGame game = game(metric)
                 .measuringAlso(liars)
+                .recordedBy(history)
                 .watchedBy(progress -> watch.turned(progress.among(0, games)))
                 .among(claims, byCoordinates ? shared.coordinates(metric) : shared.costs(metric));
         GameResult result = (keepsRewirings ? game.withRewirings() : game).play(stopped);

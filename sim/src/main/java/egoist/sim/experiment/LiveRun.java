@@ -1,7 +1,9 @@
 package egoist.sim.experiment;
 
+import egoist.protocol.overlay.OverlayEvent;
 import egoist.sim.engine.Setting;
 import egoist.sim.engine.internal.ObservedPeers;
+import egoist.sim.history.internal.HistoryWriter;
 import egoist.sim.realtime.internal.Journals;
 import egoist.sim.realtime.internal.LiveCell;
 import egoist.sim.realtime.internal.LiveDriver;
@@ -20,6 +22,7 @@ record LiveRun(
         Stage stage,
         Observations observations,
         CellWatch watch,
+        @Nullable HistoryWriter history,
         BooleanSupplier stopped,
         long durationMicros)
         implements LiveDriver.Watcher {
@@ -62,6 +65,13 @@ record LiveRun(
         long beforeMicros = stage == Stage.AFTER_BASELINE ? durationMicros : 0;
         watch.ranLive(cell, beforeMicros + nowMicros, stage == Stage.ONLY ? durationMicros : 2 * durationMicros);
         return !stopped.getAsBoolean();
+    }
+
+    @Override
+    public void happened(OverlayEvent event) {
+        if (history != null) {
+            history.accept(event);
+        }
     }
 
     @Override

@@ -25,6 +25,9 @@ final class ObservationState {
     long openedLinks;
     /** Whether every user's policy has left its random start. A resumed run has new instances of them, which do not know. */
     boolean leftRandomStart;
+    /** The size of the file of the history at the last checkpoint. */
+    long historyBytes;
+
     /** The wirings and the overlay at the last sample. */
     Wiring[] wirings;
 

@@ -21,8 +21,8 @@ record RecordedCell(Scenario scenario, Cell cell, Worlds.Shared shared, Observat
         double epochs = (double) scenario.protocol().micros("epoch") / timing.sampleMicros();
         List<ChurnEvent> churn =
                 shared.groups.churn(scenario.churn(), shared.world.resolver(), timing.durationMicros(), shared.seeds);
-        Replication run = Experiment.observed(scenario, cell, end, observations, epochs)
-                .with(Experiment.underChurn(scenario, cell, churn, observations));
+        Replication run = SimulationResults.observed(scenario, cell, end, observations, epochs)
+                .with(SimulationResults.underChurn(scenario, cell, churn, observations));
         Map<ResultColumn, Double> figures = new LinkedHashMap<>(run.figures());
         figures.put(ResultColumn.BITS, Double.NaN);
         if (!ownLinks) {

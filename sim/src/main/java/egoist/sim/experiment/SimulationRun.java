@@ -5,9 +5,12 @@ import egoist.sim.engine.Observer;
 import egoist.sim.engine.Setting;
 import egoist.sim.engine.Simulator;
 import egoist.sim.engine.Snapshot;
+import egoist.sim.history.internal.HistoryLog;
+import egoist.sim.history.internal.HistoryWriter;
 import egoist.sim.messages.internal.UnrepairedMessages;
 import egoist.sim.scenario.Scenario;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -23,6 +26,7 @@ final class SimulationRun {
     private final CellWatch watch;
     private @Nullable CheckpointFile file;
     private @Nullable CellPublishing messages;
+    private @Nullable HistoryWriter history;
     private final Snapshot<ObservationState> snapshot;
     private final Supplier<Simulator> newSimulator;
 
@@ -55,6 +59,12 @@ final class SimulationRun {
         return this;
     }
 
+    /** Makes the run record its history, unless the writer is null. */
+    SimulationRun recording(@Nullable HistoryWriter writer) {
+        history = writer;
+        return this;
+    }
+
     /** Returns the simulator at its end, which the caller must close, or null if the run was stopped. */
     @Nullable
     Simulator run(Scenario.Timing timing, BooleanSupplier stopped) {
@@ -75,6 +85,9 @@ final class SimulationRun {
         if (file != null && file.exists()) {
             try {
                 Snapshot.Resumed<ObservationState> resumed = file.read(snapshot::read);
+                if (history != null) {
+                    history.resume(resumed.seen().historyBytes);
+                }
                 observations.resume(resumed.seen());
                 watch.resumed(cell, resumed.simulator().nowMicros());
                 return resumed.simulator();
@@ -97,6 +110,7 @@ final class SimulationRun {
     /** Runs the simulation to its end. If it is stopped first, writes a checkpoint (if enabled) and returns false. */
     boolean runToEnd(Simulator simulator, Scenario.Timing timing, BooleanSupplier stopped) {
         UnrepairedMessages beside = messages == null ? null : messages.beside(simulator);
+        HistoryLog log = history == null ? null : simulator.history();
         Observer observer = (atMicros, seen) -> {
             watch.advanced(cell, seen, timing.durationMicros());
             observations.sample(atMicros, seen);
@@ -117,6 +131,9 @@ final class SimulationRun {
                 return false;
             }
             advance.accept(now);
+            if (log != null) {
+                log.drain(Objects.requireNonNull(history));
+            }
             watch.advanced(cell, simulator, timing.durationMicros());
             if (watch.due(cell)) {
                 save(simulator);
@@ -129,6 +146,9 @@ final class SimulationRun {
     private boolean save(Simulator simulator) {
         if (file == null) {
             return false;
+        }
+        if (history != null) {
+            observations.seen().historyBytes = history.sync();
         }
         try {
             file.write(out -> {

@@ -139,7 +139,12 @@ final class GameProblems {
                 : policy.choose(limits.withRoom(again));
         // A policy with a fixed pattern may ignore the candidates.
         Wiring admitted = limits.admitted(again, second);
-        return new TurnsAhead.Decision(again, admitted, Math.max(0, choice.size() - admitted.size()));
+        int[] refused = IntStream.concat(IntStream.of(choice.toArray()), IntStream.of(second.toArray()))
+                .filter(hasRoom.negate())
+                .filter(other -> !admitted.contains(other))
+                .distinct()
+                .toArray();
+        return new TurnsAhead.Decision(again, admitted, Math.max(0, choice.size() - admitted.size()), refused);
     }
 
     /** Adds what the policy observes, and removes the candidates that have refused. */
@@ -160,22 +165,22 @@ final class GameProblems {
                         .toArray());
     }
 
-    /** Returns the in-links that a peer closes for a request, with the requester if it is refused; none without a rule. */
+    /** Returns the in-links that a peer's rule closes for a request, with the requester if it refuses it; none without a rule. */
     int[] screen(int peer, int requester, long nowMicros) {
         InLinkRule rule = inLinks == null ? null : policy.forPeer(peer).inLinkRule();
         if (inLinks == null || rule == null) {
             return new int[0];
         }
         long seed = SplitMix64.mix(seeds.seed("request", (long) requester * members.length + peer) + nowMicros);
-        int[] closed = rule.close(
+        return rule.close(
                 inLinks.facts(peer, requester, nowMicros)
                         .request(peer, degrees[peer], seen.algebra(), links.wirings()[peer], memories[peer], seed),
                 requester);
-        return inLinks.room(peer) + closed.length > 0
-                ? closed
-                : IntStream.concat(IntStream.of(closed), IntStream.of(requester))
-                        .distinct()
-                        .toArray();
+    }
+
+    /** Returns whether a peer with a rule must refuse a request although it closes some in-links for it. */
+    boolean staysFull(int peer, int closed) {
+        return inLinks != null && policy.forPeer(peer).inLinkRule() != null && inLinks.room(peer) + closed <= 0;
     }
 
     /** Returns whether any policy may have a rule for in-links. */

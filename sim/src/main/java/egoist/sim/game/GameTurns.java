@@ -1,6 +1,7 @@
 package egoist.sim.game;
 
 import egoist.protocol.overlay.Overlay;
+import egoist.protocol.overlay.OverlayEvent.Cause;
 import egoist.protocol.overlay.PathSums;
 import egoist.protocol.overlay.StrongConnectivity;
 import egoist.protocol.overlay.Wiring;
@@ -19,6 +20,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 import java.util.function.ObjIntConsumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Takes the turns of a game: applies each peer's decision to the links, records the changes, and maintains the ring. */
@@ -30,6 +32,7 @@ final class GameTurns {
     private final GameProblems problems;
     private final GameLinks links;
     private final @Nullable RewiringLog log;
+    private final GameEvents events;
     private final GameReporter reporter;
     private final IntSupplier threads;
     private final boolean unchanging;
@@ -60,6 +63,7 @@ final class GameTurns {
             GameProblems problems,
             GameLinks links,
             @Nullable RewiringLog log,
+            GameEvents events,
             GameReporter reporter,
             IntSupplier threads,
             boolean unchanging) {
@@ -67,6 +71,7 @@ final class GameTurns {
         this.problems = problems;
         this.links = links;
         this.log = log;
+        this.events = events;
         this.reporter = reporter;
         this.threads = threads;
         this.unchanging = unchanging;
@@ -102,9 +107,10 @@ final class GameTurns {
 
     /** Installs the initial wirings. */
     void startFrom(Wiring[] first) {
+        Arrays.stream(members).forEach(events::joined);
         for (int peer : members) {
             chosen[peer] = screened(peer, first[peer], new TreeSet<>(), 0);
-            install(peer, chosen[peer], Rewiring.Cause.START, members, 0);
+            install(peer, chosen[peer], Cause.START, members, 0);
         }
     }
 
@@ -143,6 +149,10 @@ final class GameTurns {
             if (stopped.getAsBoolean()) {
                 return false;
             }
+            events.turn(epoch, i);
+            if (joining) {
+                events.joined(order[i]);
+            }
             TurnsAhead.Decision decision = ahead.take(i, order.length, decide);
             if (decision != null) {
                 adopt(decision, epoch, nowMicros, joining ? TurnOrder.presentAfter(order, i) : members);
@@ -174,7 +184,10 @@ final class GameTurns {
             int[] order,
             int earlier,
             BooleanSupplier stopped) {
+        int[] turnOf = new int[members.length];
+        IntStream.range(0, order.length).forEach(turn -> turnOf[order[turn]] = earlier + turn);
         ObjIntConsumer<Wiring> adopt = (wanted, peer) -> {
+            events.turn(epoch, turnOf[peer]);
             Wiring wiring = screened(peer, wanted, new TreeSet<>(), costs.nowMicros());
             rewire(peer, wiring, wiring, members, costs.nowMicros());
         };
@@ -216,23 +229,26 @@ final class GameTurns {
             if (choice.donated(link) || (links.wirings()[peer].contains(farEnd) && chosen[peer].contains(farEnd))) {
                 continue;
             }
-            for (int opener : problems.screen(farEnd, peer, nowMicros)) {
-                if (opener == peer) {
-                    accepted = accepted.without(farEnd);
-                    refusing.add(farEnd);
-                } else {
-                    close(opener, farEnd, nowMicros);
-                }
+            int[] closed = problems.screen(farEnd, peer, nowMicros);
+            boolean unwanted = Arrays.stream(closed).anyMatch(opener -> opener == peer);
+            boolean full = problems.staysFull(farEnd, closed.length);
+            Arrays.stream(closed)
+                    .filter(opener -> opener != peer)
+                    .forEach(opener -> close(opener, farEnd, Cause.EVICTION, nowMicros));
+            if (unwanted || full) {
+                accepted = accepted.without(farEnd);
+                refusing.add(farEnd);
+                events.refused(peer, farEnd, unwanted ? Cause.CHOICE : Cause.LIMIT);
             }
         }
         return accepted;
     }
 
     /** Removes a link that its far end closes. */
-    private void close(int opener, int farEnd, long nowMicros) {
+    private void close(int opener, int farEnd, Cause cause, long nowMicros) {
         chosen[opener] = chosen[opener].without(farEnd);
         withoutRoom[opener]++;
-        install(opener, links.wirings()[opener].without(farEnd), Rewiring.Cause.LIMIT, members, nowMicros);
+        install(opener, links.wirings()[opener].without(farEnd), cause, members, nowMicros);
     }
 
     /** Applies a decision, and returns whether any link was refused. */
@@ -241,6 +257,7 @@ final class GameTurns {
         int peer = problem.self();
         problems.remember(decision);
         withoutRoom[peer] = decision.withoutRoom();
+        Arrays.stream(decision.refused()).forEach(farEnd -> events.refused(peer, farEnd, Cause.LIMIT));
         if (!decision.rewires()) {
             settled.set(peer, unchanging && !policy.forPeer(peer).drawsLots() && problem.members() == members);
             return false;
@@ -263,7 +280,7 @@ final class GameTurns {
     private void rewire(int peer, Wiring choice, Wiring wiring, int[] present, long nowMicros) {
         choices++;
         chosen[peer] = choice;
-        install(peer, wiring, Rewiring.Cause.CHOICE, present, nowMicros);
+        install(peer, wiring, Cause.CHOICE, present, nowMicros);
     }
 
     private boolean donates(int peer) {
@@ -271,17 +288,23 @@ final class GameTurns {
     }
 
     /** Gives a peer a new set of links and records the change. */
-    private void install(int peer, Wiring wiring, Rewiring.Cause cause, int[] present, long nowMicros) {
+    private void install(int peer, Wiring wiring, Cause cause, int[] present, long nowMicros) {
         Overlay overlay = links.overlay();
         Wiring replaced = links.wirings()[peer];
         RewiringLog.Standing before = log == null ? null : log.standing(peer, replaced, overlay, present);
         links.install(peer, wiring, nowMicros);
         problems.rewired(peer, replaced, wiring, nowMicros);
         settled.clear();
+        events.rewired(peer, replaced, wiring, chosen[peer], cause);
         if (log != null && before != null && !wiring.equals(before.wiring())) {
-            log.add(peer, cause, before, log.standing(peer, wiring, overlay, present));
+            log.add(peer, logged(cause), before, log.standing(peer, wiring, overlay, present));
         }
         trace.add(peer, wiring.hashCode());
+    }
+
+    /** Returns the cause that {@code rewirings.csv} has for a change. It does not tell an eviction from a limit. */
+    private static Rewiring.Cause logged(Cause cause) {
+        return cause == Cause.EVICTION ? Rewiring.Cause.LIMIT : Rewiring.Cause.valueOf(cause.name());
     }
 
     /**
@@ -297,7 +320,7 @@ final class GameTurns {
         List<LinkLimits.Closed> closable = limits.closable(donated);
         for (LinkLimits.Closed link : closable) {
             if (limits.isExceeded(link.farEnd())) {
-                close(link.opener(), link.farEnd(), nowMicros);
+                close(link.opener(), link.farEnd(), Cause.LIMIT, nowMicros);
             }
         }
         return !closable.isEmpty();
@@ -314,7 +337,7 @@ final class GameTurns {
                     ? RingDonation.donate(problems.posed(peer, chosen[peer], members, 0, nowMicros), chosen[peer])
                     : chosen[peer];
             if (!wiring.equals(links.wirings()[peer])) {
-                install(peer, wiring, Rewiring.Cause.RING, members, nowMicros);
+                install(peer, wiring, Cause.RING, members, nowMicros);
             }
         }
     }

@@ -20,8 +20,9 @@ final class TurnsAhead {
      * The problem of one turn and the wiring chosen for it.
      *
      * @param withoutRoom the number of further links that the peer would have opened if no peer were full
+     * @param refused the full peers that the policy chose before it was asked again
      */
-    record Decision(WiringProblem problem, Wiring choice, int withoutRoom) {
+    record Decision(WiringProblem problem, Wiring choice, int withoutRoom, int... refused) {
         boolean rewires() {
             return !choice.equals(problem.current());
         }

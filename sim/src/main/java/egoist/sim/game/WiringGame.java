@@ -4,6 +4,7 @@ import egoist.program.CheckedPolicy;
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
+import egoist.protocol.overlay.OverlayEvent;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.CompactReader;
@@ -20,6 +21,7 @@ import egoist.sim.random.SeedStreams;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +76,7 @@ public final class WiringGame {
     private @Nullable CostTable filter;
 
     private @Nullable RewiringLog log;
+    private @Nullable Consumer<OverlayEvent> eventSink;
     private GameWatch watch = GameWatch.NONE;
     private IntSupplier threads = () -> 1;
 
@@ -235,6 +238,12 @@ public final class WiringGame {
         return this;
     }
 
+    /** Passes each change of the overlay to a consumer, unless that is null. The calls never overlap. */
+    public WiringGame recordedBy(@Nullable Consumer<OverlayEvent> history) {
+        eventSink = history;
+        return this;
+    }
+
     /** Reports progress to a listener. */
     public WiringGame watchedBy(GameWatch listener) {
         watch = listener;
@@ -259,7 +268,8 @@ public final class WiringGame {
         // A decision on a shortlist takes less time than handing it to another thread.
         IntSupplier deciding = claims.honest() && shortlists == null ? threads : () -> 1;
         boolean unchanging = !world.changes() && filter == null && claims.honest();
-        GameTurns turns = new GameTurns(policy, problems, links, log, reporter, deciding, unchanging);
+        GameEvents events = new GameEvents(eventSink, members.length, config.epochMicros());
+        GameTurns turns = new GameTurns(policy, problems, links, log, events, reporter, deciding, unchanging);
         if (!start(problems, turns, stopped)) {
             return null;
         }

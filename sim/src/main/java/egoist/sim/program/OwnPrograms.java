@@ -9,6 +9,7 @@ import egoist.program.JavaProgram;
 import egoist.program.Sha256;
 import egoist.program.internal.AllowList;
 import egoist.program.internal.CheckedRule;
+import egoist.program.internal.MeasureScript;
 import egoist.program.internal.ScriptOutput;
 import egoist.program.internal.ScriptProgram;
 import egoist.program.internal.UnstartedProgram;
@@ -17,6 +18,8 @@ import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.sim.history.Measure;
+import egoist.sim.history.internal.ScriptedMeasure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,6 +62,9 @@ public final class OwnPrograms {
     private final Consumer<String> screen = System.err::println;
     private final Map<CacheKey, Program> cache = new LinkedHashMap<>();
     private final Set<String> notes = new LinkedHashSet<>();
+
+    /** The files that are started whatever their folders; null if the rule decides. */
+    private @Nullable List<Path> only;
 
     private record CacheKey(
             Class<?> wanted, Path file, List<Path> jars, String type, String name, int timeout, String state) {}
@@ -117,6 +123,13 @@ public final class OwnPrograms {
         return new OwnPrograms(rule, folders, results, refuses, copies);
     }
 
+    /** Returns a loader that starts the given files, which must be absolute and normalized, and no others. */
+    public OwnPrograms only(List<Path> files) {
+        OwnPrograms loader = new OwnPrograms(rule, folders, repeated, refuses, kept);
+        loader.only = List.copyOf(files);
+        return loader;
+    }
+
     /** Writes the output of each script to a log file in the given folder. */
     public void keepOutputIn(Path folder) {
         outputs.values().forEach(output -> output.keepIn(folder));
@@ -147,7 +160,7 @@ public final class OwnPrograms {
         return new Programs() {
             @Override
             public String names() {
-                return wanted == WiringPolicy.class || wanted == ForwardingRule.class
+                return wanted == WiringPolicy.class || wanted == ForwardingRule.class || wanted == Measure.class
                         ? JavaProgram.NAMES + "|" + ScriptProgram.NAMES
                         : JavaProgram.NAMES;
             }
@@ -227,6 +240,11 @@ public final class OwnPrograms {
                     .flatMap(program -> Stream.ofNullable(program.facts().get(ScriptProgram.EXECUTABLE)))
                     .findFirst()
                     .orElseGet(() -> ScriptProgram.python(System.getenv()));
+            if (wanted == Measure.class) {
+                int seconds = ScriptProgram.timeout(named, MeasureScript.SECONDS);
+                return ScriptProgram.open(named.name(), file, MeasureScript.class, seconds, python, output)
+                        .with(script -> new ScriptedMeasure((MeasureScript) script));
+            }
             return ScriptProgram.open(named.name(), file, wanted, ScriptProgram.timeout(named), python, output);
         }
         Program program = JavaProgram.open(named.name(), file, jars, named.type(), wanted);
@@ -267,6 +285,9 @@ public final class OwnPrograms {
      * program may be started.
      */
     private @Nullable String refusal(Programs.Named named) {
+        if (only != null) {
+            return only.contains(named.file().normalize()) ? null : "it, name it on the command line";
+        }
         if (rule == Rule.ALL || (named.source().kind() == Source.Kind.SET && repeated == null)) {
             return null;
         }

@@ -5,6 +5,7 @@ import egoist.protocol.overlay.Wiring;
 import egoist.sim.experiment.KindTraffic;
 import egoist.sim.experiment.Replication;
 import egoist.sim.game.EpochSample;
+import egoist.sim.measure.Measured;
 import egoist.sim.report.internal.GroupFiles;
 import egoist.sim.report.internal.PackedRows;
 import egoist.sim.result.ResultColumn;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The rows that one cell (a policy run in one setting with one seed) adds to each CSV file. The columns that identify
@@ -98,13 +100,23 @@ public record CellRows(Map<String, List<List<String>>> rows) {
         rows.put("paths.csv", PathFile.rows(replication));
         rows.put(REWIRINGS, RewiringFile.rows(replication));
         rows.put("overhead.csv", overhead(replication));
-        rows.put("measures.csv", MeasureFiles.rows(replication));
+        rows.put("measures.csv", MeasureFiles.rows(replication.measures()));
         if (!replication.groups().isEmpty()) {
             rows.put(
                     GroupFiles.RUNS,
                     replication.groups().stream().map(GroupFiles::row).toList());
         }
         return new CellRows(rows);
+    }
+
+    /** Returns a copy with further rows of {@code measures.csv}. */
+    public CellRows with(List<Measured> more) {
+        Map<String, List<List<String>>> all = new LinkedHashMap<>(rows);
+        all.merge(
+                "measures.csv",
+                MeasureFiles.rows(more),
+                (known, added) -> Stream.concat(known.stream(), added.stream()).toList());
+        return new CellRows(all);
     }
 
     private static List<String> run(Replication replication) {

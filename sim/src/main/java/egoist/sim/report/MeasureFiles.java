@@ -1,6 +1,6 @@
 package egoist.sim.report;
 
-import egoist.sim.experiment.Replication;
+import egoist.sim.measure.Measured;
 import egoist.sim.report.internal.Table;
 import java.util.List;
 
@@ -12,8 +12,8 @@ import java.util.List;
 final class MeasureFiles {
     private MeasureFiles() {}
 
-    static List<List<String>> rows(Replication replication) {
-        return replication.measures().stream()
+    static List<List<String>> rows(List<Measured> measures) {
+        return measures.stream()
                 .map(measured -> List.of(measured.name(), measured.at(), Numbers.text(measured.value())))
                 .toList();
     }

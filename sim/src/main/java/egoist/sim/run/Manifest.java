@@ -16,6 +16,7 @@ import egoist.sim.report.results.internal.FolderModes;
 import egoist.sim.report.results.internal.ManifestPaths;
 import egoist.sim.report.results.internal.ObservationTable;
 import egoist.sim.result.internal.Limit;
+import egoist.sim.result.internal.OwnOutcome;
 import egoist.sim.result.internal.Question;
 import egoist.sim.scenario.Mode;
 import egoist.sim.scenario.Scenario;
@@ -60,6 +61,7 @@ public final class Manifest {
     private List<Map<String, Object>> programs = List.of();
     private final Set<Limit> limits = new LinkedHashSet<>();
     private final Set<Treatment> failed = new LinkedHashSet<>();
+    private List<OwnOutcome> measures = List.of();
     private String engine = "";
     private boolean recorded;
     private String version = Version.text();
@@ -110,6 +112,11 @@ public final class Manifest {
     void programs(List<KeptProgram> opened) throws IOException {
         programs = ProgramCopies.keep(directory, opened);
         ScriptProgram.warnings(opened.stream().map(KeptProgram::facts)).forEach(this::limit);
+    }
+
+    /** Records what the user's measures have declared. */
+    void measures(List<OwnOutcome> declared) {
+        measures = declared;
     }
 
     /** Records where the run is executed, for example on local threads or on a cluster. */
@@ -172,6 +179,11 @@ public final class Manifest {
         document.put(ObservationTable.DEADLINES, deadlines());
         document.put("fault_seconds", faults());
         document.put("own_policies", ownPolicies());
+        if (recorded || sweep.scenarios().values().stream().anyMatch(Scenario::keepsHistory)) {
+            document.put("history", recorded ? "samples" : "events");
+            document.put(
+                    OwnOutcome.FIELD, measures.stream().map(OwnOutcome::entry).toList());
+        }
         document.put("only", spec.only());
         document.put("shard", spec.shard() == null ? "" : spec.shard().toString());
         document.put("until_ci", spec.untilCi());

@@ -1,26 +1,70 @@
 package egoist.sim.run;
 
+import egoist.cli.UserError;
+import egoist.config.Checked;
+import egoist.config.Problem;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.Replication;
+import egoist.sim.history.internal.HistoryWriter;
+import egoist.sim.program.OwnPrograms;
 import egoist.sim.report.MeasureSummary;
+import egoist.sim.report.MeasureTable;
 import egoist.sim.report.ResultFiles;
 import egoist.sim.report.Summary;
 import egoist.sim.report.html.HtmlReport;
+import egoist.sim.report.results.ResultFolder;
+import egoist.sim.run.internal.RecordedRun;
+import egoist.sim.scenario.ScenarioRegistries;
 import egoist.sim.scenario.Sweep;
+import egoist.sim.store.CellCodec;
 import egoist.sim.store.CellKeys;
 import egoist.sim.store.CellRecord;
+import egoist.sim.store.CellStore;
+import egoist.sim.store.internal.CellMeasures;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import tools.jackson.databind.json.JsonMapper;
 
-/** Writes the result files of a recorded overlay. It has no store of cells, so no run can take it for a simulation. */
+/**
+ * Writes the result files of a recorded overlay. A recording cannot be repeated, so it keeps its one cell for later measures. No
+ * simulation has that cell's key.
+ */
 final class RecordingFolder {
+    private static final String KEY = "recording";
+    private static final String MEASURES = "measures=";
+
     private RecordingFolder() {}
+
+    static Path history(Path directory) {
+        return CellStore.existing(directory).history(KEY);
+    }
 
     static List<Summary.Row> write(
             Path directory, RunSpec spec, Sweep sweep, CellRecord record, List<String> notes, boolean complete)
             throws IOException {
+        CellStore.in(directory).write(KEY, CellCodec.encode(record));
+        if (HistoryWriter.isIntact(history(directory))) {
+            new RawFiles(directory, List.of())
+                    .append(record.figures().cell(), history(directory), List.of(HistoryWriter.FILE));
+        }
+        Manifest manifest = manifest(directory, spec, sweep, notes);
+        return writeResults(directory, record, manifest, complete ? "complete" : "interrupted", sweep);
+    }
+
+    private static Manifest manifest(Path directory, RunSpec spec, Sweep sweep, List<String> notes) throws IOException {
+        Manifest manifest = new Manifest(directory, spec, sweep, CellKeys.of(sweep, Grid.of(sweep)));
+        manifest.recorded();
+        manifest.note(notes);
+        return manifest;
+    }
+
+    private static List<Summary.Row> writeResults(
+            Path directory, CellRecord record, Manifest manifest, String status, Sweep sweep) throws IOException {
         Cell cell = record.figures().cell();
         List<Replication> runs = List.of(record.figures());
         List<Summary.Row> rows = Summary.of(runs, "");
@@ -30,12 +74,67 @@ final class RecordingFolder {
             files.writeSummary(rows);
             files.writeMeasures(MeasureSummary.of(runs, ""));
         }
-        Manifest manifest = new Manifest(directory, spec, sweep, CellKeys.of(sweep, Grid.of(sweep)));
-        manifest.recorded();
-        manifest.note(notes);
-        manifest.write(
-                complete ? "complete" : "interrupted", 1, sweep.base().timing().durationMicros() / 1e6);
+        manifest.write(status, 1, sweep.base().timing().durationMicros() / 1e6);
         HtmlReport.write(directory);
         return rows;
+    }
+
+    /** Runs measures, and prints their numbers. If one fails, the result files stay as they were. */
+    static List<RunFolder.Failure> measure(Path directory, List<Path> files, Consumer<String> out) throws IOException {
+        ResultFolder before = new ResultFolder(directory);
+        if (!HistoryWriter.isIntact(history(directory))) {
+            throw new UserError(
+                    history(directory) + " is missing or damaged; recordings have a history since version 0.8");
+        }
+        RunSpec spec = withMeasures(Manifest.spec(directory), files);
+        // The user has named these programs. The scenario may come from anybody, so those that it names are not
+        // started.
+        OwnPrograms programs = OwnPrograms.allowed().leavingOthers().only(files);
+        Checked<Sweep> checked = new RecordedRun(directory).sweep(spec, programs, ScenarioRegistries.standard());
+        Sweep sweep = checked.value();
+        if (sweep == null) {
+            throw new UserError(checked.problems().stream().map(Problem::text).collect(Collectors.joining("\n")));
+        }
+        Grid grid = Grid.of(sweep);
+        Cell cell = grid.cells().get(0);
+        CellRecord stored = CellStore.existing(directory)
+                .read(KEY, cell)
+                .orElseThrow(() ->
+                        new UserError(directory.resolve(CellStore.FOLDER) + " lacks the results of the recording"));
+        CellMeasures measures = new CellMeasures(grid, cell, history(directory));
+        measures.compute(() -> false);
+        OwnResults own = new OwnResults();
+        CellRecord record = own.addTo(stored, measures);
+        if (own.failures().isEmpty()) {
+            Manifest manifest = manifest(
+                    directory,
+                    spec,
+                    sweep,
+                    before.manifest()
+                            .path("notes")
+                            .valueStream()
+                            .map(note -> note.asString(""))
+                            .toList());
+            manifest.ranBy(before);
+            manifest.programs(programs.opened());
+            own.describeIn(manifest);
+            writeResults(
+                    directory,
+                    record,
+                    manifest,
+                    before.manifest().path("status").asString(""),
+                    sweep);
+            out.accept(MeasureTable.of(MeasureSummary.of(List.of(record.figures()), "")));
+        }
+        return own.failures();
+    }
+
+    private static RunSpec withMeasures(RunSpec spec, List<Path> files) {
+        List<String> overrides = new ArrayList<>(spec.overrides());
+        overrides.removeIf(override -> override.startsWith(MEASURES));
+        overrides.add(MEASURES
+                + JsonMapper.shared()
+                        .writeValueAsString(files.stream().map(Path::toString).toList()));
+        return new RunSpec(spec.file(), spec.text(), overrides, spec.directory(), "", null, 0, 0);
     }
 }

@@ -4,11 +4,15 @@ import egoist.cli.UserError;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.ExperimentRunner;
+import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.Replication;
+import egoist.sim.history.internal.HistoryWriter;
+import egoist.sim.messages.internal.DeliveryRows;
 import egoist.sim.program.KeptProgram;
 import egoist.sim.report.MeasureSummary;
 import egoist.sim.report.ResultFiles;
 import egoist.sim.report.Summary;
+import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.html.HtmlReport;
 import egoist.sim.report.internal.GroupFiles;
 import egoist.sim.report.internal.ModeTables;
@@ -26,6 +30,7 @@ import egoist.sim.scenario.Sweep;
 import egoist.sim.store.CellKeys;
 import egoist.sim.store.CellRecord;
 import egoist.sim.store.CellStore;
+import egoist.sim.store.internal.CellMeasures;
 import egoist.sim.sweep.Point;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,6 +45,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,13 +67,15 @@ public final class RunFolder implements AutoCloseable {
     private final List<String> axes;
     private final boolean grouped;
     private final Sweep sweep;
-    private final DeliveryFiles deliveries;
+    private final Grid grid;
+    private final RawFiles raw;
     private final CellKeys keys;
     private final CellStore store;
     private final Manifest manifest;
     private final List<Replication> finished = new ArrayList<>();
     private final List<Failure> failures = new ArrayList<>();
     private final CellNotes cellNotes = new CellNotes();
+    private OwnResults own = new OwnResults();
     private ResultFiles files;
 
     /**
@@ -85,7 +93,8 @@ public final class RunFolder implements AutoCloseable {
         this.axes = sweep.axes();
         this.grouped = sweep.hasGroups();
         this.sweep = sweep;
-        this.deliveries = new DeliveryFiles(directory, axes);
+        this.grid = Grid.of(sweep);
+        this.raw = new RawFiles(directory, axes);
         this.keys = keys;
         this.manifest = manifest;
         this.store = CellStore.in(directory);
@@ -136,6 +145,17 @@ public final class RunFolder implements AutoCloseable {
             Path directory, RunSpec spec, Sweep sweep, CellRecord record, List<String> notes, boolean complete)
             throws IOException {
         return RecordingFolder.write(directory, spec, sweep, record, notes, complete);
+    }
+
+    /** Returns the folder in which a recording keeps its history. It must be there before the recording is written. */
+    public static Path historyOfRecording(Path directory) {
+        return RecordingFolder.history(directory);
+    }
+
+    /** Replaces the user's measures of a recording by those in the given files, and returns the failures. */
+    public static List<Failure> measureRecording(Path directory, List<Path> files, Consumer<String> out)
+            throws IOException {
+        return RecordingFolder.measure(directory, files, out);
     }
 
     /** Describes the cells and checkpoints that another build of Egoist left in a folder; empty if there are none. */
@@ -227,7 +247,7 @@ public final class RunFolder implements AutoCloseable {
 
     /** Summarizes the additional measures (those of {@code measures.csv}) of the cells finished so far. */
     public List<MeasureSummary.Row> measures(String reference) {
-        return MeasureSummary.of(finished, reference);
+        return MeasureSummary.of(finished.stream().map(own::completed).toList(), reference);
     }
 
     /** Summarizes the groups of the cells finished so far; empty if the scenario has no groups. */
@@ -253,6 +273,19 @@ public final class RunFolder implements AutoCloseable {
         return failures;
     }
 
+    /** Returns the failures of the user's measures. The other results of these cells are written. */
+    public List<Failure> failedMeasures() {
+        return own.failures();
+    }
+
+    /** Returns whether the question names a result that the user's measures have not returned. That is unknown before the run. */
+    public boolean lacksAskedMeasure() {
+        return sweep.question().isPresent()
+                && sweep.scenarios().values().stream()
+                        .anyMatch(scenario -> !scenario.measures().isEmpty())
+                && Answer.stored(new ResultFolder(directory), note -> {}).isEmpty();
+    }
+
     /** Returns how many of the given cells an earlier run has finished. */
     public int known(List<Cell> cells) {
         return (int) cells.stream().filter(cell -> store.has(keys.key(cell))).count();
@@ -265,7 +298,8 @@ public final class RunFolder implements AutoCloseable {
     public ExperimentRunner.Listener begin(IntConsumer done, Runnable onFailure) throws IOException {
         files.close();
         files = new ResultFiles(directory, axes, ResultColumn.ALL, grouped);
-        deliveries.delete();
+        raw.delete();
+        own = new OwnResults();
         finished.clear();
         failures.clear();
         cellNotes.clear();
@@ -297,8 +331,12 @@ public final class RunFolder implements AutoCloseable {
     }
 
     private void write(Cell cell, Set<World> placed) throws IOException {
-        CellRecord record = store.read(keys.key(cell), cell)
+        String key = keys.key(cell);
+        CellRecord stored = store.read(key, cell)
                 .orElseThrow(() -> new IOException("a finished cell is missing from " + directory));
+        CellRecord record = grid.scenario(cell).measures().isEmpty()
+                ? stored
+                : own.addTo(stored, new CellMeasures(grid, cell, store.history(key)));
         finished.add(record.figures());
         Point point = cell.point();
         if (placed.add(new World(point, cell.peers(), cell.seed()))) {
@@ -306,8 +344,11 @@ public final class RunFolder implements AutoCloseable {
         }
         cellNotes.add(cell, record.notes());
         files.write(cell, record.rows());
-        if (DeliveryFiles.wantedBy(sweep.scenarios().get(point))) {
-            deliveries.append(cell, store.deliveries(keys.key(cell)));
+        if (RawFiles.hasDeliveries(grid.scenario(cell))) {
+            raw.append(cell, store.deliveries(key), DeliveryRows.FILES);
+        }
+        if (grid.scenario(cell).writesHistory()) {
+            raw.append(cell, store.history(key), List.of(HistoryWriter.FILE));
         }
     }
 
@@ -330,13 +371,18 @@ public final class RunFolder implements AutoCloseable {
         manifest.note(LiveNotes.of(finished));
         manifest.notes().stream().filter(LiveNotes::isWarning).forEach(manifest::limit);
         failures.forEach(failure -> manifest.failed(failure.cell()));
+        own.describeIn(manifest);
         files.close();
         if (grouped) {
             GroupFiles.writeSummary(directory, axes, groups());
         }
         ModeTables.write(directory, modes());
         manifest.write(
-                interrupted ? "interrupted" : failures.isEmpty() ? "complete" : "partial", finished.size(), seconds);
+                interrupted
+                        ? "interrupted"
+                        : failures.isEmpty() && failedMeasures().isEmpty() ? "complete" : "partial",
+                finished.size(),
+                seconds);
         if (!rows.isEmpty()) {
             HtmlReport.write(directory);
         }

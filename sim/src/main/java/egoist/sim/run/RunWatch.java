@@ -108,6 +108,11 @@ public final class RunWatch implements CellWatch {
     }
 
     @Override
+    public Path history(Cell cell) {
+        return store.history(keys.key(cell));
+    }
+
+    @Override
     public void observed(Cell cell) {
         speed.paused(cell.index());
     }

@@ -122,7 +122,9 @@ public final class SweepRun {
             rows = folder.summary(reference());
             if (spec.untilCi() == 0
                     || interruption.happened()
-                    || !folder.failures().isEmpty()) {
+                    || !folder.failures().isEmpty()
+                    || !folder.failedMeasures().isEmpty()
+                    || folder.lacksAskedMeasure()) {
                 return;
             }
             ResultFolder results = new ResultFolder(folder.directory());
@@ -153,7 +155,7 @@ public final class SweepRun {
                 .filter(cell ->
                         twins[cell.index()] == cell.index() && !folder.store().has(keys.key(cell)))
                 .toList();
-        if (!engine.isLocal() && toRun.stream().map(grid::scenario).anyMatch(DeliveryFiles::wantedBy)) {
+        if (!engine.isLocal() && toRun.stream().map(grid::scenario).anyMatch(RawFiles::hasDeliveries)) {
             throw new UserError("'messages.deliveries' writes to the disk of the machine that runs a cell, so it cannot"
                     + " run on Spark; use --shard and 'egoist sim merge', or turn it off");
         }

@@ -8,6 +8,7 @@ import egoist.sim.application.Application;
 import egoist.sim.application.graph.GraphMeasures;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Checks that the measures of a scenario's applications get distinct names. */
@@ -27,14 +28,7 @@ final class ApplicationChecks {
             KeyPath path = KeyPath.ROOT.child(KEY).child(i);
             String name = selections.get(i).name();
             String label = scenario.applicationLabel(i);
-            if (!LABEL.matcher(selections.get(i).label()).matches()) {
-                problems.add(Problem.of(
-                        ScenarioCodes.BAD_LABEL,
-                        section.origin(KEY, i, "as"),
-                        path.child("as"),
-                        "the label of an application must be 1 to 40 letters, digits, spaces, '.', '_', '%' or '-',"
-                                + " begin with a letter or digit, and end with one or with '%'"));
-            }
+            labelProblem(section, KEY, i, selections.get(i).label()).ifPresent(problems::add);
             for (int earlier = 0; earlier < i; earlier++) {
                 if (selections.get(earlier).name().equals(name)
                         && scenario.applicationLabel(earlier).equals(label)
@@ -55,6 +49,19 @@ final class ApplicationChecks {
             }
         }
         return problems;
+    }
+
+    /** Reports the label of an item of a list if it cannot precede the name of a measure. */
+    static Optional<Problem> labelProblem(Section section, String key, int position, String label) {
+        return LABEL.matcher(label).matches()
+                ? Optional.empty()
+                : Optional.of(Problem.of(
+                        ScenarioCodes.BAD_LABEL,
+                        section.origin(key, position, "as"),
+                        KeyPath.ROOT.child(key).child(position).child("as"),
+                        "the label of " + (key.equals(KEY) ? "an application" : "a measure")
+                                + " must be 1 to 40 letters, digits, spaces, '.', '_', '%' or '-',"
+                                + " begin with a letter or digit, and end with one or with '%'"));
     }
 
     private static boolean overlap(Application one, Application other) {

@@ -297,6 +297,15 @@ final class ModeSupport {
     private void messages() {
         row("`applications`", uses -> uses.items("applications", "application", each -> true))
                 .refused(FIXED, FLOOD);
+        row(
+                        "`history`, `measures`",
+                        uses -> Stream.concat(
+                                uses.values(MeasuresKey.HISTORY, Boolean::parseBoolean),
+                                uses.key(
+                                        MeasuresKey.NAME,
+                                        !uses.scenario().measures().isEmpty(),
+                                        "'measures'")))
+                .refused("the benchmark's links never change", FLOOD);
         Row messages = row(
                         "`messages`",
                         uses -> uses.key("messages", uses.scenario().publishes(), "messages"))

@@ -166,6 +166,10 @@ final class QuestionBlock {
         List<String> found = offered.stream()
                 .filter(name -> wanted.contains(named.apply(name)))
                 .toList();
+        Set<String> own = all(scenario ->
+                scenario.measures().stream().map(measure -> MeasureLabels.labelled(measure.label(), asked.by())));
+        // The names of a user's results are known only after the run.
+        found = found.isEmpty() ? List.copyOf(own) : found;
         if (found.isEmpty()) {
             throw new Question.InvalidException(
                     "by",

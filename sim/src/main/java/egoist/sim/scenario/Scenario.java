@@ -305,6 +305,23 @@ public record Scenario(
         return (simulated || !messages.repair()) && messages.publishes();
     }
 
+    /** Returns the user's own measures. The label of each is empty unless it is given. */
+    public List<Selection> measures() {
+        return applications.stream()
+                .flatMap(each -> each instanceof MeasuresKey own ? own.measures().stream() : Stream.empty())
+                .toList();
+    }
+
+    /** Returns whether a run writes {@code history.csv.gz}. */
+    public boolean writesHistory() {
+        return Boolean.parseBoolean(setting(MeasuresKey.HISTORY));
+    }
+
+    /** Returns whether each cell records its history, for that file or for measures. */
+    public boolean keepsHistory() {
+        return writesHistory() || !measures().isEmpty();
+    }
+
     /** Returns the policies to compare, followed by those that groups name. */
     public List<Chosen<WiringPolicy>> everyPolicy() {
         return Stream.concat(

@@ -52,6 +52,7 @@ public final class ScenarioFormat {
     private static Shape.Block root(ScenarioRegistries registries, OwnPrograms programs) {
         List<Key> keys = new ArrayList<>(compared(registries, programs));
         keys.addAll(circumstances(registries, programs));
+        keys.addAll(MeasuresKey.keys(programs));
         return new Shape.Block(keys);
     }
 

@@ -188,6 +188,7 @@ public final class ScenarioReader {
         List<Problem> problems = ListChecks.problems(scenario, section.value());
         problems.addAll(new WorldChecks(scenario, point).problems(section.value()));
         problems.addAll(ApplicationChecks.problems(scenario, section.value()));
+        problems.addAll(MeasuresKey.problems(scenario, section.value()));
         // The base of a sweep has no cells of its own.
         SelectedCells cells = new SelectedCells(section.value(), point);
         boolean runs = point.values().size() == scenario.axes().size()
@@ -277,6 +278,7 @@ public final class ScenarioReader {
                                 ForwardingKey.read(item, propagation.uplinks().mbps())));
             }
         }
+        applications.addAll(MeasuresKey.read(section));
         return applications;
     }
 

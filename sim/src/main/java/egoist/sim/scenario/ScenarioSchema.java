@@ -39,6 +39,8 @@ public final class ScenarioSchema {
                                 + " from the setting and from",
                         "# its block's name. Any key can be overridden for one run: --set k=5"),
                 Map.of(
+                        MeasuresKey.NAME,
+                        "[]",
                         "name",
                         "\"" + name.replaceAll("[\"\\\\\\p{Cntrl}]", " ") + "\"",
                         "peers",

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 /**
  * Computes the <em>key</em> of a cell: a hash of everything that determines its outcome. That is the settings at its
  * point of the sweep, its policy, metric, n, number of links and seed, the contents of the data files, and the build.
- * Labels and other cells do not affect the key.
+ * Labels, other cells and the user's measures do not affect the key, but whether the history is kept does.
  *
  * @hidden
  */
@@ -33,7 +33,7 @@ public final class CellKeys {
      * of policies. These settings are not hashed, so that adding a policy or a seed keeps the finished cells valid.
      */
     private static final Pattern GRID_SETTINGS = Pattern.compile(
-            "(name|description|compare|assert|peers|k|metric|policies|today|seeds|sweep|where)([.\\[].*)?");
+            "(name|description|compare|assert|peers|k|metric|policies|today|seeds|sweep|where|history|measures)([.\\[].*)?");
 
     private final Grid grid;
     private final String build;
@@ -77,6 +77,10 @@ public final class CellKeys {
         return build;
     }
 
+    Grid grid() {
+        return grid;
+    }
+
     /** Returns the hashes of the data files, by absolute path. */
     public Map<String, String> data() {
         Map<String, String> texts = new LinkedHashMap<>();
@@ -91,7 +95,7 @@ public final class CellKeys {
                 text.append(setting.path()).append('=').append(setting.value()).append('\n');
             }
         }
-        return text.toString();
+        return text + (scenario.keepsHistory() ? "history\n" : "");
     }
 
     /**

@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Stores the finished cells of a result folder, one file each, named by the cell's {@link CellKeys key}. Files are
@@ -34,6 +35,7 @@ public final class CellStore {
 
     private static final String JOURNALS = ".journals";
     private static final String DELIVERIES = ".deliveries";
+    private static final String HISTORY = ".history";
 
     private final Path directory;
     private final CellTimes times;
@@ -113,9 +115,22 @@ public final class CellStore {
         return directory.resolve(key + DELIVERIES);
     }
 
-    /** Copies the journals and the raw data of a cell to another store. */
+    /** Returns the folder for the history of a cell, and for the results of the user's measures on it. */
+    public Path history(String key) {
+        return directory.resolve(key + HISTORY);
+    }
+
+    /** Copies the journals, the history and the raw data of a cell to another store. */
     public void copyFiles(String key, CellStore other) throws IOException {
         journals(key).copyTo(other.journals(key));
+        try (Stream<Path> files = Files.isDirectory(history(key)) ? Files.list(history(key)) : Stream.empty()) {
+            for (Path file : files.toList()) {
+                Files.copy(
+                        file,
+                        Files.createDirectories(other.history(key)).resolve(file.getFileName()),
+                        StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
         for (String name : Files.isDirectory(deliveries(key)) ? DeliveryRows.FILES : List.<String>of()) {
             Path target = Files.createDirectories(other.deliveries(key)).resolve(name);
             Files.copy(deliveries(key).resolve(name), target, StandardCopyOption.REPLACE_EXISTING);
@@ -155,12 +170,13 @@ public final class CellStore {
         return directory.resolve(key + ".nodes");
     }
 
-    /** Deletes a cell's record, checkpoint, journals and raw data. */
+    /** Deletes a cell's record, checkpoint, journals, history and raw data. */
     public void forget(String key) throws IOException {
         Files.deleteIfExists(file(key));
         Files.deleteIfExists(nodeBuild(key));
         journals(key).delete();
         Journals.delete(deliveries(key));
+        Journals.delete(history(key));
         Files.deleteIfExists(checkpoint(key));
     }
 
@@ -171,9 +187,12 @@ public final class CellStore {
                 Files.deleteIfExists(temporary);
             }
         }
-        try (var folders = Files.newDirectoryStream(directory, "*{" + JOURNALS + "," + DELIVERIES + "}")) {
+        try (var folders =
+                Files.newDirectoryStream(directory, "*{" + JOURNALS + "," + DELIVERIES + "," + HISTORY + "}")) {
             for (Path folder : folders) {
-                if (!has(String.valueOf(folder.getFileName()).replaceFirst("\\..*", ""))) {
+                String key = String.valueOf(folder.getFileName()).replaceFirst("\\..*", "");
+                boolean resumes = folder.equals(history(key)) && Files.exists(checkpoint(key));
+                if (!has(key) && !resumes) {
                     Journals.delete(folder);
                 }
             }

@@ -5,15 +5,20 @@ import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.CellRun;
 import egoist.sim.experiment.Experiment;
 import egoist.sim.experiment.Replication;
+import egoist.sim.history.internal.HistoryWriter;
+import egoist.sim.store.internal.CellMeasures;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Returns the numeric results of a cell (one policy run in one setting with one seed) from the store of finished
- * cells. A cell that is not stored yet is run and stored first.
+ * cells. A cell that is not stored yet is run and stored first. The user's measures follow, so that their failure
+ * loses nothing.
  *
  * @hidden
  */
@@ -22,6 +27,9 @@ public final class StoredRun implements CellRun {
     private final Experiment experiment;
     private final CellStore store;
     private final CellKeys keys;
+
+    /** Cells with one key, such as those of a policy that is listed twice, must not write their history at once. */
+    private final Map<String, Object> locks = new ConcurrentHashMap<>();
 
     public StoredRun(Experiment experiment, CellStore store, CellKeys keys) {
         this.experiment = experiment;
@@ -33,18 +41,36 @@ public final class StoredRun implements CellRun {
     public @Nullable Replication run(Cell cell, BooleanSupplier stopped) {
         String key = keys.key(cell);
         try {
-            Optional<CellRecord> kept = store.read(key, cell);
-            if (kept.isPresent()) {
-                return kept.get().figures();
+            if (!keys.grid().scenario(cell).keepsHistory()) {
+                return storedOrRun(cell, key, stopped);
             }
-            CellRecord record = CellRecord.run(experiment, cell, stopped);
-            if (record == null) {
-                return null;
+            synchronized (locks.computeIfAbsent(key, absent -> new Object())) {
+                // A live cell that runs again gets another history, so the results of its measures go too.
+                if (store.has(key)
+                        && (store.read(key, cell).isEmpty() || !HistoryWriter.isIntact(store.history(key)))) {
+                    store.forget(key);
+                }
+                Replication run = storedOrRun(cell, key, stopped);
+                return run != null && new CellMeasures(keys.grid(), cell, store.history(key)).compute(stopped)
+                        ? run
+                        : null;
             }
-            store.write(key, CellCodec.encode(record));
-            return record.figures();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private @Nullable Replication storedOrRun(Cell cell, String key, BooleanSupplier stopped) throws IOException {
+        Optional<CellRecord> kept = store.read(key, cell);
+        if (kept.isPresent()) {
+            return kept.get().figures();
+        }
+
+        CellRecord record = CellRecord.run(experiment, cell, stopped);
+        if (record == null) {
+            return null;
+        }
+        store.write(key, CellCodec.encode(record));
+        return record.figures();
     }
 }

@@ -62,6 +62,13 @@ class GuidesTest {
     }
 
     @Test
+    void ownMeasurePrintsWhatIsShown() throws IOException {
+        Programs.assumeInstalled("python3");
+        study.allowed();
+        follow("write-a-measure.md", 1);
+    }
+
+    @Test
     void aSweepAndAnErrorPrintWhatIsShown() throws IOException {
         for (ManualPage.Block block : prepare("write-a-scenario.md", 2).blocks()) {
             assertShown(block, run(block.command(), block.command().contains(" validate ") ? 2 : 0));

@@ -20,7 +20,9 @@ final class KeyPages {
     private static final String POLICY = "policy";
 
     private static final List<Page> PAGES = List.of(
-            new Page("scenario-keys.md", List.of(TOP, "compare", "game", "groups", "metric", "preference model")),
+            new Page(
+                    "scenario-keys.md",
+                    List.of(TOP, "compare", "game", "groups", "metric", "preference model", "measure")),
             new Page("protocol-keys.md", List.of("protocol")),
             new Page(
                     "network-keys.md",
@@ -132,7 +134,8 @@ final class KeyPages {
         if (kinds.get(kind).contains(PEERS)) {
             sections.add(0, "The parameters `peers` and `to` accept these values: " + PEERS + ".\n");
         }
-        sections.addAll(0, List.of(usage, index.toString()));
+        sections.addAll(
+                0, KeyRow.cells(overview).findAny().isEmpty() ? List.of(usage) : List.of(usage, index.toString()));
         return sections;
     }
 

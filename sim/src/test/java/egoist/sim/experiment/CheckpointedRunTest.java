@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.sim.checkpoint.CheckpointFile;
+import egoist.sim.history.HistoryRows;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.ScenarioReader;
 import java.io.IOException;
@@ -68,6 +69,11 @@ class CheckpointedRunTest {
             @Override
             public CheckpointFile checkpoint(Cell which) {
                 return new CheckpointFile(file, owner);
+            }
+
+            @Override
+            public Path history(Cell which) {
+                return folder;
             }
 
             @Override
@@ -134,6 +140,28 @@ class CheckpointedRunTest {
         assertEquals(
                 List.of("resumed at 40000000", "resumed at 80000000", "resumed at 120000000", "resumed at 160000000"),
                 events);
+    }
+
+    @Test
+    void theHistoryResumesWithoutTheEventsAfterTheCheckpoint() throws IOException {
+        plan(scenario.text() + "history: true\n");
+        assertNotNull(run(watch("me"), Integer.MAX_VALUE));
+        String expected = HistoryRows.text(folder);
+        Files.delete(file);
+        assertNull(run(watch("me"), 70));
+        byte[] early = Files.readAllBytes(file);
+        assertNull(run(watch("me"), 70));
+        Files.write(file, early); // as if the process had been killed before the later checkpoint
+
+        assertNotNull(run(watch("me"), Integer.MAX_VALUE));
+        assertEquals(expected, HistoryRows.text(folder));
+
+        Files.write(file, early);
+        Files.delete(folder.resolve("history.csv.gz"));
+        assertNotNull(run(watch("me"), Integer.MAX_VALUE));
+        assertEquals(expected, HistoryRows.text(folder));
+        assertEquals(List.of("resumed at 70000000", "resumed at 70000000"), events.subList(0, 2));
+        assertTrue(events.get(2).contains("the history before the checkpoint is missing"), events.toString());
     }
 
     @Test

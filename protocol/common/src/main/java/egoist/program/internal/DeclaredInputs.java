@@ -102,8 +102,8 @@ final class DeclaredInputs {
             case TIME -> name(input).put(observed.nowMicros());
             case LINK_AGES -> pairs(input, observed.partners(), observed::linkAgeMicros);
             case KNOWN_FOR -> pairs(input, members, observed::knownForMicros);
-            // JavaScript integers have only 53 bits.
-            case KEYS -> pairs(input, members, peer -> observed.key(peer) & ((1L << 53) - 1));
+
+            case KEYS -> pairs(input, members, peer -> observed.key(peer) & MeasureScript.EXACT_BITS);
             case GROUPS ->
                 name(input)
                         .put(JsonMapper.shared()

@@ -35,7 +35,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Loads a script that is a policy or a forwarding rule. Python scripts run inside Egoist's driver; any other executable implements the program protocol
+ * Loads a script that is a policy, a forwarding rule or a measure. Python scripts run inside Egoist's driver; any other executable implements the program protocol
  * itself. The script describes its parameters in its answer to the first request.
  */
 public final class ScriptProgram {
@@ -57,7 +57,13 @@ public final class ScriptProgram {
     /** The role in the first request to a forwarding rule, and in its answer. A policy has none. */
     private static final String RULE = "forward";
 
+    private static final String MEASURE = "measure";
+
     private static final String DRIVER = "driver.py";
+
+    /** The part of the driver that only a measure needs. */
+    private static final String HISTORY = "history.py";
+
     /**
      * Python code that runs Egoist's driver script, which is passed in Base64 as the next command line argument,
      * compressed to fit the limit of Windows.
@@ -74,19 +80,19 @@ public final class ScriptProgram {
     private final String python;
     private final ScriptPool pool;
     private final int ticks;
-    private final boolean isRule;
+    private final String role;
 
     /** The declaration of a script that computes it, by the request that asks for it. */
     private final Map<String, Reads> declarations = new ConcurrentHashMap<>();
 
-    private ScriptProgram(Path path, boolean isRule, int decisionSeconds, String python, ScriptOutput output) {
+    private ScriptProgram(Path path, String role, int decisionSeconds, String python, ScriptOutput output) {
         this.python = python;
         this.path = path;
-        this.isRule = isRule;
+        this.role = role;
         this.file = String.valueOf(path.getFileName());
         this.ticks = ticks(decisionSeconds);
         Path folder = path.getParent();
-        String greeting = "{\"egoist\":" + VERSION + (isRule ? ",\"role\":\"" + RULE + "\"}" : "}");
+        String greeting = "{\"egoist\":" + VERSION + (role.isEmpty() ? "}" : ",\"role\":\"" + role + "\"}");
         this.pool = new ScriptPool(file, greeting, command(python), folder == null ? Path.of("") : folder, output);
     }
 
@@ -98,15 +104,15 @@ public final class ScriptProgram {
      * Starts a script and reads its description.
      *
      * @param entry name of the script in the registry
-     * @param wanted {@link WiringPolicy} or {@link ForwardingRule}
+     * @param wanted {@link WiringPolicy}, {@link ForwardingRule} or {@link MeasureScript}
      * @param python command of the Python interpreter
      * @throws InvalidProgramException if the script cannot be used
      */
     public static Program open(
             String entry, Path file, Class<?> wanted, int decisionSeconds, String python, ScriptOutput output) {
-        boolean isRule = wanted == ForwardingRule.class;
-        Program program = new ScriptProgram(file, isRule, decisionSeconds, python, output).program(entry);
-        return isRule ? CheckedRule.in(program) : CheckedPolicy.in(program);
+        String role = wanted == ForwardingRule.class ? RULE : wanted == MeasureScript.class ? MEASURE : "";
+        Program program = new ScriptProgram(file, role, decisionSeconds, python, output).program(entry);
+        return role.isEmpty() ? CheckedPolicy.in(program) : role.equals(RULE) ? CheckedRule.in(program) : program;
     }
 
     /** Returns the time limit for one decision in seconds, from the configuration's {@code decision-timeout}. */
@@ -114,7 +120,8 @@ public final class ScriptProgram {
         return timeout(named, DECISION_SECONDS);
     }
 
-    static int timeout(Programs.Named named, int defaultSeconds) {
+    /** Returns the same limit, with another default. */
+    public static int timeout(Programs.Named named, int defaultSeconds) {
         Object given = named.given().get("decision-timeout");
         try {
             return given == null ? defaultSeconds : (int) (Durations.micros(given.toString()) / 1_000_000);
@@ -145,28 +152,35 @@ public final class ScriptProgram {
     }
 
     private List<String> command(String interpreter) {
-        return isPython() ? pythonCommand(interpreter, path) : List.of(path.toString());
+        if (!isPython()) {
+            return List.of(path.toString());
+        }
+        Stream<String> history = role.equals(MEASURE) ? Stream.of(packed(HISTORY)) : Stream.empty();
+        return Stream.concat(pythonCommand(interpreter, path).stream(), history).toList();
     }
 
     static List<String> pythonCommand(String interpreter, Path script) {
-        ByteArrayOutputStream packed = new ByteArrayOutputStream();
-        try (OutputStream out = new DeflaterOutputStream(packed)) {
-            out.write(driver().getBytes(StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot compress " + DRIVER, e);
-        }
-        String driver = Base64.getEncoder().encodeToString(packed.toByteArray());
-        return List.of(located(interpreter), "-B", "-c", BOOTSTRAP, driver, script.toString());
+        return List.of(located(interpreter), "-B", "-c", BOOTSTRAP, packed(DRIVER), script.toString());
     }
 
-    private static String driver() {
-        try (InputStream in = ScriptProgram.class.getResourceAsStream(DRIVER)) {
+    private static String packed(String resource) {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (OutputStream out = new DeflaterOutputStream(packed)) {
+            out.write(source(resource).getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot compress " + resource, e);
+        }
+        return Base64.getEncoder().encodeToString(packed.toByteArray());
+    }
+
+    private static String source(String resource) {
+        try (InputStream in = ScriptProgram.class.getResourceAsStream(resource)) {
             if (in == null) {
-                throw new IllegalStateException("missing resource " + DRIVER);
+                throw new IllegalStateException("missing resource " + resource);
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + DRIVER, e);
+            throw new UncheckedIOException("cannot read " + resource, e);
         }
     }
 
@@ -183,9 +197,10 @@ public final class ScriptProgram {
                     file + " uses version " + hello.path("egoist").asString("none")
                             + " of the program protocol, but this Egoist uses version " + VERSION);
         }
-        if (isRule && !hello.path("role").asString("").equals(RULE)) {
+        String kind = role.isEmpty() ? "a policy" : role.equals(RULE) ? "a forwarding rule" : "a measure";
+        if (!role.isEmpty() && !hello.path("role").asString("").equals(role)) {
             throw new InvalidProgramException(
-                    file + " is not a forwarding rule: its first answer lacks the role '" + RULE + "'");
+                    file + " is not " + kind + ": its first answer lacks the role '" + role + "'");
         }
         if (isPython()) {
             pool.setCommand(command(hello.path("executable").asString(python)));
@@ -205,7 +220,8 @@ public final class ScriptProgram {
         identity.put("language", by.replaceFirst("^(\\S+ \\d+\\.\\d+)\\..*", "$1"));
         identity.put("questions", Integer.toString(VERSION));
         if (isPython()) {
-            identity.put("driver", Sha256.of(driver().getBytes(StandardCharsets.UTF_8)));
+            String driver = source(DRIVER) + (role.equals(MEASURE) ? source(HISTORY) : "");
+            identity.put("driver", Sha256.of(driver.getBytes(StandardCharsets.UTF_8)));
         }
         List<Parameter> parameters = new ArrayList<>();
         hello.path("parameters").forEach(each -> parameters.add(parameter(each)));
@@ -227,17 +243,17 @@ public final class ScriptProgram {
                 .forEach(warning -> facts.merge(WARNINGS, file + " " + warning.asString(""), (a, b) -> a + "\n" + b));
         return new Program(
                 new Registry.Entry<>(
-                        entry,
-                        about.isEmpty() ? (isRule ? "a forwarding rule in " : "a policy in ") + file : about,
-                        parameters,
-                        given -> isRule
-                                ? new ScriptRule(pool, json(parameters, given), hello, ticks)
-                                : new ScriptPolicy(
+                        entry, about.isEmpty() ? kind + " in " + file : about, parameters, given -> switch (role) {
+                            case RULE -> new ScriptRule(pool, json(parameters, given), hello, ticks);
+                            case MEASURE -> new MeasureScript(pool, json(parameters, given), ticks);
+                            default ->
+                                new ScriptPolicy(
                                         pool,
                                         json(parameters, given),
                                         traits,
                                         computed ? declaration(json(parameters, given)) : degree -> fixed,
-                                        ticks)),
+                                        ticks);
+                        }),
                 files,
                 identity,
                 facts);

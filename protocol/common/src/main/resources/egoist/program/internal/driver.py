@@ -1,4 +1,4 @@
-"""Runs a policy or a forwarding rule written in Python for Egoist: python3 driver.py my-policy.py.
+"""Runs a policy, a forwarding rule or a measure written in Python for Egoist: python3 driver.py my-policy.py.
 
 Each line of standard input is a request in JSON, and each line of standard output is an answer. The script itself never sees them.
 """
@@ -23,6 +23,7 @@ import threading
 import time
 import traceback
 import types
+import zlib
 from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
 
@@ -31,6 +32,7 @@ OLDEST = (3, 10)
 NO_LINK_ONWARD = 1 << 62
 MASK = (1 << 64) - 1
 TIES_BY_ID = -(1 << 63)
+ARGUMENTS = {"choose": "problem", "forward": "message", "measure": "history"}
 
 # The inputs that a script may declare, by how they are converted: lists of peers, and pairs of a peer and a value or a time.
 LISTS = ("in_links", "view")
@@ -48,6 +50,10 @@ sys.stdout = sys.stderr
 
 path = os.path.abspath(sys.argv[1])
 folder = os.path.dirname(path)
+# Egoist passes history.py, packed like this file, only to a measure.
+history = types.ModuleType("history")
+for code in sys.argv[2:]:
+    exec(compile(zlib.decompress(base64.b64decode(code)), "<history>", "exec"), history.__dict__)  # noqa: S102
 sys.argv = [path]
 sys.path.insert(0, folder)  # only now, so that a random.py beside the script cannot replace a module imported above
 known_modules = set(sys.modules)
@@ -57,6 +63,15 @@ def say(answer: Mapping[str, Any]) -> None:
     """Writes an answer as one line."""
     answers.write(json.dumps(answer, separators=(",", ":")).encode() + b"\n")
     answers.flush()
+
+
+def query(question: Mapping[str, Any]) -> Any:
+    """Asks Egoist something during a request."""
+    say(question)
+    answer = json.loads(questions.readline())
+    if "error" in answer:
+        raise ValueError(answer["error"])
+    return answer["answer"]
 
 
 def mixed(number: int) -> int:
@@ -144,11 +159,7 @@ class Problem:
 
     def _ask(self, question: dict[str, Any]) -> Any:
         _ = self.links  # the engine reads them, so they must be declared
-        say({"turn": self._turn, **question})
-        answer = json.loads(questions.readline())
-        if "error" in answer:
-            raise ValueError(answer["error"])
-        return answer["answer"]
+        return query({"turn": self._turn, **question})
 
 
 class Deliveries(dict[int, tuple[float, ...]]):
@@ -333,7 +344,7 @@ class Reads:
             self.told.add(file)
             print(
                 f"egoist: a change of {file} does not re-run finished cells; keep it beside the script"
-                f" and read or import it outside of {'forward' if self.during == 'forward' else 'choose'}, or run with --force",
+                f" and read or import it outside of {'choose' if self.during == 'load' else self.during}, or run with --force",
                 file=sys.stderr,
             )
 
@@ -355,7 +366,7 @@ def load(role: str) -> types.ModuleType:
     finally:
         reads.during = ""
     if not callable(getattr(module, role, None)):
-        raise TypeError(f"there is no function {role}({'problem' if role == 'choose' else 'message'}) in it")
+        raise TypeError(f"there is no function {role}({ARGUMENTS[role]}) in it")
     return module
 
 
@@ -411,7 +422,7 @@ def policy_traits(module: types.ModuleType) -> tuple[dict[str, Any], list[str]]:
 def misspelt(module: types.ModuleType, role: str) -> list[str]:
     """Warns of each name that the script sets but never uses, and that resembles a variable which Egoist would read."""
     of_rules = ["needs_overlay", "mesh_degree", "forwards_chunks", "wait_micros", "piece_settings"]
-    valid = ["ring", "both_ways", "reads", "accept"] if role == "choose" else of_rules
+    valid = {"choose": ["ring", "both_ways", "reads", "accept"], "forward": of_rules, "measure": ["unit", "better"]}[role]
     unset = [name for name in valid if not hasattr(module, name)]
     nodes, used = syntax()
     names = {node.id for node in nodes if isinstance(node, ast.Name)}
@@ -450,6 +461,9 @@ def describe(module: types.ModuleType, role: str) -> dict[str, Any]:
             beside[os.path.relpath(name, folder)] = hashlib.sha256(file.read()).hexdigest()
     if role == "choose":
         traits, warnings = policy_traits(module)
+    elif role == "measure":
+        history.check_declarations(module)
+        traits, warnings = {"role": role}, []
     else:
         warnings = []
         traits = {
@@ -609,6 +623,19 @@ class Rule:
         }
 
 
+def measure(asked: dict[str, Any]) -> dict[str, Any]:
+    """The results of a measure for the history of one cell."""
+    module = load("measure")
+    past = history.History(asked["history"], lambda question: query({"turn": asked["turn"], **question}))
+    reseed(past.seed)
+    reads.during = "measure"
+    try:
+        returned = module.measure(past, **asked["given"])
+        return {"turn": asked["turn"], "results": history.results(returned, module, os.path.basename(path).removesuffix(".py"))}
+    finally:
+        reads.during = ""
+
+
 def watch(parent: int) -> None:
     """Ends this process after Egoist was killed, even in an endless loop of the script."""
     while os.getppid() == parent:
@@ -636,6 +663,9 @@ def main() -> None:
             if asked.get("ask") == "reads":
                 value = called(sys.modules["policy"].reads, {**asked["parameters"], "k": asked["k"]})
                 say({"turn": turn, "reads": declaration(value)})
+                continue
+            if role == "measure":
+                say(measure(asked))
                 continue
             if "given" in asked or cell is None:
                 cell = (Cell if role == "choose" else Rule)(asked.get("given", {}))

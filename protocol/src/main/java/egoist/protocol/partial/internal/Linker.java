@@ -16,6 +16,8 @@ import egoist.protocol.message.LinkOpen;
 import egoist.protocol.message.Nack;
 import egoist.protocol.message.Ping;
 import egoist.protocol.message.Pong;
+import egoist.protocol.overlay.OverlayEvent;
+import egoist.protocol.overlay.OverlayEvent.Cause;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
@@ -37,6 +39,9 @@ final class Linker {
     private long askedMicros;
 
     private boolean timerPending;
+
+    /** Whether the pending request is for a link of the ring, to which the replaced link gives way. */
+    private boolean donating;
 
     Linker(Self self, PartnerTable table, MemberSample view, NearestPeers nearest) {
         this.self = self;
@@ -67,6 +72,7 @@ final class Linker {
     /** Closes a peer's in-link, or refuses its request if it has none. */
     void evict(int peer) {
         boolean open = table.has(table.find(peer), INCOMING);
+        self.environment.inLinkJudged(peer, true);
         self.send(peer, open ? new LinkClose(false) : new Nack(Nack.Reason.FULL, ""));
         onLinkClose(peer, new LinkClose(true));
     }
@@ -77,6 +83,7 @@ final class Linker {
 
     /** Changes the links that are not donated to the given ones. */
     void rewire(Wiring next, long height) {
+        donating = false;
         int dropped = 0;
         for (int row = 0; row < table.size(); row++) {
             if (table.isChosen(row) && !next.contains(table.peer(row))) {
@@ -111,6 +118,7 @@ final class Linker {
         }
         self.rewirings++;
         self.linksChanged++;
+        donating = true;
         open(peer, true, height);
     }
 
@@ -150,12 +158,17 @@ final class Linker {
         if (!isOpening()) {
             for (int row = table.size() - 1; row >= 0; row--) {
                 if (table.has(row, REPLACED)) {
+                    report(OverlayEvent.Kind.CLOSE, row, donating ? Cause.RING : Cause.CHOICE);
                     self.send(table.peer(row), new LinkClose(true));
                     table.clear(row, OWN | DONATED | REPLACED);
                 }
             }
         }
         refresh();
+    }
+
+    private void report(OverlayEvent.Kind kind, int row, Cause cause) {
+        self.environment.linkChanged(kind, table.peer(row), cause);
     }
 
     private void refresh() {
@@ -168,7 +181,10 @@ final class Linker {
     private void lose(int row) {
         view.remove(table.peer(row));
         nearest.remove(table.peer(row));
-        self.linksLost += table.has(row, OPEN) ? 1 : 0;
+        if (table.has(row, OPEN)) {
+            self.linksLost++;
+            report(OverlayEvent.Kind.CLOSE, row, Cause.TIMEOUT);
+        }
         boolean needed = !table.has(row, REPLACED);
         table.clear(row, OWN | DONATED | REPLACED);
         int cheapest = -1;
@@ -185,6 +201,7 @@ final class Linker {
 
     /** Returns whether the link is new. */
     boolean onLinkOpen(int from, LinkOpen request, long height) {
+        self.environment.inLinkJudged(from, false);
         boolean known = table.has(table.find(from), INCOMING);
         if (!known && !hasRoom(request.donated())) {
             self.send(from, new Nack(Nack.Reason.FULL, ""));
@@ -218,6 +235,7 @@ final class Linker {
         table.setHeight(row, accept.digest());
         measured(row, self.costSince(askedMicros));
         self.linksOpened++;
+        report(OverlayEvent.Kind.OPEN, row, table.has(row, DONATED) ? Cause.RING : Cause.CHOICE);
         settle();
         return true;
     }
@@ -226,6 +244,7 @@ final class Linker {
         int row = table.find(from);
         if (table.has(row, OPENING)) {
             self.refusals++;
+            report(OverlayEvent.Kind.REFUSE, row, Cause.LIMIT);
             lose(row);
         }
     }

@@ -1,16 +1,26 @@
 package egoist.sim.spark;
 
 import egoist.sim.experiment.Cell;
+import egoist.sim.experiment.CellWatch;
 import egoist.sim.experiment.Experiment;
+import egoist.sim.experiment.Grid;
+import egoist.sim.realtime.internal.Journals;
 import egoist.sim.store.CellCodec;
 import egoist.sim.store.CellRecord;
+import egoist.sim.store.internal.CellMeasures;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Serializable;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.apache.spark.TaskContext;
 import org.apache.spark.api.java.function.FlatMapFunction;
 import org.apache.spark.broadcast.Broadcast;
@@ -43,12 +53,66 @@ final class CellTask implements FlatMapFunction<CellTask.Order, CellTask.Outcome
      * The result of running one cell.
      *
      * @param bytes the encoded record, or null if the cell failed
+     * @param history the files of the cell's history and of the user's measures on it, by name
      * @param seconds running time
      * @param failure error message if the cell failed
      * @param refused whether the user can correct the failure; any other failure is a bug
      */
-    record Outcome(int index, byte @Nullable [] bytes, double seconds, String failure, boolean refused)
-            implements Serializable {}
+    record Outcome(
+            int index,
+            byte @Nullable [] bytes,
+            HashMap<String, byte[]> history,
+            double seconds,
+            String failure,
+            boolean refused)
+            implements Serializable {
+        static Outcome failed(Cell cell, String failure, boolean refused) {
+            return new Outcome(cell.index(), null, new HashMap<>(), 0, failure, refused);
+        }
+    }
+
+    /** Gives each cell that keeps its history a temporary folder. */
+    private static final class Histories implements CellWatch, AutoCloseable {
+        private volatile @Nullable Path folder;
+
+        @Override
+        public Path history(Cell cell) {
+            try {
+                Path created = Files.createTempDirectory("egoist-history");
+                folder = created;
+                return created;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        /** Runs the user's measures on the latest history, and returns all its files; null if it was stopped. */
+        @Nullable
+        HashMap<String, byte[]> measured(Grid grid, Cell cell, BooleanSupplier stopped) throws IOException {
+            HashMap<String, byte[]> files = new HashMap<>();
+            Path latest = folder;
+            if (latest != null) {
+                if (!new CellMeasures(grid, cell, latest).compute(stopped)) {
+                    return null;
+                }
+                try (Stream<Path> list = Files.list(latest)) {
+                    for (Path file : list.toList()) {
+                        files.put(String.valueOf(file.getFileName()), Files.readAllBytes(file));
+                    }
+                }
+            }
+            return files;
+        }
+
+        @Override
+        public void close() throws IOException {
+            Path latest = folder;
+            folder = null;
+            if (latest != null) {
+                Journals.delete(latest);
+            }
+        }
+    }
 
     CellTask(Broadcast<SweepOrder> sweep) {
         this.sweep = sweep;
@@ -63,10 +127,11 @@ final class CellTask implements FlatMapFunction<CellTask.Order, CellTask.Outcome
         try {
             prepared = sweep.value().prepared();
         } catch (IllegalArgumentException | IOException e) {
-            order.cells().forEach(cell -> outcomes.add(new Outcome(cell.index(), null, 0, text(e), true)));
+            order.cells().forEach(cell -> outcomes.add(Outcome.failed(cell, text(e), true)));
             return outcomes.iterator();
         }
-        Experiment experiment = new Experiment(prepared.grid(), order.cells());
+        Histories histories = new Histories();
+        Experiment experiment = new Experiment(prepared.grid(), order.cells(), 1, histories);
         for (int i = 0; i < order.cells().size(); i++) {
             if (i > 0 && System.nanoTime() - startNanos > TIME_SLICE_NANOS) {
                 break;
@@ -75,32 +140,37 @@ final class CellTask implements FlatMapFunction<CellTask.Order, CellTask.Outcome
             boolean same = prepared.keys().key(cell).equals(order.keys().get(i));
             outcomes.add(
                     same
-                            ? run(cell, experiment)
-                            : new Outcome(
-                                    cell.index(),
-                                    null,
-                                    0,
+                            ? run(cell, prepared.grid(), experiment, histories)
+                            : Outcome.failed(
+                                    cell,
                                     "an executor's data files, build of Egoist or Python differ from the driver's",
                                     true));
         }
         return outcomes.iterator();
     }
 
-    private static Outcome run(Cell cell, Experiment experiment) {
+    private static Outcome run(Cell cell, Grid grid, Experiment experiment, Histories histories) {
         TaskContext context = TaskContext.get();
         long startNanos = System.nanoTime();
-        try {
+        try (histories) {
             CellRecord record = CellRecord.run(experiment, cell, context::isInterrupted);
-            return record == null
-                    ? new Outcome(cell.index(), null, 0, "it was stopped", true)
+            HashMap<String, byte[]> history =
+                    record == null ? null : histories.measured(grid, cell, context::isInterrupted);
+            return record == null || history == null
+                    ? Outcome.failed(cell, "it was stopped", true)
                     : new Outcome(
-                            cell.index(), CellCodec.encode(record), (System.nanoTime() - startNanos) / 1e9, "", false);
-        } catch (IllegalArgumentException e) {
-            return new Outcome(cell.index(), null, 0, text(e), true);
+                            cell.index(),
+                            CellCodec.encode(record),
+                            history,
+                            (System.nanoTime() - startNanos) / 1e9,
+                            "",
+                            false);
+        } catch (IllegalArgumentException | IOException e) {
+            return Outcome.failed(cell, text(e), true);
         } catch (RuntimeException e) {
             StringWriter trace = new StringWriter();
             e.printStackTrace(new PrintWriter(trace));
-            return new Outcome(cell.index(), null, 0, "on an executor: " + trace, false);
+            return Outcome.failed(cell, "on an executor: " + trace, false);
         }
     }
 

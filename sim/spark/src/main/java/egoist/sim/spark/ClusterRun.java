@@ -3,12 +3,16 @@ package egoist.sim.spark;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.CellRun;
 import egoist.sim.experiment.Replication;
+import egoist.sim.history.internal.HistoryWriter;
 import egoist.sim.program.KeptProgram;
 import egoist.sim.run.Engine;
 import egoist.sim.store.CellCodec;
 import egoist.sim.store.CellRecord;
+import egoist.sim.store.internal.CellMeasures;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +25,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.broadcast.Broadcast;
@@ -39,6 +44,9 @@ final class ClusterRun implements CellRun, AutoCloseable {
     private final Broadcast<SweepOrder> sweep;
     private final Map<Integer, CompletableFuture<CellTask.Outcome>> outcomes = new ConcurrentHashMap<>();
     private final ExecutorService jobs;
+
+    /** Many threads wait for the cluster, but only so many may run new measures on finished cells here. */
+    private final Semaphore processors = new Semaphore(Runtime.getRuntime().availableProcessors());
 
     /** Submits all batches to the cluster. */
     ClusterRun(JavaSparkContext spark, Engine.Work work, List<KeptProgram> programs, List<List<Cell>> batches) {
@@ -80,6 +88,14 @@ final class ClusterRun implements CellRun, AutoCloseable {
                 } else {
                     if (outcome.bytes() != null) {
                         String key = work.keys().key(cell);
+                        for (Map.Entry<String, byte[]> file : outcome.history().entrySet()) {
+                            Files.write(
+                                    Files.createDirectories(work.store().history(key))
+                                            .resolve(file.getKey()),
+                                    file.getValue());
+                        }
+                        // The outcome is kept until the end of the round.
+                        outcome.history().clear();
                         work.store().write(key, outcome.bytes());
                         work.store().times().add(key, outcome.seconds());
                         work.watch().ranElsewhere(cell, outcome.seconds());
@@ -111,8 +127,17 @@ final class ClusterRun implements CellRun, AutoCloseable {
             CompletableFuture<CellTask.Outcome> awaited = outcomes.get(cell.index());
             if (awaited == null) {
                 Optional<CellRecord> kept = work.store().read(work.keys().key(cell), cell);
-                if (kept.isPresent()) {
-                    return kept.get().figures();
+                Path history = work.store().history(work.keys().key(cell));
+                if (kept.isPresent()
+                        && (!work.grid().scenario(cell).keepsHistory() || HistoryWriter.isIntact(history))) {
+                    processors.acquire();
+                    try {
+                        return new CellMeasures(work.grid(), cell, history).compute(stopping)
+                                ? kept.get().figures()
+                                : null;
+                    } finally {
+                        processors.release();
+                    }
                 }
                 awaited = resubmit(cell);
             }

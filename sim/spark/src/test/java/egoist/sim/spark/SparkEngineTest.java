@@ -23,6 +23,8 @@ class SparkEngineTest {
             seeds: 3
             sweep: {game.epochs: [3, 6]}
             network: {latency: euclidean}
+        history: true
+        measures: Opened.java
             """;
 
     @TempDir
@@ -32,6 +34,14 @@ class SparkEngineTest {
     void sameBytesAsThreads() throws IOException, InterruptedException {
         Path file = Files.writeString(folder.resolve("grid.yaml"), GRID);
         Files.writeString(folder.resolve("Closest.java"), SweepOrderTest.CLOSEST);
+        Files.writeString(folder.resolve("Opened.java"), """
+            import egoist.sim.history.*;
+            public record Opened() implements Measure {
+                public java.util.List<Result> measure(History history) {
+                    return java.util.List.of(Result.of("opened", history.links(30).size()));
+                }
+            }
+            """);
         List<String> command = new ArrayList<>();
         command.add(ProcessHandle.current().info().command().orElseThrow());
         command.addAll(List.of(JavaModuleOptions.defaultModuleOptionArray()));
@@ -59,5 +69,8 @@ class SparkEngineTest {
         assertEquals(0, process.exitValue(), log);
         assertTrue(log.contains("48 cells on Spark "), log);
         SameFiles.assertAsOnThreads(file, folder.resolve("threads"), folder.resolve("spark"));
+        assertTrue(Files.readString(folder.resolve("spark/measures.csv")).contains(",opened,,28,"));
+        assertEquals(
+                -1, Files.mismatch(folder.resolve("threads/history.csv.gz"), folder.resolve("spark/history.csv.gz")));
     }
 }

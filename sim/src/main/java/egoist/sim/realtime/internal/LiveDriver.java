@@ -1,5 +1,6 @@
 package egoist.sim.realtime.internal;
 
+import egoist.protocol.overlay.OverlayEvent;
 import egoist.sim.engine.internal.ObservedPeers;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
@@ -14,6 +15,9 @@ public interface LiveDriver {
 
         /** Receives the state of the peers at each multiple of the sample interval. */
         void sample(long atMicros, ObservedPeers peers);
+
+        /** Receives the events of the overlay in order. */
+        default void happened(OverlayEvent event) {}
     }
 
     /** Returns a class of the node, by which its code can be located. */

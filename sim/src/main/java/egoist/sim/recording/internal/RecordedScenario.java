@@ -133,6 +133,9 @@ final class RecordedScenario {
                         + setup.name());
         notes.add(
                 "control traffic, packet loss and changes of delays are not recorded; each link counts with the median delay of its pair");
+        notes.add("the history has the differences between samples " + Durations.text(recording.sampleMicros)
+                + " apart, without causes, refusals or shorter-lived links"
+                + (usesLinksBothWays() ? ", and lists each link from both its ends" : ""));
         double variation = recording.delays.variation();
         if (variation > NOISY) {
             notes.add("the reports on a typical pair's delay vary by " + Math.round(100 * variation)

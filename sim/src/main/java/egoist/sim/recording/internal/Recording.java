@@ -4,6 +4,7 @@ import egoist.sim.network.internal.PeerResolver;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,6 +22,8 @@ import tools.jackson.databind.JsonNode;
 public final class Recording {
     /** The digits of an id that tell members of the same name apart. */
     private static final int BRIEF_ID = 8;
+
+    private static final int KEY_DIGITS = 16;
 
     final NodeSetup setup;
     final long sampleMicros;
@@ -41,7 +44,13 @@ public final class Recording {
     private long ringSamples;
     private int mostOpened;
 
-    record Member(String id, String name, boolean hidden) {}
+    record Member(String id, String name, boolean hidden) {
+        /** Returns the key that policies read on the nodes, which is the first 64 bits of the id. */
+        long key() {
+            return HexFormat.fromHexDigitsToLong(
+                    (id.replaceAll("\\P{XDigit}", "") + "0".repeat(KEY_DIGITS)).substring(0, KEY_DIGITS));
+        }
+    }
 
     /** @param links for each live member, the live members to which it has announced a link, ascending */
     record Sample(long atMicros, Map<Integer, int[]> links) {}

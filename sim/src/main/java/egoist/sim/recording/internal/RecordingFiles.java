@@ -7,6 +7,8 @@ import egoist.config.Checked;
 import egoist.config.Problem;
 import egoist.sim.engine.internal.ObservedPeers;
 import egoist.sim.experiment.Grid;
+import egoist.sim.history.internal.HistoryLog;
+import egoist.sim.history.internal.HistoryWriter;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.recording.internal.Recording.Sample;
 import egoist.sim.report.Numbers;
@@ -15,6 +17,7 @@ import egoist.sim.run.RunFolder;
 import egoist.sim.run.RunSpec;
 import egoist.sim.scenario.Sweep;
 import egoist.sim.store.CellRecord;
+import egoist.sim.wiring.internal.PeerKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,12 +96,26 @@ public record RecordingFiles(List<Summary.Row> rows, List<String> notes, boolean
         RunSpec spec =
                 new RunSpec(file, text, scenario.overridesForMeasuring(), directory.toAbsolutePath(), "", null, 0, 0);
         Sweep sweep = read(spec);
-        CellRecord measured =
-                CellRecord.measure(Grid.of(sweep), observed(recording, delays), !scenario.usesLinksBothWays());
+        List<ObservedPeers> samples = observed(recording, delays);
+        writeHistory(RunFolder.historyOfRecording(directory), samples, recording);
+        CellRecord measured = CellRecord.measure(Grid.of(sweep), samples, !scenario.usesLinksBothWays());
         List<Summary.Row> rows = RunFolder.writeRecording(directory, spec, sweep, measured, scenario.notes(), complete);
         boolean gaps =
                 present.stream().anyMatch(a -> present.stream().anyMatch(b -> delays[a][b] == MeasuredDelays.UNKNOWN));
         return new RecordingFiles(rows, scenario.notes(), gaps);
+    }
+
+    /** Each event has the time of the first sample that shows it. */
+    private static void writeHistory(Path folder, List<ObservedPeers> samples, Recording recording) throws IOException {
+        HistoryLog log = new HistoryLog();
+        try (HistoryWriter history = new HistoryWriter(folder)) {
+            for (ObservedPeers sample : samples) {
+                log.observed(sample.nowMicros(), sample.peers(), sample::present, sample::wiring);
+                log.drain(history);
+            }
+            history.sync();
+        }
+        PeerKeys.write(folder, recording.members().stream().mapToLong(Recording.Member::key));
     }
 
     private static Sweep read(RunSpec spec) {

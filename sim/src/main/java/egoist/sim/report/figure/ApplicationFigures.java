@@ -5,9 +5,11 @@ import egoist.sim.report.Summary;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows.MeasureMean;
 import egoist.sim.report.results.internal.ObservationTable;
+import egoist.sim.result.internal.OwnOutcome;
 import egoist.sim.sweep.Point;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -22,21 +24,24 @@ record ApplicationFigures(
         boolean weighted = folder.manifest().path("weighted_peers").asBoolean(false);
         ObservationTable seeds = ObservationTable.of(folder, false);
         List<ApplicationFigures> all = new ArrayList<>();
-        Figures.groups(folder.measureMeans(), mean -> MeasureLabels.label(mean.measure()))
-                .forEach((label, own) -> {
-                    List<MeasureMean> means = own.stream()
-                            .filter(mean -> !mean.measure().endsWith("-ms")
-                                    || mean.value().count()
-                                            >= seeds.planned(mean.treatment()).size())
-                            .map(mean -> new MeasureMean(
-                                    mean.treatment(), MeasureLabels.plain(mean.measure()), mean.at(), mean.value()))
-                            .toList();
-                    all.add(new ApplicationFigures(
-                            label,
-                            new PropagationFigures(PropagationFigures.Kind.MESSAGES, means, weighted),
-                            new PropagationFigures(PropagationFigures.Kind.APPLICATION, means, weighted),
-                            new GraphFigures(means)));
-                });
+        Set<String> ofUser = OwnOutcome.in(folder.manifest()).keySet();
+        List<MeasureMean> builtIn = folder.measureMeans().stream()
+                .filter(mean -> !ofUser.contains(mean.measure()))
+                .toList();
+        Figures.groups(builtIn, mean -> MeasureLabels.label(mean.measure())).forEach((label, own) -> {
+            List<MeasureMean> means = own.stream()
+                    .filter(mean -> !mean.measure().endsWith("-ms")
+                            || mean.value().count()
+                                    >= seeds.planned(mean.treatment()).size())
+                    .map(mean -> new MeasureMean(
+                            mean.treatment(), MeasureLabels.plain(mean.measure()), mean.at(), mean.value()))
+                    .toList();
+            all.add(new ApplicationFigures(
+                    label,
+                    new PropagationFigures(PropagationFigures.Kind.MESSAGES, means, weighted),
+                    new PropagationFigures(PropagationFigures.Kind.APPLICATION, means, weighted),
+                    new GraphFigures(means)));
+        });
         return all;
     }
 

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -70,6 +71,8 @@ public final class Figures {
                 Comparator.comparing((Figure figure) -> !PropagationFigures.isCurve(MeasureLabels.plain(figure.id()))));
         // Groups are the main subject of a scenario that has them.
         figures.sort(Comparator.comparing((Figure figure) -> !figure.id().startsWith(GroupFigures.PREFIX)));
+        // The user's own measures are what the study is about.
+        figures.sort(Comparator.comparing((Figure figure) -> !OwnFigures.includes(figure)));
         return figures;
     }
 
@@ -115,12 +118,14 @@ public final class Figures {
         private final Map<Point, List<ResultRows.Sample>> samples;
         private final Map<Point, List<ResultRows.Overhead>> overhead;
         private final List<ApplicationFigures> applications;
+        private final OwnFigures own;
         private final GroupFigures groups;
         private final JsonNode warmups;
         private final Function<Point, String> mode;
 
         ResultsByPoint(ResultFolder folder) {
             this.applications = ApplicationFigures.of(folder);
+            this.own = new OwnFigures(folder);
             this.groups = new GroupFigures(GroupSummary.shown(folder));
             this.warmups = folder.manifest().path("warmup_seconds");
             this.mode = FolderModes.byPoint(folder);
@@ -132,7 +137,8 @@ public final class Figures {
 
         /** Returns the results of applications to plot against each variable of the run. */
         List<Subject> measures(List<Summary.Row> rows) {
-            return applications.stream().flatMap(each -> each.subjects(rows)).toList();
+            return Stream.concat(own.subjects(), applications.stream().flatMap(each -> each.subjects(rows)))
+                    .toList();
         }
 
         Set<Point> points() {
@@ -147,13 +153,14 @@ public final class Figures {
         }
 
         List<Figure> details(Point point) {
-            List<Figure> figures = new ArrayList<>();
+            double warmup = warmups.path(point.toString()).asDouble(Double.NaN);
+            List<Figure> figures = own.curves(point, warmup);
             applications.forEach(each ->
                     each.curves(point, summary.getOrDefault(point, List.of())).forEach(figures::add));
             figures.addAll(PathFigures.of(paths.getOrDefault(point, List.of())));
             figures.addAll(TimeFigures.of(
                     samples.getOrDefault(point, List.of()),
-                    warmups.path(point.toString()).asDouble(Double.NaN),
+                    warmup,
                     Mode.GAME.toString().equals(mode.apply(point))));
             figures.addAll(OverheadFigures.of(overhead.getOrDefault(point, List.of())));
             return figures;

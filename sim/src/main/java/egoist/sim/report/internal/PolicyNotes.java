@@ -130,7 +130,7 @@ public final class PolicyNotes {
         String limited = labels(scenario, policy -> policy.made().mostRelays() == 1);
         Stream<String> applications = IntStream.range(0, scenario.applications().size())
                 .mapToObj(index -> scenario.setting("applications[" + index + "].application"))
-                .filter(name -> !name.matches("none|eclipse|graph"))
+                .filter(name -> !name.matches("|none|eclipse|graph"))
                 .map(name -> "the application " + name);
         String ignoring = Stream.concat(
                         applications.distinct(), Stream.of("the block messages").filter(block -> scenario.publishes()))

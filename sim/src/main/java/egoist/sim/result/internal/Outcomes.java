@@ -61,16 +61,24 @@ public final class Outcomes {
      */
     public static ResultColumn column(String name, boolean moreIsBetter) {
         Optional<Declared> declared = find(name);
+        return column(
+                name,
+                declared.map(Declared::unit).orElse(""),
+                moreIsBetter
+                        || declared.filter(each -> each.better.equals("more")).isPresent(),
+                declared.map(each -> title(each, name)).orElse(name));
+    }
+
+    static ResultColumn column(String name, String unit, boolean moreIsBetter, String title) {
         return new ResultColumn(
                 name,
                 name,
-                declared.map(Declared::unit).orElse(""),
+                unit,
                 "",
-                moreIsBetter
-                        || declared.filter(each -> each.better.equals("more")).isPresent(),
+                moreIsBetter,
                 ResultColumn.Form.NUMBER,
                 ResultColumn.OverSeeds.MEAN,
-                declared.map(each -> title(each, name)).orElse(name),
+                title,
                 "",
                 2,
                 run -> Double.NaN);

@@ -3,11 +3,18 @@ package egoist.sim.run.internal;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
+import egoist.program.Sha256;
+import egoist.sim.history.internal.HistoryWriter;
 import egoist.sim.report.internal.ModeTables;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
@@ -15,6 +22,7 @@ import java.util.Spliterators;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import java.util.zip.GZIPInputStream;
 
 /**
  * Compares the CSV files of a stored run with those of a repetition of that run. The same build of Egoist must write
@@ -56,7 +64,24 @@ public record CsvComparison(List<String> differences, List<String> extended) {
                 }
             }
         }
+        Path history = repeated.resolve(HistoryWriter.FILE);
+        if (Files.exists(history)
+                && !Arrays.equals(digestOfText(history), digestOfText(stored.resolve(HistoryWriter.FILE)))) {
+            differences.add(HistoryWriter.FILE + " differs, or is missing or damaged");
+        }
         return new CsvComparison(differences, extended);
+    }
+
+    /** Compressed bytes depend on the machine's zlib, so the text is compared. The digest is empty if it cannot be read. */
+    private static byte[] digestOfText(Path file) {
+        MessageDigest digest = Sha256.digest();
+        try (InputStream bytes = Files.newInputStream(file);
+                InputStream text = new DigestInputStream(new GZIPInputStream(bytes), digest)) {
+            text.transferTo(OutputStream.nullOutputStream());
+            return digest.digest();
+        } catch (IOException e) {
+            return new byte[0];
+        }
     }
 
     /**

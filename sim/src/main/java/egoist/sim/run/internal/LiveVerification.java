@@ -4,12 +4,14 @@ import egoist.cli.UserError;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Experiment;
 import egoist.sim.experiment.Grid;
+import egoist.sim.history.internal.HistoryWriter;
 import egoist.sim.realtime.internal.Journals;
 import egoist.sim.store.CellCodec;
 import egoist.sim.store.CellKeys;
 import egoist.sim.store.CellRecord;
 import egoist.sim.store.CellStore;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -57,10 +59,24 @@ public final class LiveVerification {
                     throw new UserError("cannot verify the live cell " + cell + ": "
                             + directory.resolve(CellStore.FOLDER) + " has no result and journals for it" + cause);
                 }
+                if (grid.scenario(cell).keepsHistory()) {
+                    copyHistory(cell, key, repetition);
+                }
                 repetition.write(key, CellCodec.encode(record.get()));
                 fingerprints.put(cell, record.get().figures().traceHash());
             }
         }
+    }
+
+    /** Leaves out the results of the user's measures, so that those run again. */
+    private void copyHistory(Cell cell, String key, CellStore repetition) throws IOException {
+        if (!HistoryWriter.isIntact(stored.history(key))) {
+            throw new UserError(
+                    "cannot verify the live cell " + cell + ": " + stored.history(key) + " is missing or damaged");
+        }
+        Files.copy(
+                stored.history(key).resolve(HistoryWriter.FILE),
+                Files.createDirectories(repetition.history(key)).resolve(HistoryWriter.FILE));
     }
 
     /** Replays the journals of the supplied cells, and returns the differences. */

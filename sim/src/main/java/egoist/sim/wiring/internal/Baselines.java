@@ -97,7 +97,7 @@ public final class Baselines {
     }
 
     private static Keys keys(Context run) {
-        return Keys.random(run.peers, run.seeds.random("keys"));
+        return Keys.of(run.peers, run.seeds);
     }
 
     private static WiringPolicy chord(Parameters p, int sample) {

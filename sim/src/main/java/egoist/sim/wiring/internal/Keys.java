@@ -1,6 +1,7 @@
 package egoist.sim.wiring.internal;
 
 import egoist.protocol.random.SplitMix64;
+import egoist.sim.random.SeedStreams;
 import java.util.Arrays;
 
 /** The peers of a distributed hash table in the order of their keys. */
@@ -8,6 +9,9 @@ final class Keys {
     private static final int RANDOM_BITS = 62;
     /** The lowest bits of a random key are the peer's id, which makes the keys distinct. */
     private static final int ID_BITS = 24;
+
+    /** The number of the highest bits of a random key, which are drawn. */
+    static final int DRAWN_BITS = RANDOM_BITS - ID_BITS;
 
     /** The number of bits of a key. */
     final int bits;
@@ -32,8 +36,13 @@ final class Keys {
     /** Draws uniformly random keys, as a hash function gives them. */
     static Keys random(int peers, SplitMix64 random) {
         long[] keys = new long[peers];
-        Arrays.setAll(keys, peer -> random.nextLong(1L << (RANDOM_BITS - ID_BITS)) << ID_BITS | peer);
+        Arrays.setAll(keys, peer -> random.nextLong(1L << DRAWN_BITS) << ID_BITS | peer);
         return new Keys(keys, RANDOM_BITS);
+    }
+
+    /** Returns the keys that all policies have in one seed. */
+    static Keys of(int peers, SeedStreams seeds) {
+        return random(peers, seeds.random("keys"));
     }
 
     long of(int peer) {

@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.cli.UserError;
 import egoist.protocol.PeerConfig;
+import egoist.sim.Programs;
 import egoist.sim.cli.SimCli;
+import egoist.sim.history.HistoryRows;
 import egoist.sim.report.Summary;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.result.ResultColumn;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
@@ -192,6 +195,38 @@ class RecorderTest {
         record(10, Recorder.End.COMPLETE);
         String scenario = Files.readString(folder.resolve("real/scenario.yaml"));
         assertTrue(scenario.contains("  smoothing-reset: false\n  steady-costs: false\n"), scenario);
+    }
+
+    @Test
+    void aMeasureRunsOnTheHistoryOfAMovedRecording() throws IOException {
+        Programs.assumeInstalled("python3");
+        overlay.lastCrashesAt = 4 * SECOND;
+        record(10, Recorder.End.COMPLETE);
+        Path moved = Files.move(folder.resolve("real"), folder.resolve("moved"));
+        HistoryRows.assertReplays(moved);
+        assertEquals(
+                Set.of("join:observed", "open:observed", "close:observed", "leave:observed"),
+                HistoryRows.in(moved).kinds());
+        assertEquals(
+                "samples", new ResultFolder(moved).manifest().path("history").asString(""));
+        String before = Files.readString(moved.resolve("measures.csv"));
+
+        Files.writeString(folder.resolve("mine.py"), "def measure(history):\n    return 1 / 0\n");
+        assertTrue(sim(2, "measure", "DIR/moved", "DIR/mine.py").contains("mine.py line 2: ZeroDivisionError"));
+        assertEquals(before, Files.readString(moved.resolve("measures.csv")));
+        Files.writeString(folder.resolve("mine.py"), """
+            def measure(history):
+                left = [event.time for event in history.events if event.event == "leave"]
+                return {"left": left[0], "far": history.cost(0, 2, 0), "key": history.peers[1].key == 0x11111111111111, "b": history.peers[1].place == "b"}
+            """);
+        sim(0, "measure", "DIR/moved", "DIR/mine.py");
+        sim(0, "measure", "DIR/moved", "DIR/mine.py");
+
+        String added = Files.readString(moved.resolve("measures.csv"))
+                .replace(before, "")
+                .replace("best-response,2,4,delay,0,", "");
+        assertEquals("left,,4\nfar,,100\nkey,,1\nb,,1\n", added);
+        assertTrue(Files.readString(moved.resolve("report.html")).contains("measure-far"));
     }
 
     @Test

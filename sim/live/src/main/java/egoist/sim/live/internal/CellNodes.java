@@ -55,6 +55,10 @@ final class CellNodes implements AutoCloseable {
         schedule.start();
     }
 
+    LiveHistory history() {
+        return context.history();
+    }
+
     long nowMicros() {
         return context.clock().nowMicros();
     }

@@ -14,6 +14,8 @@ import egoist.protocol.Timer;
 import egoist.protocol.message.Announcement;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.Pong;
+import egoist.protocol.overlay.OverlayEvent;
+import egoist.protocol.overlay.OverlayEvent.Cause;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringProblem;
 import egoist.sim.engine.internal.LocalIds;
@@ -57,6 +59,9 @@ final class HostedPeer implements Harness, StateMachine {
     private @Nullable Environment world;
     private @Nullable Writer journal;
     private volatile Executor peerThread = action -> {};
+
+    /** Whether the history shows this incarnation as online. */
+    private boolean joined;
 
     /** Creates an incarnation, numbered from 0, given the global id of each peer of the cell. */
     HostedPeer(CellContext context, int id, int incarnation, List<GlobalId> everyone) {
@@ -133,6 +138,8 @@ final class HostedPeer implements Harness, StateMachine {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
+            joined = true;
+            context.history().report((log, now) -> log.joined(now, id, Cause.START));
             machine().start();
         }));
     }
@@ -150,7 +157,15 @@ final class HostedPeer implements Harness, StateMachine {
         if (messages != null) {
             messages.left();
         }
+        recordLeaving(Cause.CRASH);
         ended.complete(Moment.PeerState.OFFLINE);
+    }
+
+    private synchronized void recordLeaving(Cause cause) {
+        if (joined) {
+            joined = false;
+            context.history().report((log, now) -> log.left(now, id, cause));
+        }
     }
 
     /** Completes the journal of a peer that has ended. */
@@ -254,6 +269,9 @@ final class HostedPeer implements Harness, StateMachine {
         try {
             if (!hasEnded()) {
                 input.run();
+                if (machine().gone()) {
+                    recordLeaving(Cause.DEPARTURE);
+                }
             }
         } catch (RuntimeException e) {
             context.fail(e);
@@ -320,6 +338,16 @@ final class HostedPeer implements Harness, StateMachine {
         @Override
         public boolean carriesBack(int opener, boolean own) {
             return context.cell().carriesBack(id).test(opener);
+        }
+
+        @Override
+        public void linkChanged(OverlayEvent.Kind kind, int other, Cause cause) {
+            context.history().report((log, now) -> log.linkChanged(now, kind, id, ids.toScenario(other), cause));
+        }
+
+        @Override
+        public void inLinkJudged(int opener, boolean rejected) {
+            context.history().report((log, now) -> log.linkJudged(now, ids.toScenario(opener), id, rejected));
         }
 
         @Override

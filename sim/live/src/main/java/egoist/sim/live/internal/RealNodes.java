@@ -63,7 +63,12 @@ public final class RealNodes implements LiveDriver {
             if (moment != null && moment.nowMicros() % cell.scenario().timing().sampleMicros() == 0) {
                 watcher.sample(moment.nowMicros(), moment);
             }
-            if (moment != null && moment.nowMicros() == duration) {
+            boolean ended = moment != null && moment.nowMicros() == duration;
+            if (moment != null && ended) {
+                nodes.history().finish(moment);
+            }
+            nodes.history().take().forEach(watcher::happened);
+            if (ended) {
                 return moment;
             }
         }

@@ -36,6 +36,7 @@ class LiveCellTest {
             warmup: 0s
             sample: 1s
             duration: 3s
+            history: true
             network: {latency: euclidean}
             """);
         String output = study.run(0);

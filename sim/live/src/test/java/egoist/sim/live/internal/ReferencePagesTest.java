@@ -37,6 +37,7 @@ class ReferencePagesTest {
         to-real-machines.md record
         ../../node/docs/reference/settings.md replay
         large-studies.md merge
+        write-a-measure.md measure
         write-a-policy.md check allow
         """;
 

@@ -145,7 +145,11 @@ public record Answer(
 
     private static Answer of(
             ObservationTable observations, Question question, double level, double tolerance, boolean differences) {
-        Judge judge = new Judge(outcome(question), level, tolerance, (treatment, seeds) -> Judge.Pairing.BY_SEED);
+        Judge judge = new Judge(
+                observations.column(question.by(), question.moreIsBetter()),
+                level,
+                tolerance,
+                (treatment, seeds) -> Judge.Pairing.BY_SEED);
         return of(selected(observations, question), question, judge, true, differences)
                 .noting(limits(observations, question.among()));
     }
@@ -166,7 +170,10 @@ public record Answer(
         RunWorlds worldsA = new RunWorlds(a);
         RunWorlds worldsB = new RunWorlds(b);
         Judge judge = new Judge(
-                outcome(question), level, tolerance, (treatment, seeds) -> worldsA.pairing(worldsB, treatment, seeds));
+                ObservationTable.of(a, false).column(question.by(), question.moreIsBetter()),
+                level,
+                tolerance,
+                (treatment, seeds) -> worldsA.pairing(worldsB, treatment, seeds));
         return of(
                         candidates,
                         question.with("among", ComparedAxis.FOLDER.name()).with("against", names.a()),
@@ -184,10 +191,6 @@ public record Answer(
                         || Outcomes.figure(question.by())
                                 .filter(figure -> !figure.equals(ResultColumn.PATH_COST))
                                 .isEmpty());
-    }
-
-    private static ResultColumn outcome(Question question) {
-        return Outcomes.column(question.by(), question.moreIsBetter());
     }
 
     /** Returns what limits the table of costs, which is the answer of a run without a question. */

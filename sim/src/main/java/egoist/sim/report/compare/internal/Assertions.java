@@ -118,7 +118,7 @@ public final class Assertions implements Doubts {
         if (!own.values().isComplete()) {
             return Optional.of(new Doubt(subject + " lacks some seeds", Double.NaN));
         }
-        ResultColumn outcome = Outcomes.column(name(term), false);
+        ResultColumn outcome = observations.column(name(term), false);
         Judge judge = new Judge(outcome, Ranking.LEVEL, 0, (treatment, seeds) -> Judge.Pairing.BY_SEED);
         double sign = judge.moreIsBetter(own) ? -1 : 1;
         OptionalDouble worst = others.stream()
@@ -150,7 +150,8 @@ public final class Assertions implements Doubts {
     private Candidate candidate(Term term) {
         Assertion.Setting at = term.finding().setting();
         Treatment treatment = new Treatment(term.finding().policy(), at.degree(), at.peers(), at.metric(), at.point());
-        String omits = Outcomes.find(name(term)).map(Outcomes.Declared::omits).orElse("");
+        String omits =
+                observations.declared(name(term)).map(Outcomes.Declared::omits).orElse("");
         return outcome(treatment, name(term), term.finding().group())
                 .candidate(treatment, omits, "")
                 .among(observations.planned(treatment));

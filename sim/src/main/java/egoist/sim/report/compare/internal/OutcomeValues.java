@@ -99,8 +99,9 @@ final class OutcomeValues {
     }
 
     private Missing missing() {
-        Optional<Outcomes.Declared> declared =
-                Outcomes.find(plain).or(() -> Outcomes.find(plain.substring(0, plain.length() - ofGroup.length())));
+        Optional<Outcomes.Declared> declared = observations
+                .declared(plain)
+                .or(() -> observations.declared(plain.substring(0, plain.length() - ofGroup.length())));
         String worst = declared.map(Outcomes.Declared::worst).orElse("");
         Matcher percentile = PERCENTILE.matcher(plain);
         double tail = percentile.find()
@@ -207,6 +208,7 @@ final class OutcomeValues {
     /** Returns a measure of the same application or class, or else a figure of the whole run. */
     private SeedValues values(String name) {
         return observations.values(
-                treatment, name.startsWith("unreachable") ? name : MeasureLabels.labelled(label, name));
+                treatment,
+                name.matches("unreachable(-(to-)?share)?(:.*)?") ? name : MeasureLabels.labelled(label, name));
     }
 }

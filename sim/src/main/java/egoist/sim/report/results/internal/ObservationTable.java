@@ -9,6 +9,7 @@ import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.GroupColumns;
 import egoist.sim.result.internal.Limit;
 import egoist.sim.result.internal.Outcomes;
+import egoist.sim.result.internal.OwnOutcome;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -45,6 +46,7 @@ public final class ObservationTable {
     private final Set<String> groups = new LinkedHashSet<>();
     private final Map<String, Boolean> zeroIfAbsent = new HashMap<>();
     private final JsonNode manifest;
+    private final Map<String, OwnOutcome> own;
     private final List<Limit> limits = new ArrayList<>();
 
     /** The seeds that the run should have. {@code --until-ci} gives each setting its own. */
@@ -52,6 +54,7 @@ public final class ObservationTable {
 
     private ObservationTable(JsonNode manifest) {
         this.manifest = manifest;
+        this.own = OwnOutcome.in(manifest);
     }
 
     /** @param whole whether to read the measures and groups too, besides the figures of all peers */
@@ -198,11 +201,33 @@ public final class ObservationTable {
                 seed -> values.getOrDefault(seed, absent));
     }
 
+    /** Returns Egoist's declaration of an outcome; empty if there is none, or if in this run the name is that of a user's result. */
+    public Optional<Outcomes.Declared> declared(String name) {
+        return own(name).isPresent() ? Optional.empty() : Outcomes.find(name);
+    }
+
+    /** Returns a column that describes one of Egoist's or of the user's outcomes; see {@link Outcomes#column}. */
+    public ResultColumn column(String name, boolean moreIsBetter) {
+        return own(name)
+                .map(outcome -> outcome.column(name, moreIsBetter))
+                .orElseGet(() -> Outcomes.column(name, moreIsBetter));
+    }
+
+    /** A name without a label stands for all labels, unless Egoist has measured something of that name. */
+    private Optional<OwnOutcome> own(String name) {
+        String base = name.split(":", 2)[0];
+        return Optional.ofNullable(own.get(base))
+                .or(() -> own.values().stream()
+                        .filter(outcome -> !names.contains(name)
+                                && MeasureLabels.plain(outcome.name()).equals(base))
+                        .findFirst());
+    }
+
     /** Returns whether a run leaves an outcome out if it is 0. */
     public boolean isZeroIfAbsent(String name) {
         return zeroIfAbsent.computeIfAbsent(
                 name,
-                key -> Outcomes.find(key)
+                key -> declared(key)
                         .filter(declared -> declared.omits().equals("0"))
                         .isPresent());
     }

@@ -8,6 +8,7 @@ import de.siegmar.fastcsv.writer.LineDelimiter;
 import egoist.cli.UserError;
 import egoist.sim.data.SpreadsheetText;
 import egoist.sim.experiment.Cell;
+import egoist.sim.history.internal.HistoryWriter;
 import egoist.sim.messages.internal.DeliveryRows;
 import egoist.sim.scenario.Scenario;
 import java.io.BufferedReader;
@@ -28,29 +29,30 @@ import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Joins the raw data of the cells' messages into the files of a result folder, behind the columns that name each cell.
+ * Joins the cells' histories and the raw data of their messages into the files of a result folder, behind the columns that name each cell.
  * Each cell adds a gzip member, so the files are readable between any two cells.
  */
-record DeliveryFiles(Path directory, List<String> axes) {
-    static boolean wantedBy(@Nullable Scenario scenario) {
+record RawFiles(Path directory, List<String> axes) {
+    static boolean hasDeliveries(@Nullable Scenario scenario) {
         return scenario != null && scenario.publishes() && scenario.messages().deliveries();
     }
 
     void delete() throws IOException {
+        Files.deleteIfExists(directory.resolve(HistoryWriter.FILE));
         for (String name : DeliveryRows.FILES) {
             Files.deleteIfExists(directory.resolve(name));
         }
     }
 
     /** Appends the rows that a cell wrote into its own folder. */
-    void append(Cell cell, Path own) throws IOException {
+    void append(Cell cell, Path own, List<String> names) throws IOException {
         List<String> header = new ArrayList<>(List.of("policy", "k", "n", "metric", "seed"));
         List<String> values = new ArrayList<>(
                 List.of(cell.label(), "" + cell.degree(), "" + cell.peers(), cell.metric(), "" + cell.seed()));
         header.addAll(axes);
         axes.forEach(axis -> values.add(cell.point().values().getOrDefault(axis, "")));
         String prefix = fields(values);
-        for (String name : DeliveryRows.FILES) {
+        for (String name : names) {
             boolean first = !Files.exists(directory.resolve(name));
             try (InputStream bytes = Files.newInputStream(own.resolve(name));
                     BufferedReader rows = new BufferedReader(

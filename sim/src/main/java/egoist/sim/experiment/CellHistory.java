@@ -1,0 +1,51 @@
+package egoist.sim.experiment;
+
+import egoist.protocol.policy.WiringPolicy;
+import egoist.sim.history.History;
+import egoist.sim.history.internal.StoredHistory;
+import egoist.sim.network.Place;
+import egoist.sim.scenario.Scenario;
+import egoist.sim.wiring.internal.PeerKeys;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Adds what the scenario and the network know to the recorded events of a cell. */
+final class CellHistory {
+    private CellHistory() {}
+
+    /** @param scenario has the policies that are prepared for the cell */
+    static StoredHistory open(Scenario scenario, Cell cell, Worlds.Shared shared, Path folder) throws IOException {
+        WiringPolicy policy = scenario.policies().get(cell.policy()).made();
+        long[] keys = PeerKeys.read(folder).orElseGet(() -> PeerKeys.draw(cell.peers(), shared.seeds));
+        List<History.Peer> peers = new ArrayList<>();
+        for (int peer = 0; peer < cell.peers(); peer++) {
+            Place place = shared.world.place(peer);
+            peers.add(new History.Peer(
+                    peer,
+                    scenario.groups().isEmpty() ? "" : shared.groups.name(peer),
+                    place.name(),
+                    place.longitudeDegrees(),
+                    place.latitudeDegrees(),
+                    keys[peer],
+                    policy.degree(cell.degree(), cell.peers(), peer),
+                    policy.forPeer(peer).linkUse() == WiringPolicy.LinkUse.BOTH_WAYS));
+        }
+        return new StoredHistory(
+                folder,
+                peers,
+                timing(scenario),
+                () -> shared.costs(scenario.metric(cell.metric()).made()),
+                shared.seeds.seed("measure", 0));
+    }
+
+    private static StoredHistory.Timing timing(Scenario scenario) {
+        Scenario.Timing timing = scenario.timing();
+        long epoch = scenario.game().epochMicros();
+        return scenario.simulated()
+                ? new StoredHistory.Timing(timing.warmupMicros(), timing.durationMicros(), timing.sampleMicros(), false)
+                : new StoredHistory.Timing(
+                        scenario.game().warmupEpochs() * epoch, scenario.game().epochs() * epoch, epoch, true);
+    }
+}

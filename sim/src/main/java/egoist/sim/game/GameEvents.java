@@ -1,0 +1,65 @@
+package egoist.sim.game;
+
+import egoist.protocol.overlay.OverlayEvent;
+import egoist.protocol.overlay.OverlayEvent.Cause;
+import egoist.protocol.overlay.OverlayEvent.Kind;
+import egoist.protocol.overlay.Wiring;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports the changes of a game as events. The turns of an epoch are spread evenly over it, so that each has a time of its own, and
+ * all precede the epoch's sample. The first links have the time 0.
+ */
+final class GameEvents {
+    private final @Nullable Consumer<OverlayEvent> sink;
+    private final int peers;
+    private final long epochMicros;
+    private long nowMicros;
+
+    /** @param sink null if no history is recorded */
+    GameEvents(@Nullable Consumer<OverlayEvent> sink, int peers, long epochMicros) {
+        this.sink = sink;
+        this.peers = peers;
+        this.epochMicros = epochMicros;
+    }
+
+    /** Sets the time to that of a turn. Both numbers count from 0. */
+    void turn(int epoch, int turn) {
+        nowMicros = epoch * epochMicros + Math.max(1, (long) (epochMicros * (turn + 1.0) / (peers + 1)));
+    }
+
+    void joined(int peer) {
+        report(Kind.JOIN, peer, OverlayEvent.NOBODY, Cause.START);
+    }
+
+    void refused(int peer, int farEnd, Cause cause) {
+        report(Kind.REFUSE, peer, farEnd, cause);
+    }
+
+    /**
+     * Reports the links that a peer has opened and closed. As in the protocol, the new ones come first.
+     *
+     * @param chosen the links that the peer would have without the ring
+     */
+    void rewired(int peer, Wiring before, Wiring after, Wiring chosen, Cause cause) {
+        for (int link = 0; link < after.size(); link++) {
+            if (!before.contains(after.neighbour(link))) {
+                report(Kind.OPEN, peer, after.neighbour(link), after.donated(link) ? Cause.RING : cause);
+            }
+        }
+        for (int link = 0; link < before.size(); link++) {
+            int other = before.neighbour(link);
+            if (!after.contains(other)) {
+                boolean byRing = cause == Cause.CHOICE && (before.donated(link) || chosen.contains(other));
+                report(Kind.CLOSE, peer, other, byRing ? Cause.RING : cause);
+            }
+        }
+    }
+
+    private void report(Kind kind, int peer, int other, Cause cause) {
+        if (sink != null) {
+            sink.accept(new OverlayEvent(nowMicros, kind, peer, other, cause));
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package egoist.sim.history;
+
+import egoist.protocol.overlay.OverlayEvent;
+import java.util.List;
+import java.util.SortedMap;
+
+/**
+ * All that happened to the overlay of one cell. Times are seconds since the start of the run, and the state at a time includes
+ * the events of that time. Asking for ascending times is fastest. Not thread-safe.
+ */
+public interface History {
+    /**
+     * What never changes about a peer.
+     *
+     * @param group empty if the scenario has no groups
+     * @param place empty if the network has no names
+     * @param longitude in degrees east; NaN if it is unknown
+     * @param latitude in degrees north; NaN if it is unknown
+     * @param key the number that a policy reads as this peer's key
+     * @param k the number of links that the peer may open
+     * @param bothWays whether the links that it opens also carry traffic back
+     */
+    record Peer(
+            int number,
+            String group,
+            String place,
+            double longitude,
+            double latitude,
+            long key,
+            int k,
+            boolean bothWays) {}
+
+    /** A link, which {@code peer} chose. */
+    record Link(int peer, int other) {}
+
+    /** Returns all peers, online or not, by their numbers. */
+    List<Peer> peers();
+
+    /** Returns the time at which the warm-up ends. */
+    double warmup();
+
+    /** Returns the time at which the run ends. A game that came to rest early stays unchanged until then. */
+    double end();
+
+    /** Returns the times of the run's samples, which are the same for all policies and seeds. */
+    double[] times();
+
+    /** Returns a seed for random numbers. All policies get the same one in the same network. */
+    long seed();
+
+    /** Returns the events in order. Each iteration reads them from the disk again. */
+    Iterable<OverlayEvent> events();
+
+    /** Returns the peers that are online, ascending. */
+    int[] online(double time);
+
+    /** Returns the open links, ascending. They include links to peers whose absence has not been noticed yet. */
+    List<Link> links(double time);
+
+    /** Returns, for each online peer, the online peers to which it can send. */
+    SortedMap<Integer, List<Integer>> neighbours(double time);
+
+    /** Returns the true cost of a direct link in the unit of the results, such as ms; NaN if there can be no such link. */
+    double cost(int from, int to, double time);
+}

@@ -1,0 +1,254 @@
+package egoist.sim.history.internal;
+
+import egoist.protocol.Peer;
+import egoist.protocol.metric.PathAlgebra;
+import egoist.protocol.overlay.OverlayEvent;
+import egoist.sim.history.History;
+import egoist.sim.measure.CostTable;
+import egoist.sim.report.results.Link;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
+
+/** A history that replays the file of a cell. It holds only the state at the time that was asked for last. */
+public final class StoredHistory implements History, AutoCloseable {
+    private final Path file;
+    private final List<Peer> peers;
+    private final Timing timing;
+    private final Supplier<CostTable> costs;
+    private final long seed;
+    private final Set<BufferedReader> readers = new HashSet<>();
+
+    private final BitSet online = new BitSet();
+    private final TreeSet<Link> links =
+            new TreeSet<>(Comparator.comparingInt(Link::peer).thenComparingInt(Link::other));
+    private @Nullable Events replay;
+
+    /** The time of the latest event that {@link #online} and {@link #links} include. */
+    private double replayed = Double.NEGATIVE_INFINITY;
+
+    private @Nullable CostTable table;
+
+    /**
+     * The times of a run.
+     *
+     * @param inSteps whether costs change only at the samples, as in a game
+     */
+    public record Timing(long warmupMicros, long endMicros, long sampleMicros, boolean inSteps) {}
+
+    /** Opens the history in a folder. The costs are requested only if a measure reads them. */
+    public StoredHistory(Path folder, List<Peer> peers, Timing timing, Supplier<CostTable> costs, long seed) {
+        this.file = folder.resolve(HistoryWriter.FILE).toAbsolutePath();
+        this.peers = List.copyOf(peers);
+        this.timing = timing;
+        this.costs = costs;
+        this.seed = seed;
+    }
+
+    Path file() {
+        return file;
+    }
+
+    @Override
+    public List<Peer> peers() {
+        return peers;
+    }
+
+    @Override
+    public double warmup() {
+        return timing.warmupMicros / 1e6;
+    }
+
+    @Override
+    public double end() {
+        return timing.endMicros / 1e6;
+    }
+
+    @Override
+    public double[] times() {
+        return LongStream.rangeClosed(1, timing.endMicros / timing.sampleMicros)
+                .mapToDouble(sample -> sample * timing.sampleMicros / 1e6)
+                .toArray();
+    }
+
+    @Override
+    public long seed() {
+        return seed;
+    }
+
+    @Override
+    public Iterable<OverlayEvent> events() {
+        return Events::new;
+    }
+
+    @Override
+    public int[] online(double time) {
+        replayUntil(time);
+        return online.stream().toArray();
+    }
+
+    @Override
+    public List<Link> links(double time) {
+        replayUntil(time);
+        return List.copyOf(links);
+    }
+
+    @Override
+    public SortedMap<Integer, List<Integer>> neighbours(double time) {
+        SortedMap<Integer, List<Integer>> neighbours = new TreeMap<>();
+        IntStream.of(online(time)).forEach(peer -> neighbours.put(peer, new ArrayList<>()));
+        for (Link link : links) {
+            List<Integer> forth = neighbours.get(link.peer());
+            List<Integer> back = neighbours.get(link.other());
+            if (forth != null && back != null) {
+                forth.add(link.other());
+                if (peers.get(link.peer()).bothWays() && !links.contains(new Link(link.other(), link.peer()))) {
+                    back.add(link.peer());
+                }
+            }
+        }
+        neighbours.values().forEach(Collections::sort);
+        return neighbours;
+    }
+
+    @Override
+    public double cost(int from, int to, double time) {
+        if (Math.min(from, to) < 0 || Math.max(from, to) >= peers.size()) {
+            throw new IllegalArgumentException(
+                    "there is no pair " + from + ", " + to + "; peers are 0 to " + (peers.size() - 1));
+        }
+        long micros = Math.round(checked(time) * 1e6);
+        // A sample of a game shows the costs of the epoch that it ends.
+        long at = timing.inSteps ? Math.max(0, micros - 1) / timing.sampleMicros * timing.sampleMicros : micros;
+        int cost = from == to ? 0 : table().cost(from, to, at);
+        return cost == PathAlgebra.NO_LINK ? Double.NaN : cost / 1000.0;
+    }
+
+    CostTable table() {
+        if (table == null) {
+            table = costs.get();
+        }
+        return table;
+    }
+
+    private double checked(double time) {
+        if (!(time >= 0 && time <= end())) {
+            throw new IllegalArgumentException(
+                    "the time " + time + " is outside the run, which lasts from 0 to " + end() + " s");
+        }
+        return time;
+    }
+
+    private void replayUntil(double time) {
+        if (checked(time) < replayed || replay == null) {
+            if (replay != null) {
+                replay.close();
+            }
+            replay = new Events();
+            replayed = Double.NEGATIVE_INFINITY;
+            online.clear();
+            links.clear();
+        }
+        while (replay.next != null && replay.next.seconds() <= time) {
+            OverlayEvent event = replay.next();
+            replayed = event.seconds();
+            switch (event.kind()) {
+                case JOIN -> online.set(event.peer());
+                case LEAVE -> online.clear(event.peer());
+                case OPEN -> links.add(new Link(event.peer(), event.other()));
+                case CLOSE -> links.remove(new Link(event.peer(), event.other()));
+                case REFUSE -> {}
+            }
+        }
+    }
+
+    /** Closes the files of the iterations that a measure has not finished. */
+    @Override
+    public void close() throws IOException {
+        for (BufferedReader reader : readers) {
+            reader.close();
+        }
+    }
+
+    /** Reads the file from its start. */
+    private final class Events implements Iterator<OverlayEvent> {
+        private final BufferedReader rows;
+        private @Nullable OverlayEvent next;
+
+        Events() {
+            try {
+                rows = new BufferedReader(
+                        new InputStreamReader(new GZIPInputStream(Files.newInputStream(file)), StandardCharsets.UTF_8));
+                readers.add(rows);
+                rows.readLine();
+                advance();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        private void advance() throws IOException {
+            String row = rows.readLine();
+            next = row == null ? null : parse(row.split(",", -1));
+            if (next == null) {
+                close();
+            }
+        }
+
+        private static OverlayEvent parse(String[] fields) {
+            return new OverlayEvent(
+                    new BigDecimal(fields[0]).movePointRight(6).longValue(),
+                    OverlayEvent.Kind.values()[HistoryWriter.KINDS.indexOf(fields[1])],
+                    Integer.parseInt(fields[2]),
+                    fields[3].isEmpty() ? OverlayEvent.NOBODY : Integer.parseInt(fields[3]),
+                    OverlayEvent.Cause.values()[HistoryWriter.CAUSES.indexOf(fields[4])]);
+        }
+
+        void close() {
+            try {
+                readers.remove(rows);
+                rows.close();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        @Override
+        public boolean hasNext() {
+            return next != null;
+        }
+
+        @Override
+        public OverlayEvent next() {
+            OverlayEvent event = Optional.ofNullable(next).orElseThrow();
+            try {
+                advance();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            return event;
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package egoist.sim.report.figure;
+
+import egoist.sim.report.Interval;
+import egoist.sim.report.results.MeasuredFigure;
+import egoist.sim.report.results.ResultFolder;
+import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.ObservationTable;
+import egoist.sim.result.internal.OwnOutcome;
+import egoist.sim.sweep.Point;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Builds the charts of the user's measures: each number against the variables of the run, and each series over time. */
+final class OwnFigures {
+    private final Map<String, OwnOutcome> outcomes;
+    private final Map<String, Map<Treatment, Interval>> means = new HashMap<>();
+
+    /** The points of each series, by treatment and seed. */
+    private final Map<String, Map<Treatment, Map<Integer, TreeMap<Double, Double>>>> series = new LinkedHashMap<>();
+
+    OwnFigures(ResultFolder folder) {
+        this.outcomes = OwnOutcome.in(folder.manifest());
+        if (outcomes.isEmpty()) {
+            return;
+        }
+        ObservationTable seeds = ObservationTable.of(folder, false);
+        // A mean that lacks some seeds would look like any other.
+        folder.measureMeans().stream()
+                .filter(mean ->
+                        outcomes.containsKey(mean.measure()) && mean.at().isEmpty())
+                .filter(mean ->
+                        mean.value().count() >= seeds.planned(mean.treatment()).size())
+                .forEach(mean -> means.computeIfAbsent(mean.measure(), name -> new HashMap<>())
+                        .put(mean.treatment(), mean.value()));
+        MeasuredFigure.forEach(folder, (treatment, seed, name, value) -> {
+            String[] parts = name.split(":", 2);
+            if (parts.length == 2 && outcomes.containsKey(parts[0])) {
+                series.computeIfAbsent(parts[0], absent -> new LinkedHashMap<>())
+                        .computeIfAbsent(treatment, absent -> new TreeMap<>())
+                        .computeIfAbsent(seed, absent -> new TreeMap<>())
+                        .put(Double.valueOf(parts[1]), value);
+            }
+        });
+    }
+
+    /** Returns the numbers to plot against each variable of the run. */
+    Stream<Subject> subjects() {
+        return outcomes.values().stream()
+                .filter(outcome -> means.containsKey(outcome.name()))
+                .map(outcome -> new Subject(
+                        id(outcome),
+                        outcome.name(),
+                        caption(outcome, ""),
+                        label(outcome),
+                        row -> means.getOrDefault(outcome.name(), Map.of())
+                                .getOrDefault(
+                                        new Treatment(
+                                                row.policy(), row.degree(), row.peers(), row.metric(), row.point()),
+                                        Interval.NONE)));
+    }
+
+    /** Returns the charts of the series for each setting at a point of the sweep. */
+    List<Figure> curves(Point point, double warmupSeconds) {
+        List<Figure> figures = new ArrayList<>();
+        series.forEach((name, byTreatment) -> {
+            OwnOutcome outcome = Objects.requireNonNull(outcomes.get(name));
+            Figure.Words words = new Figure.Words(
+                    name + " over time",
+                    caption(outcome, " A value holds until the next one."),
+                    "time (s)",
+                    label(outcome));
+            Figures.groups(
+                            List.copyOf(byTreatment.entrySet()),
+                            each -> each.getKey().setting())
+                    .forEach((setting, policies) -> {
+                        List<Figure.Series> curves = policies.stream()
+                                .map(each -> curve(
+                                        each.getKey().policy(), each.getValue().values()))
+                                .toList();
+                        if (setting.point().equals(point)
+                                && curves.stream()
+                                        .anyMatch(curve ->
+                                                DoubleStream.of(curve.y()).anyMatch(Double::isFinite))) {
+                            figures.add(new Figure(
+                                    id(outcome) + "-time",
+                                    Figure.Kind.LINES,
+                                    words,
+                                    setting,
+                                    List.of(),
+                                    curves,
+                                    warmupSeconds > 0 ? warmupSeconds : Double.NaN));
+                        }
+                    });
+        });
+        return figures;
+    }
+
+    /** Averages the seeds, whose times may differ. A time at which some seed has no value is left out. */
+    private static Figure.Series curve(String policy, Collection<TreeMap<Double, Double>> seeds) {
+        double[] all = seeds.stream()
+                .flatMap(seed -> seed.keySet().stream())
+                .mapToDouble(Double::doubleValue)
+                .sorted()
+                .distinct()
+                .toArray();
+        int count = Math.min(all.length, TimeFigures.MAX_POINTS);
+        double[] times = IntStream.range(0, count)
+                .mapToDouble(i -> all[(int) ((all.length - 1L) * i / Math.max(1, count - 1))])
+                .toArray();
+        List<Interval> values = DoubleStream.of(times)
+                .mapToObj(time -> Interval.of(seeds.stream()
+                        .map(seed -> seed.floorEntry(time))
+                        .mapToDouble(point -> point == null ? Double.NaN : point.getValue())
+                        .toArray()))
+                .map(mean -> mean.count() < seeds.size() ? Interval.NONE : mean)
+                .toList();
+        return new Figure.Series(
+                policy,
+                times,
+                values.stream().mapToDouble(Interval::mean).toArray(),
+                values.stream().mapToDouble(Interval::halfWidth).toArray());
+    }
+
+    /** Returns whether a chart is one of these. */
+    static boolean includes(Figure figure) {
+        return figure.id().startsWith("measure-");
+    }
+
+    private static String id(OwnOutcome outcome) {
+        return "measure-" + outcome.name().replaceAll("[/ ]", "-");
+    }
+
+    private static String caption(OwnOutcome outcome, String more) {
+        return "Mean over seeds of your measure " + outcome.program() + "; "
+                + (outcome.moreIsBetter() ? "more" : "less") + " is better." + more;
+    }
+
+    private static String label(OwnOutcome outcome) {
+        return outcome.name() + (outcome.unit().isEmpty() ? "" : " (" + outcome.unit() + ")");
+    }
+}

@@ -1,0 +1,63 @@
+package egoist.sim.result.internal;
+
+import egoist.sim.result.ResultColumn;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * What a user's measure has declared about one of its results. The manifest keeps this, so that readers of the results need not
+ * start the program.
+ *
+ * @param name {@code [label/]name}
+ * @param series whether its values have times as their {@code at}
+ * @param program the name of the measure's file
+ */
+public record OwnOutcome(String name, String unit, boolean moreIsBetter, boolean series, String program) {
+    /** The manifest's field. */
+    public static final String FIELD = "measures";
+
+    /** Returns the declarations in a manifest, by name. */
+    public static Map<String, OwnOutcome> in(JsonNode manifest) {
+        Map<String, OwnOutcome> all = new LinkedHashMap<>();
+        for (JsonNode entry : manifest.path(FIELD)) {
+            String name = entry.path("name").asString("");
+            all.put(
+                    name,
+                    new OwnOutcome(
+                            name,
+                            entry.path("unit").asString(""),
+                            entry.path("better").asString("").equals("more"),
+                            entry.path("series").asBoolean(false),
+                            entry.path("program").asString("")));
+        }
+        return all;
+    }
+
+    /** Returns the manifest's entry. */
+    public Map<String, Object> entry() {
+        return new TreeMap<>(Map.of(
+                "name",
+                name,
+                "unit",
+                unit,
+                "better",
+                moreIsBetter ? "more" : "less",
+                "series",
+                series,
+                "program",
+                program));
+    }
+
+    /**
+     * Returns a column that describes this outcome.
+     *
+     * @param asked its name, with the time if it is a series
+     * @param more whether more is better even if the declaration says otherwise
+     */
+    public ResultColumn column(String asked, boolean more) {
+        return Outcomes.column(
+                asked, unit, more || moreIsBetter, "value of " + asked.replaceFirst(":(.*)", " at $1 s"));
+    }
+}

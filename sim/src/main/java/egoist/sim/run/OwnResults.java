@@ -1,0 +1,57 @@
+package egoist.sim.run;
+
+import egoist.config.InvalidProgramException;
+import egoist.sim.experiment.Replication;
+import egoist.sim.measure.Measured;
+import egoist.sim.result.internal.Limit;
+import egoist.sim.result.internal.OwnOutcome;
+import egoist.sim.store.CellRecord;
+import egoist.sim.store.internal.CellMeasures;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Collects what the user's measures have declared in the cells of a run, and how they have failed. */
+final class OwnResults {
+    private final Map<String, OwnOutcome> outcomes = new LinkedHashMap<>();
+    private final List<RunFolder.Failure> failures = new ArrayList<>();
+
+    /** Returns a cell's record with the stored results of its measures. */
+    CellRecord addTo(CellRecord record, CellMeasures measures) throws IOException {
+        CellMeasures.Stored stored = measures.addTo(record);
+        stored.outcomes().forEach(outcome -> outcomes.putIfAbsent(outcome.name(), outcome));
+        stored.errors()
+                .forEach(error ->
+                        failures.add(new RunFolder.Failure(measures.cell(), new InvalidProgramException(error))));
+        return stored.record();
+    }
+
+    List<RunFolder.Failure> failures() {
+        return failures;
+    }
+
+    /** Returns a result with a missing value for each number that only other cells have, so that a mean says what it lacks. */
+    Replication completed(Replication run) {
+        Set<String> has = run.measures().stream().map(Measured::name).collect(Collectors.toSet());
+        return run.with(outcomes.values().stream()
+                .filter(outcome -> !outcome.series() && !has.contains(outcome.name()))
+                .map(outcome -> new Measured(outcome.name(), Double.NaN))
+                .toList());
+    }
+
+    void describeIn(Manifest manifest) {
+        manifest.measures(List.copyOf(outcomes.values()));
+        failures.stream()
+                .map(failure -> "a measure has no value in some cells: "
+                        + String.valueOf(failure.cause().getMessage())
+                                .lines()
+                                .findFirst()
+                                .orElse(""))
+                .findFirst()
+                .ifPresent(note -> manifest.limitAndNote(new Limit(note)));
+    }
+}

@@ -1,0 +1,74 @@
+package egoist.sim.scenario;
+
+import egoist.config.Key;
+import egoist.config.Problem;
+import egoist.config.Section;
+import egoist.config.Selection;
+import egoist.config.Shape;
+import egoist.protocol.parameter.Parameter;
+import egoist.protocol.parameter.Registry;
+import egoist.sim.application.Application;
+import egoist.sim.application.Surroundings;
+import egoist.sim.history.Measure;
+import egoist.sim.measure.Measured;
+import egoist.sim.program.OwnPrograms;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Declares and reads the key {@code measures}. A released record cannot get more components, so the measures travel as the last
+ * of a scenario's applications. That one measures nothing itself, because they run after the cell has been stored.
+ */
+record MeasuresKey(List<Selection> measures) implements Application {
+    static final String NAME = "measures";
+    static final String HISTORY = "history";
+
+    static List<Key> keys(OwnPrograms programs) {
+        Shape.Selected measure = new Shape.Selected(
+                new Registry<Measure>("measure"),
+                "measure",
+                List.of(Parameter.text(
+                        "as", null, "label that precedes the names of its results; needed to list a measure twice")),
+                programs.of(Measure.class));
+        return List.of(
+                new Key(
+                        NAME,
+                        new Shape.Several(measure, NAME),
+                        null,
+                        false,
+                        "your own measures of the overlay's history, in Python or Java; results go to measures.csv"),
+                Key.of(Parameter.flag(
+                        HISTORY,
+                        false,
+                        "whether to write every join, departure and change of a link to history.csv.gz")));
+    }
+
+    /** Returns the application that carries the measures; none if there are none. Only a label that is given is kept. */
+    static List<Application> read(Section section) {
+        List<Selection> listed = section.has(NAME) ? section.selections(NAME) : List.of();
+        List<Selection> measures = new ArrayList<>();
+        for (Selection each : listed) {
+            boolean labelled = section.item(NAME, measures.size()).has("as");
+            measures.add(new Selection(each.name(), labelled ? each.label() : "", each.values(), each.program()));
+        }
+        return measures.isEmpty() ? List.of() : List.of(new MeasuresKey(measures));
+    }
+
+    /** Reports labels that cannot be part of a name. */
+    static List<Problem> problems(Scenario scenario, Section section) {
+        List<Selection> measures = scenario.measures();
+        return IntStream.range(0, measures.size())
+                .filter(i -> !measures.get(i).label().isEmpty())
+                .boxed()
+                .flatMap(i -> ApplicationChecks.labelProblem(
+                        section, NAME, i, measures.get(i).label())
+                        .stream())
+                .toList();
+    }
+
+    @Override
+    public List<Measured> measure(Surroundings surroundings) {
+        return List.of();
+    }
+}
