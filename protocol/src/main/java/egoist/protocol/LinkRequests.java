@@ -3,6 +3,8 @@ package egoist.protocol;
 import egoist.protocol.message.LinkOpen;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.InLinkRule;
+import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
@@ -35,17 +37,30 @@ final class LinkRequests {
         if (rule == null || open.donated() || partners.hasChosenThis(from)) {
             partners.onLinkOpen(from, open);
         } else if (waiting.put(from, open.digest()) == null) {
-            WiringProblem problem = facts.request(from, rewirer.memory(), random.nextLong());
-            if (!environment.screen(problem, from)) {
-                screened(from, Wiring.of(rule.close(problem, from)));
-            }
+            ask(rule, from);
+        }
+    }
+
+    /** Lets a policy that has declared a review close in-links after a decision. */
+    void review() {
+        WiringPolicy own = config.policy().forPeer(self);
+        InLinkRule rule = own.inLinkRule();
+        if (rule != null && own.reads(config.degree()).has(Reads.Input.REVIEW)) {
+            ask(rule, InLinkRule.NO_REQUEST);
+        }
+    }
+
+    private void ask(InLinkRule rule, int requester) {
+        WiringProblem problem = facts.request(requester, rewirer.memory(), random.nextLong());
+        if (!environment.screen(problem, requester)) {
+            screened(requester, Wiring.of(rule.close(problem, requester)));
         }
     }
 
     /** Closes in-links and answers a request. If that was already accepted, the rule was late, and may still close it. */
     void screened(int requester, Wiring closed) {
         Long digest = waiting.remove(requester);
-        if (digest == null && !partners.linksHere(requester)) {
+        if (digest == null && requester != InLinkRule.NO_REQUEST && !partners.linksHere(requester)) {
             return;
         }
         for (int peer : closed.toArray()) {

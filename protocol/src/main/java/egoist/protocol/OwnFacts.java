@@ -1,7 +1,11 @@
 package egoist.protocol;
 
+import egoist.protocol.overlay.LinkStateDatabase;
 import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Reads;
+import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.DeclaredPolicy;
 import egoist.protocol.policy.internal.LinkFacts;
 import java.util.Arrays;
 import java.util.Map;
@@ -15,25 +19,46 @@ final class OwnFacts {
     private final int self;
     private final PeerConfig config;
     private final Environment environment;
+    private final LinkStateDatabase database;
     private final Links links;
     private final Membership membership;
     private final LinkProber prober;
     private final Partners partners;
     private final boolean read;
+    private final boolean countsLinks;
+    private final boolean readsSilence;
 
-    OwnFacts(PeerContext context, Links links, Membership membership, LinkProber prober, Partners partners) {
+    /** Whether this peer has had all its links at some time in this epoch, and in the last one. */
+    private boolean filled = true;
+
+    private boolean filledBefore = true;
+
+    OwnFacts(
+            PeerContext context,
+            LinkStateDatabase database,
+            Links links,
+            Membership membership,
+            LinkProber prober,
+            Partners partners) {
         this.self = context.id();
         this.config = context.config();
         this.environment = context.environment();
+        this.database = database;
         this.links = links;
         this.membership = membership;
         this.prober = prober;
         this.partners = partners;
-        this.read = LinkFacts.areReadBy(config.policy().forPeer(self), config.degree());
+        WiringPolicy own = config.policy().forPeer(self);
+        this.read = LinkFacts.areReadBy(own, config.degree());
+        this.countsLinks = DeclaredPolicy.readsLinkCounts(own, config.degree());
+        this.readsSilence = own.reads(config.degree()).has(Reads.Input.SILENCE);
     }
 
     /** Returns the problem with a snapshot if the policy reads one. It has only the partners that are members. */
-    WiringProblem addTo(WiringProblem problem) {
+    WiringProblem addTo(WiringProblem posed) {
+        WiringProblem problem = countsLinks
+                ? posed.observations().withLinkCounts(linkCounts(posed)).in(posed)
+                : posed;
         return read
                 ? problem.observations()
                         .withFacts(facts(
@@ -44,12 +69,48 @@ final class OwnFacts {
                 : problem;
     }
 
-    /** Returns the problem that the request of a peer poses to the policy's rule for in-links. */
+    private int[] linkCounts(WiringProblem problem) {
+        int[] counts = new int[problem.overlay().peers()];
+        Arrays.setAll(
+                counts,
+                id -> id == self
+                        ? links.carrying().size()
+                        : database.live(id) == null ? -1 : problem.overlay().degree(id));
+        return counts;
+    }
+
+    /** Must be called when an epoch begins. */
+    void nextEpoch() {
+        filledBefore = filled;
+        filled = false;
+        settled();
+    }
+
+    /** Must be called when a rewiring is complete. Until then, new links count together with those that they replace. */
+    void settled() {
+        filled |= links.count(Links.Own.OPEN) >= config.degree();
+    }
+
+    /**
+     * Returns the problem with the deliveries of messages. The driver holds those back from a decision that only fills a gap, so a
+     * peer whose gap has lasted a whole epoch asks for them as if it had all its links.
+     */
+    WiringProblem withDeliveries(WiringProblem problem) {
+        boolean lasting = !filledBefore && !filled && problem.current().size() < problem.degree();
+        WiringProblem timed = environment
+                .withDeliveryCosts(
+                        lasting ? problem.withDegree(problem.current().size()) : problem)
+                .withDegree(problem.degree());
+        return lasting || readsSilence ? timed.withCandidates(problem.candidates()) : timed;
+    }
+
+    /** Returns the problem that the request of a peer, or {@link InLinkRule#NO_REQUEST}, poses to the policy's rule for in-links. */
     WiringProblem request(int requester, Memory memory, long seed) {
         int[] members = IntStream.concat(
                         IntStream.of(self, requester), links.all().stream().mapToInt(link -> link.partner))
+                .filter(peer -> peer >= 0)
                 .toArray();
-        return facts(new int[] {requester}, peer -> true, members)
+        return facts(new int[] {requester}, peer -> peer >= 0, members)
                 .request(self, config.degree(), config.metric().algebra(), links.wiring(), memory, seed);
     }
 

@@ -65,7 +65,7 @@ final class Partners {
         this.linkState = linkState;
         this.own = own;
         this.news = news;
-        this.policyInLinks = InLinkLimit.of(
+        this.policyInLinks = InLinkLimit.withFullView(
                 context.config().policy().forPeer(self), context.config().degree());
     }
 

@@ -103,7 +103,7 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
         this.view = new View(context, database, membership, prober, coordinate, orphans, suspects);
         this.distantWatch = new DistantWatch(environment, membership, prober, view);
         this.pathProber = new PathProber(context, database, links, membership, prober, view, suspects);
-        OwnFacts facts = new OwnFacts(context, links, membership, prober, partners);
+        OwnFacts facts = new OwnFacts(context, database, links, membership, prober, partners);
         this.rewirer = new Rewirer(context, database, links, membership, prober, own, partners, orphans, view, facts);
         this.requests = new LinkRequests(context, partners, facts, rewirer);
         this.joining = new Joining(context, links, membership, prober, view, rewirer);
@@ -203,8 +203,8 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
      */
     @Override
     public void adopt(Wiring wiring) {
-        if (!gone()) {
-            rewirer.adopt(wiring);
+        if (!gone() && rewirer.adopt(wiring)) {
+            requests.review();
         }
     }
 

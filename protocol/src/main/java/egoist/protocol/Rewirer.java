@@ -135,6 +135,7 @@ final class Rewirer {
             refused.clear();
         }
         orphans.nextEpoch();
+        facts.nextEpoch();
         closeKept();
         pace.epochDecisionMade();
         decide();
@@ -224,7 +225,7 @@ final class Rewirer {
         orphans.note(problem.overlay(), problem.members(), chosen);
         choice = problem.linkable().length;
         if (choice > 0) {
-            pending = config.policy().observesDeliveries() ? environment.withDeliveryCosts(problem) : problem;
+            pending = config.policy().observesDeliveries() ? facts.withDeliveries(problem) : problem;
             environment.solve(pending);
         }
     }
@@ -246,8 +247,8 @@ final class Rewirer {
         return view.freeze(refused, chosen, memory, seed);
     }
 
-    /** Applies the result of {@link #decide}, or a wiring imposed by the driver. */
-    void adopt(Wiring answer) {
+    /** Applies the result of {@link #decide}, and returns true, or applies a wiring imposed by the driver. */
+    boolean adopt(Wiring answer) {
         WiringProblem problem = pending;
         pending = null;
         Wiring next = withoutTheDead(answer);
@@ -270,6 +271,7 @@ final class Rewirer {
             again = false;
             decide();
         }
+        return problem != null;
     }
 
     /** Gives up the pending decision, and those queued behind it, which would most likely fail too. */
@@ -396,6 +398,7 @@ final class Rewirer {
                 drop(link);
             }
         }
+        facts.settled();
         links.changed();
         own.changed();
     }

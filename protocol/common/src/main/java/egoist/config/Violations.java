@@ -4,6 +4,8 @@ import egoist.config.YamlValue.YamlMap;
 import egoist.config.YamlValue.YamlScalar;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Registry;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -115,16 +117,26 @@ final class Violations {
             allowed = scalar.parameter().allowed();
             message = shown + " is not an allowed value";
         }
-        return new Problem(
-                ConfigCodes.NOT_ALLOWED,
-                value.origin(),
-                path.toString(),
-                message,
-                help(
+        List<String> help = inner instanceof Shape.Selected selected
+                        && value instanceof YamlScalar name
+                        && isProgramBeside(selected, name)
+                ? List.of("a program's name needs a '/' unless it ends in .py; write './" + name.shown() + "'")
+                : help(
                         value instanceof YamlScalar scalar ? scalar.shown() : "a list or map",
                         allowed,
                         List.of(),
-                        "allowed: "));
+                        "allowed: ");
+        return new Problem(ConfigCodes.NOT_ALLOWED, value.origin(), path.toString(), message, help);
+    }
+
+    /** Returns whether a name would be that of a program if it began with {@code ./}. */
+    private static boolean isProgramBeside(Shape.Selected selected, YamlScalar name) {
+        try {
+            return selected.isProgram("./" + name.text())
+                    && Files.isRegularFile(name.origin().source().resolve(name.text()));
+        } catch (InvalidPathException e) {
+            return false;
+        }
     }
 
     Problem unknownKey(YamlMap value, KeyPath path, String key, Shape shape) {

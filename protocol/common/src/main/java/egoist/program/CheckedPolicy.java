@@ -104,10 +104,11 @@ public final class CheckedPolicy implements ForwardingPolicy, AutoCloseable {
     private int[] checked(InLinkRule rule, WiringProblem problem, int requester) {
         int[] closed = guarded(problem, () -> rule.close(problem, requester));
         LinkFacts facts = Objects.requireNonNull(problem.observations().facts());
-        if (closed == null || Arrays.stream(closed).anyMatch(peer -> peer != requester && !facts.linksHere(peer))) {
-            throw new InvalidProgramException(
-                    file + " closed " + Arrays.toString(closed) + " for a request of " + requester + ", but only "
-                            + Arrays.toString(facts.inLinks()) + " have in-links (" + where(problem) + ")");
+        if (closed == null
+                || Arrays.stream(closed).anyMatch(peer -> peer < 0 || (peer != requester && !facts.linksHere(peer)))) {
+            throw new InvalidProgramException(file + " closed " + Arrays.toString(closed)
+                    + (requester < 0 ? " in its review" : " for a request of " + requester) + ", but only "
+                    + Arrays.toString(facts.inLinks()) + " have in-links (" + where(problem) + ")");
         }
         return Arrays.stream(closed).distinct().toArray();
     }

@@ -8,6 +8,7 @@ import egoist.protocol.policy.internal.Observations;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +45,7 @@ public final class Deliveries {
      */
     private final long[] @Nullable [] arrival;
 
-    private Deliveries(WiringProblem problem, int[] partners, int own, int[] sources) {
+    private Deliveries(WiringProblem problem, int[] partners, int own, int[] sources, boolean oneWay) {
         this.partners = partners;
         this.own = own;
         this.blocks = sources.length;
@@ -53,7 +54,7 @@ public final class Deliveries {
         this.lastHops = new int[problem.overlay().peers()];
         this.arrival = new long[partners.length + 1][];
         for (int partner : partners) {
-            lastHops[partner] = lastHop(problem, partner);
+            lastHops[partner] = lastHop(problem, partner, oneWay);
         }
     }
 
@@ -99,7 +100,12 @@ public final class Deliveries {
         System.arraycopy(others, 0, partners, own.length, others.length);
         return observed != null
                 ? new Deliveries(partners, own.length, observed)
-                : new Deliveries(problem, partners, own.length, sources(problem, blocks, weighted));
+                : new Deliveries(
+                        problem,
+                        partners,
+                        own.length,
+                        sources(problem, blocks, weighted),
+                        all.access() != null && all.access().oneWay());
     }
 
     private static int[] sources(WiringProblem problem, int blocks, boolean weighted) {
@@ -138,11 +144,11 @@ public final class Deliveries {
 
     /**
      * Returns the announced cost of the link from {@code partner} to the deciding peer, or the cost of the opposite
-     * link if none is announced.
+     * link if none is announced and that one also carries traffic back.
      */
-    private static int lastHop(WiringProblem problem, int partner) {
+    private static int lastHop(WiringProblem problem, int partner, boolean oneWay) {
         int announced = problem.overlay().cost(partner, problem.self());
-        return announced == PathAlgebra.NO_LINK ? problem.linkCosts()[partner] : announced;
+        return announced == PathAlgebra.NO_LINK && !oneWay ? problem.linkCosts()[partner] : announced;
     }
 
     /** Returns the neighbours, ascending, followed by the other partners, ascending. The caller must not modify the array. */
@@ -176,8 +182,12 @@ public final class Deliveries {
     private long[] row(int partner) {
         long[] row = arrival[partner];
         if (row == null) {
+            IntStream senders = partner == partners.length ? Arrays.stream(partners) : IntStream.of(partners[partner]);
             long[] costs = Objects.requireNonNull(paths)
-                    .over(partner == partners.length ? partners : new int[] {partners[partner]}, lastHops);
+                    .over(
+                            senders.filter(peer -> lastHops[peer] != PathAlgebra.NO_LINK)
+                                    .toArray(),
+                            lastHops);
             row = new long[blocks];
             Arrays.setAll(row, block -> time(costs[block]));
             arrival[partner] = row;

@@ -6,6 +6,9 @@ package egoist.protocol.policy;
  */
 @FunctionalInterface
 public interface InLinkRule {
+    /** Stands for the requester when a policy that declares {@link Reads.Input#REVIEW} may close in-links after a decision. */
+    int NO_REQUEST = -1;
+
     /**
      * Returns the in-links to close when a peer requests a link. Naming the requester refuses it. A request is also
      * refused if there is no {@linkplain Observed#room room} after the others are closed.

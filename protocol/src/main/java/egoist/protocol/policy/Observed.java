@@ -40,10 +40,14 @@ public final class Observed {
                 : !problem.current().contains(peer) && facts.linksHere(peer);
     }
 
-    /** Returns the number of links that carry a member's traffic. With partial views, it is known for those just measured. */
+    /**
+     * Returns the number of links that carry a member's traffic, or -1 if it has not reported that. With partial views, it is known for those
+     * just measured.
+     */
     public int linkCount(int member) {
         all.require(Input.LINK_COUNTS);
-        return problem.anyOverlay().degree(member);
+        int[] counts = all.linkCounts();
+        return counts == null || all.access() == null ? problem.anyOverlay().degree(member) : counts[member];
     }
 
     /** Returns the partners, ascending. For an {@link InLinkRule} they include the requester. Needs no input. */
@@ -60,25 +64,26 @@ public final class Observed {
     /** Returns the age of the link with a partner. */
     public long linkAgeMicros(int partner) {
         all.require(Input.LINK_AGES);
-        return facts().nowMicros() - facts().partner(partner).sinceMicros();
+        return all.run()
+                .unhurried(facts().nowMicros() - facts().partner(partner).sinceMicros());
     }
 
     /** Returns how long the deciding peer has known a member without interruption. */
     public long knownForMicros(int member) {
         all.require(Input.KNOWN_FOR);
-        return facts().knownForMicros(member);
+        return all.run().unhurried(facts().knownForMicros(member));
     }
 
-    /** Returns the time since the start of a simulation, or since 1970 on a real node. */
+    /** Returns the time since the start of a simulation, or since 1970 on a real node. A speed-up does not shorten it, or any age. */
     public long nowMicros() {
         all.require(Input.TIME);
-        return facts().nowMicros();
+        return all.run().unhurried(facts().nowMicros());
     }
 
-    /** Returns a number that identifies a member at all peers and times, which its id in a problem does not. */
+    /** Returns a number that identifies a member at all peers and times, which its id in a problem does not. All its bits are random. */
     public long key(int member) {
         all.require(Input.KEYS);
-        return facts().key(member);
+        return all.run().keys().applyAsLong(facts().key(member));
     }
 
     /** Returns the name of a member's group. Only a simulation has groups. */
@@ -104,6 +109,12 @@ public final class Observed {
                 problem,
                 (access == null ? Reads.UNDECLARED : access.reads()).count(input),
                 access != null && access.weighted());
+    }
+
+    /** Returns whether no published message has arrived for this decision to score. */
+    public boolean silence() {
+        all.require(Input.SILENCE);
+        return all.arrivals() != null && all.arrivals().lateness().length == 0;
     }
 
     /** Returns, for each of the current neighbours in ascending order, how many messages it delivered before the others. */

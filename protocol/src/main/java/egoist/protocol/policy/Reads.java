@@ -50,7 +50,11 @@ public final class Reads {
         /** {@link Observed#key}. */
         KEYS,
         /** {@link Observed#group}. */
-        GROUPS;
+        GROUPS,
+        /** {@link Observed#silence}. The policy then also decides, among all candidates, while no message arrives. */
+        SILENCE,
+        /** The policy's {@link InLinkRule} is also asked after each of its decisions, with {@link InLinkRule#NO_REQUEST}. */
+        REVIEW;
 
         private final int defaultCount;
 

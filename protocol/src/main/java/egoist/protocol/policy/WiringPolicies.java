@@ -12,7 +12,7 @@ import egoist.protocol.policy.rival.RivalPolicies;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The wiring policies by name. A new policy is one class and one line here. */
+/** The wiring policies by name. A new entry is held to its {@link WiringPolicy#reads declaration}. */
 public final class WiringPolicies {
     private static final List<Parameter> SEARCH = and(
             Parameter.integer(

@@ -44,6 +44,7 @@ import picocli.CommandLine.Spec;
             MergeCommand.class,
             VerifyCommand.class,
             CheckCommand.class,
+            DebugCommand.class,
             AllowCommand.class,
             CompletionCommand.class,
             ManCommand.class,

@@ -1,8 +1,8 @@
 package egoist.sim.engine;
 
 import egoist.protocol.PeerConfig;
-import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.InLinkLimit;
 import egoist.sim.group.internal.MixedPolicy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -39,12 +39,12 @@ final class GroupConfigs {
     /** A peer with a link limit refuses the links beyond it, because peers of other groups do not know that limit. */
     private PeerConfig configure(PeerConfig common, WiringPolicy inGroup, int degree, WiringPolicy own) {
         PeerConfig.Partnership usual = common.partnership();
-        int limit = own.mostLinks(degree);
-        if (limit == TwoWayLinks.ANY_LINKS || limit - degree >= usual.maxInLinks()) {
+        int limit = InLinkLimit.inGame(own, degree);
+        if (limit >= usual.maxInLinks()) {
             return common.withPolicy(inGroup, degree);
         }
         PeerConfig.Partnership limited = new PeerConfig.Partnership(
-                usual.keepAliveMicros(), usual.donatedMicros(), usual.misses(), Math.max(0, limit - degree));
+                usual.keepAliveMicros(), usual.donatedMicros(), usual.misses(), Math.max(0, limit));
         ownPartnerships.add(limited);
         return common.withPolicy(inGroup, degree, limited);
     }

@@ -50,19 +50,7 @@ final class Population {
     @Nullable
     HistoryLog history;
 
-    private final RewiringCounter rewirings;
-
-    /** For each peer with a partial view, how many of the links that it has chosen are in {@link #rewirings}. */
-    private final long[] countedLinks;
-
-    Population(
-            Simulator simulator,
-            Setting setting,
-            Network network,
-            @Nullable DeferredAnnouncements deferred,
-            RewiringCounter rewirings) {
-        this.rewirings = rewirings;
-        this.countedLinks = new long[setting.partialViews() ? setting.peers() : 0];
+    Population(Simulator simulator, Setting setting, Network network, @Nullable DeferredAnnouncements deferred) {
         this.workspace = setting.partialViews() ? new Workspace() : null;
         this.deferred = deferred;
         this.table = deferred == null ? null : deferred.table();
@@ -178,10 +166,7 @@ final class Population {
                 return false;
             }
         }
-        if (workspace != null) {
-            countRewirings(id);
-            countedLinks[id] = 0;
-        }
+
         environments[id].end();
         online[id] = false;
         if (table != null) {
@@ -189,23 +174,6 @@ final class Population {
         }
         present--;
         return true;
-    }
-
-    /** Returns the counter of rewirings, brought up to date. */
-    RewiringCounter rewirings() {
-        for (int id = 0; id < countedLinks.length; id++) {
-            countRewirings(id);
-        }
-        return rewirings;
-    }
-
-    /** A peer with a partial view decides without the simulator, so its changes are read from its own counts. */
-    private void countRewirings(int id) {
-        if (environments[id].peer() instanceof PartialPeer peer) {
-            long chosen = peer.counts().linksChanged();
-            rewirings.note(id, chosen - countedLinks[id]);
-            countedLinks[id] = chosen;
-        }
     }
 
     Wiring wiring(int id) {

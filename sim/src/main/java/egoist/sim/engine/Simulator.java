@@ -17,6 +17,7 @@ import egoist.sim.engine.internal.ObservedPeers;
 import egoist.sim.engine.internal.PeerView;
 import egoist.sim.engine.internal.RunningLinks;
 import egoist.sim.history.internal.HistoryLog;
+import egoist.sim.history.internal.RewiringCounter;
 import egoist.sim.measure.Measured;
 import egoist.sim.measure.internal.DeliveryCosts;
 import egoist.sim.messages.internal.UnrepairedMessages;
@@ -175,7 +176,7 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
         while (sampleAt <= untilMicros) {
             run(sampleAt);
             observer.sample(sampleAt, this);
-            population.rewirings().beginPeriod();
+            rewirings.beginPeriod();
             sampleAt += sampleEveryMicros;
         }
         run(untilMicros);
@@ -292,10 +293,7 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
             decisions.drop(ticket);
             return;
         }
-        Wiring wiring = decisions.take(ticket);
-        Wiring before = peer.chosen();
-        peer.adopt(wiring);
-        rewirings.note(id, before, peer.chosen());
+        peer.adopt(decisions.take(ticket));
     }
 
     // Requests from peers, passed on by SimEnvironment.
@@ -348,6 +346,7 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
     }
 
     void linkChanged(OverlayEvent.Kind kind, int id, int other, OverlayEvent.Cause cause) {
+        rewirings.note(kind, id);
         if (population.history != null) {
             population.history.linkChanged(nowMicros(), kind, id, other, cause);
         }
@@ -461,16 +460,21 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
         return spreading == null ? List.of() : spreading.finish();
     }
 
-    /** Returns the number of peers whose decisions changed a link since the last sample. */
+    /** Returns the number of peers that opened a link since the last sample. */
     @Override
     public int rewiredPeers() {
-        return population.rewirings().peers();
+        return rewirings.peers();
     }
 
-    /** Returns the number of new links that decisions chose since the last sample. */
+    /** Returns the number of links that opened since the last sample. */
     @Override
     public long linksChanged() {
-        return population.rewirings().links();
+        return rewirings.links();
+    }
+
+    @Override
+    public long refusedRequests() {
+        return rewirings.refusals();
     }
 
     /** Returns the bits and messages sent so far, by message kind. */

@@ -1,5 +1,6 @@
 package egoist.sim.engine;
 
+import egoist.sim.history.internal.RewiringCounter;
 import egoist.sim.messages.internal.MessagePlan;
 import org.jspecify.annotations.Nullable;
 
@@ -21,14 +22,15 @@ record SimulatorState(
         boolean partial = setting.partialViews();
         DeferredAnnouncements deferred =
                 setting.options().quick() && !partial ? new DeferredAnnouncements(setting.peers()) : null;
-        RewiringCounter rewirings = new RewiringCounter(setting.peers());
-        Population population = new Population(simulator, setting, network, deferred, rewirings);
+
+        Population population = new Population(simulator, setting, network, deferred);
         Delivery delivery = partial
                 ? new DirectDelivery(simulator, setting, queue, trace, population, network)
                 : new MessageDelivery(simulator, setting, queue, trace, population, network, deferred);
         MessagePlan plan = setting.messages();
         MessageTransport spreading =
                 plan == null ? null : new MessageTransport(plan, setting, queue, population, network);
-        return new SimulatorState(queue, trace, population, delivery, new DecisionTickets(), rewirings, spreading, 0);
+        return new SimulatorState(
+                queue, trace, population, delivery, new DecisionTickets(), new RewiringCounter(), spreading, 0);
     }
 }

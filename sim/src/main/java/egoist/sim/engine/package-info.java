@@ -18,7 +18,7 @@
  *       {@code FloodBatch}, {@code Fanouts}, {@code LinkStateTable} and {@code DeferredAnnouncements} for announcements;
  *       {@code FastPathPings} and {@code RegularPairs} for pings; {@code ChurnSchedule} and {@code SkippedMessages} for both. The
  *       <em>plain engine</em> is the same simulator without these classes.
- *   <li>Outputs: {@code Observer}, {@code Invariant}, {@code Traffic}, {@code RewiringCounter}, {@code TraceHash}, and
+ *   <li>Outputs: {@code Observer}, {@code Invariant}, {@code Traffic}, {@code TraceHash}, and
  *       {@code Carriage} with {@code LiveOverlay} for applications.
  *   <li>Checkpoints: {@code Snapshot}, {@code SimulatorState}.
  *   <li>Benchmark: {@code FloodWorkload}.

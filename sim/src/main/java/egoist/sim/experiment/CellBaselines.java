@@ -1,17 +1,22 @@
 package egoist.sim.experiment;
 
 import egoist.protocol.overlay.Overlay;
+import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.DeclaredPolicy;
+import egoist.protocol.policy.internal.RunFacts;
 import egoist.sim.application.Surroundings;
 import egoist.sim.group.internal.MixedPolicy;
 import egoist.sim.network.internal.PeerWeights;
 import egoist.sim.random.SeedStreams;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.wiring.internal.Baselines;
+import egoist.sim.wiring.internal.PeerKeys;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 
 /** Gives the policies of a cell what they need to know about its run, beyond the problems that they are posed. */
@@ -27,7 +32,12 @@ final class CellBaselines {
         SeedStreams seeds = new SeedStreams(scenario.seed()).replication(cell.seed());
         boolean stakes = scenario.preference() instanceof PeerWeights;
         BiFunction<WiringPolicy, Integer, WiringPolicy> prepare = (policy, degree) -> Baselines.in(
-                stakes ? policy.withWeightedSources() : policy,
+                DeclaredPolicy.withRun(
+                        stakes ? policy.withWeightedSources() : policy,
+                        run -> new RunFacts(
+                                run.groups(),
+                                keys(policy, peers, seeds),
+                                scenario.speedUp().factor())),
                 new Baselines.Context(
                         peers, degree, seeds, () -> shared.get().everyone.delays()));
         return scenario.with(scenario.policies().stream()
@@ -37,6 +47,11 @@ final class CellBaselines {
                                 ? mixed.withEach(prepare)
                                 : prepare.apply(choice.made(), cell.degree())))
                 .toList());
+    }
+
+    private static LongUnaryOperator keys(WiringPolicy policy, int peers, SeedStreams seeds) {
+        long[] keys = PeerKeys.draw(policy.reads(DeclaredPolicy.ANY_DEGREE).has(Reads.Input.KEYS) ? peers : 0, seeds);
+        return peer -> keys[(int) peer];
     }
 
     /** Returns an application's input with the outbursts of the cell's policy, and without relays if it allows none. */

@@ -42,7 +42,8 @@ final class CellGroups {
             own.set(
                     group,
                     new Scenario.Chosen<>(
-                            choice.selection(), DeclaredPolicy.withGroups(choice.made(), membership::name)));
+                            choice.selection(),
+                            DeclaredPolicy.withRun(choice.made(), run -> run.withGroups(membership::name))));
         }
         Scenario.Chosen<WiringPolicy> first = own.get(membership.of(0));
         boolean alike = IntStream.range(0, own.size())

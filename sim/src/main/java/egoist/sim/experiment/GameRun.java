@@ -12,6 +12,7 @@ import egoist.sim.game.NewcomerStudy;
 import egoist.sim.game.WiringGame;
 import egoist.sim.group.internal.MixedPolicy;
 import egoist.sim.history.internal.HistoryWriter;
+import egoist.sim.history.internal.RewiringCounter;
 import egoist.sim.measure.CoordinateError;
 import egoist.sim.measure.Measured;
 import egoist.sim.measure.MeshOverhead;
@@ -112,6 +113,9 @@ final class GameRun {
                         game.linksWithoutRoom() == 0
                                 ? List.of()
                                 : List.of(new Measured(Measured.WITHOUT_ROOM, game.linksWithoutRoom())))
+                .with(RewiringCounter.refused(
+                        game.refusedRequests(),
+                        scenario.game().epochs() - scenario.game().warmupEpochs()))
                 .with(coordinateError(metric))
                 .with(newcomers(result, endMicros))
                 .with(predictedTraffic())

@@ -23,6 +23,9 @@ final class ObservationState {
     long donatedLinks;
     /** The number of links that peers opened, summed over the same samples. */
     long openedLinks;
+
+    /** The number of requests for links that were refused in the same samples. */
+    long refusedRequests;
     /** Whether every user's policy has left its random start. A resumed run has new instances of them, which do not know. */
     boolean leftRandomStart;
     /** The size of the file of the history at the last checkpoint. */

@@ -178,6 +178,7 @@ final class Observations {
             seen.warmup = running.traffic().copy();
             seen.warmupMessages = running.messages();
         } else {
+            seen.refusedRequests += running.refusedRequests();
             seen.donatedLinks += RingLinks.count(running.peers(), running::wiring, true);
             seen.openedLinks += RingLinks.count(running.peers(), running::wiring, false);
         }

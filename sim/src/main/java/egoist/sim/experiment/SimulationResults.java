@@ -6,6 +6,7 @@ import egoist.sim.churn.ChurnEvent;
 import egoist.sim.churn.ChurnRate;
 import egoist.sim.engine.internal.ObservedPeers;
 import egoist.sim.game.EpochSample;
+import egoist.sim.history.internal.RewiringCounter;
 import egoist.sim.measure.Measured;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.RunSamples;
@@ -76,18 +77,26 @@ final class SimulationResults {
                 .average()
                 .orElse(cell.peers());
         return new Replication(
-                cell,
-                ResultColumn.of(
-                        new RunSamples(
-                                observations.all(), measured, measured, epochs, bits / Math.max(1, present), false),
-                        ResultColumn.ALL),
-                observations.all(),
-                IntStream.range(0, cell.peers()).mapToObj(simulator::wiring).toArray(Wiring[]::new),
-                simulator.overlay(),
-                simulator.traceHash(),
-                observations.byKind(simulator, seconds * Math.max(1, present)),
-                leftOut(measured),
-                WiringPolicy.ANY_RELAYS);
+                        cell,
+                        ResultColumn.of(
+                                new RunSamples(
+                                        observations.all(),
+                                        measured,
+                                        measured,
+                                        epochs,
+                                        bits / Math.max(1, present),
+                                        false),
+                                ResultColumn.ALL),
+                        observations.all(),
+                        IntStream.range(0, cell.peers())
+                                .mapToObj(simulator::wiring)
+                                .toArray(Wiring[]::new),
+                        simulator.overlay(),
+                        simulator.traceHash(),
+                        observations.byKind(simulator, seconds * Math.max(1, present)),
+                        leftOut(measured),
+                        WiringPolicy.ANY_RELAYS)
+                .with(RewiringCounter.refused(observations.seen().refusedRequests, measured.size() / epochs));
     }
 
     /**

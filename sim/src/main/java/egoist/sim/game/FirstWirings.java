@@ -3,8 +3,8 @@ package egoist.sim.game;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.KRandom;
-import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.InLinkLimit;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.group.internal.Attacker;
 import egoist.sim.random.SeedStreams;
@@ -42,9 +42,9 @@ final class FirstWirings {
     static int[] inLinkLimits(WiringPolicy policy, int[] degrees) {
         int[] room = new int[degrees.length];
         for (int peer = 0; peer < room.length; peer++) {
-            int limit = policy.forPeer(peer).mostLinks(degrees[peer]);
+
             if (policy.acceptsLinks(peer)) {
-                room[peer] = limit == TwoWayLinks.ANY_LINKS ? Integer.MAX_VALUE : limit - degrees[peer];
+                room[peer] = InLinkLimit.inGame(policy.forPeer(peer), degrees[peer]);
             }
         }
         return room;

@@ -4,17 +4,19 @@ import egoist.protocol.overlay.OverlayEvent;
 import egoist.protocol.overlay.OverlayEvent.Cause;
 import egoist.protocol.overlay.OverlayEvent.Kind;
 import egoist.protocol.overlay.Wiring;
+import egoist.sim.history.internal.RewiringCounter;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports the changes of a game as events. The turns of an epoch are spread evenly over it, so that each has a time of its own, and
+ * Counts the changes of a game, and reports them as events. The turns of an epoch are spread evenly over it, so that each has a time of its own, and
  * all precede the epoch's sample. The first links have the time 0.
  */
 final class GameEvents {
     private final @Nullable Consumer<OverlayEvent> sink;
     private final int peers;
     private final long epochMicros;
+    private final RewiringCounter counter = new RewiringCounter();
     private long nowMicros;
 
     /** @param sink null if no history is recorded */
@@ -27,6 +29,10 @@ final class GameEvents {
     /** Sets the time to that of a turn. Both numbers count from 0. */
     void turn(int epoch, int turn) {
         nowMicros = epoch * epochMicros + Math.max(1, (long) (epochMicros * (turn + 1.0) / (peers + 1)));
+    }
+
+    RewiringCounter counter() {
+        return counter;
     }
 
     void joined(int peer) {
@@ -58,6 +64,7 @@ final class GameEvents {
     }
 
     private void report(Kind kind, int peer, int other, Cause cause) {
+        counter.note(kind, peer);
         if (sink != null) {
             sink.accept(new OverlayEvent(nowMicros, kind, peer, other, cause));
         }

@@ -1,8 +1,9 @@
 package egoist.sim.game;
 
 import egoist.protocol.overlay.Wiring;
-import egoist.protocol.policy.TwoWayLinks;
+import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.InLinkLimit;
 import egoist.protocol.policy.internal.LinkFacts;
 import egoist.sim.group.internal.MixedPolicy;
 import egoist.sim.measure.CostTable;
@@ -18,8 +19,6 @@ import org.jspecify.annotations.Nullable;
  * games do without it, because it takes more memory than the overlay.
  */
 final class GameInLinks {
-    /** Stands for no peer, if no link is requested. */
-    static final int NOBODY = -1;
 
     private final WiringPolicy policy;
     private final int[] degrees;
@@ -65,13 +64,13 @@ final class GameInLinks {
         return LinkFacts.areReadBy(policy.forPeer(peer), degrees[peer]);
     }
 
-    /** Returns a snapshot of a peer's links, with a requester as a further partner unless that is {@link #NOBODY}. */
+    /** Returns a snapshot of a peer's links, with a requester as a further partner unless that is {@link InLinkRule#NO_REQUEST}. */
     LinkFacts facts(int peer, int requester, long nowMicros) {
         Map<Integer, Long> since = new TreeMap<>(opened.get(peer));
         for (int neighbour : wirings[peer].toArray()) {
             since.merge(neighbour, opened.get(neighbour).getOrDefault(peer, nowMicros), Math::min);
         }
-        if (requester != NOBODY) {
+        if (requester != InLinkRule.NO_REQUEST) {
             since.putIfAbsent(requester, nowMicros);
         }
         LinkFacts.Partner[] partners = since.entrySet().stream()
@@ -86,8 +85,8 @@ final class GameInLinks {
 
     /** Returns the number of further in-links that a peer's limit allows. */
     int room(int peer) {
-        int limit = policy.forPeer(peer).mostLinks(degrees[peer]);
-        return (limit == TwoWayLinks.ANY_LINKS ? degrees.length : limit - degrees[peer])
+        int limit = InLinkLimit.inGame(policy.forPeer(peer), degrees[peer]);
+        return (limit == InLinkLimit.NONE ? degrees.length : limit)
                 - opened.get(peer).size();
     }
 }

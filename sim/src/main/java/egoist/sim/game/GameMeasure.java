@@ -3,11 +3,13 @@ package egoist.sim.game;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
+import egoist.sim.history.internal.RewiringCounter;
 import egoist.sim.measure.CostTable;
 import egoist.sim.measure.OverlayCosts;
 import egoist.sim.measure.PathSample;
 import egoist.sim.measure.SampledCosts;
 import egoist.sim.misbehaviour.Claims;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
@@ -57,6 +59,7 @@ final class GameMeasure {
      * Returns the sample of the epoch that has just ended, or null if the game was stopped.
      *
      * @param before the wirings at the start of the epoch
+     * @param changes the changes during the epoch
      * @param earlier the samples of all earlier epochs; see {@link SampledEpochs#measure}
      * @param converged whether the game ends early with this epoch
      */
@@ -65,18 +68,13 @@ final class GameMeasure {
             GameLinks links,
             Claims claims,
             Wiring[] before,
+            RewiringCounter changes,
             List<EpochSample> earlier,
             boolean converged,
             List<Rewiring> log) {
-        int rewired = 0;
-        int linksChanged = 0;
-        for (int peer : members) {
-            int fresh = links.wirings()[peer].linksNotIn(before[peer]);
-            linksChanged += fresh;
-            rewired += fresh > 0 ? 1 : 0;
-        }
+
         long nowMicros = earlier.size() * config.epochMicros();
-        boolean same = rewired == 0 && !world.changes() && !earlier.isEmpty();
+        boolean same = Arrays.equals(before, links.wirings()) && !world.changes() && !earlier.isEmpty();
         OverlayCosts costs;
         if (sampled == null) {
             costs = same ? earlier.get(earlier.size() - 1).costs() : exact(links, claims, nowMicros);
@@ -90,7 +88,12 @@ final class GameMeasure {
         }
         return costs == null
                 ? null
-                : new EpochSample(nowMicros + config.epochMicros(), costs, rewired, linksChanged, log);
+                : new EpochSample(
+                        nowMicros + config.epochMicros(),
+                        costs,
+                        changes.peers(),
+                        Math.toIntExact(changes.links()),
+                        log);
     }
 
     private OverlayCosts exact(GameLinks links, Claims claims, long nowMicros) {

@@ -6,6 +6,7 @@ import egoist.protocol.policy.CandidateFilter;
 import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.LinkAcceptance;
 import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.Observations;
@@ -155,7 +156,7 @@ final class GameProblems {
                 : posed.observations().withFirsts(firsts[peer]).in(posed);
         if (inLinks != null && inLinks.isReadBy(peer)) {
             problem = problem.observations()
-                    .withFacts(inLinks.facts(peer, GameInLinks.NOBODY, nowMicros))
+                    .withFacts(inLinks.facts(peer, InLinkRule.NO_REQUEST, nowMicros))
                     .in(problem);
         }
         return refusing.isEmpty()
@@ -176,6 +177,13 @@ final class GameProblems {
                 inLinks.facts(peer, requester, nowMicros)
                         .request(peer, degrees[peer], seen.algebra(), links.wirings()[peer], memories[peer], seed),
                 requester);
+    }
+
+    /** Returns the in-links that a peer closes after its decision; none unless its policy has declared a review. */
+    int[] review(int peer, long nowMicros) {
+        return inLinks != null && policy.forPeer(peer).reads(degrees[peer]).has(Reads.Input.REVIEW)
+                ? screen(peer, InLinkRule.NO_REQUEST, nowMicros)
+                : new int[0];
     }
 
     /** Returns whether a peer with a rule must refuse a request although it closes some in-links for it. */

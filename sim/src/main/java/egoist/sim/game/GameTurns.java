@@ -156,6 +156,10 @@ final class GameTurns {
             TurnsAhead.Decision decision = ahead.take(i, order.length, decide);
             if (decision != null) {
                 adopt(decision, epoch, nowMicros, joining ? TurnOrder.presentAfter(order, i) : members);
+                for (int opener : problems.review(order[i], nowMicros)) {
+                    close(opener, order[i], Cause.EVICTION, nowMicros);
+                    ahead.discard();
+                }
             }
             reporter.turned(epoch, i + 1);
         }
@@ -217,6 +221,12 @@ final class GameTurns {
                     problems.decide(peer, chosen[peer], epoch, nowMicros, present, null, refusing),
                     refusing,
                     nowMicros);
+        }
+        if (!refusing.isEmpty()) {
+            // The last decision lacked the candidates that had refused, so only the first shows how many links the peer
+            // wants.
+            withoutRoom[peer] =
+                    Math.max(withoutRoom[peer], first.choice().size() + first.withoutRoom() - chosen[peer].size());
         }
     }
 

@@ -59,10 +59,15 @@ final class TurnsAhead {
         Decision decision = decided[turn - first];
         quiet++;
         if (decision != null && decision.rewires()) {
-            end = first;
-            quiet = 0;
+            discard();
         }
         return decision;
+    }
+
+    /** Forgets the decisions that were computed ahead, because links have changed. */
+    void discard() {
+        end = first;
+        quiet = 0;
     }
 
     private void decide(int from, int until, int workers, IntFunction<@Nullable Decision> decide) {

@@ -67,6 +67,7 @@ public final class WiringGame {
     private final GamePlan.Players players;
     private GamePlan plan;
     private int linksWithoutRoom;
+    private long refusedRequests;
 
     private CostTable seen;
     /**
@@ -278,16 +279,20 @@ public final class WiringGame {
         boolean converged = false;
         for (int epoch = 0; epoch < config.epochs() && !converged; epoch++) {
             Wiring[] before = links.wirings().clone();
+            events.counter().beginPeriod();
             long choicesBefore = turns.choices();
             if (!playEpoch(turns, bounded, epoch, stopped)) {
                 return null;
             }
+            refusedRequests +=
+                    epoch < config.warmupEpochs() ? 0 : events.counter().refusals();
             converged = turns.choices() == choicesBefore
                     && !joining(epoch)
                     && Arrays.equals(before, links.wirings())
                     && canEndEarly();
             List<Rewiring> rewirings = log == null ? List.of() : log.drain();
-            EpochSample sample = measure.epoch(links, claims, before, history.samples(), converged, rewirings);
+            EpochSample sample =
+                    measure.epoch(links, claims, before, events.counter(), history.samples(), converged, rewirings);
             if (sample == null) {
                 return null;
             }
@@ -304,6 +309,11 @@ public final class WiringGame {
     /** Returns the number of links that stayed unopened at the end of the game, because peers were full. */
     public int linksWithoutRoom() {
         return linksWithoutRoom;
+    }
+
+    /** Returns the number of requests for links that were refused after the warm-up. */
+    public long refusedRequests() {
+        return refusedRequests;
     }
 
     /**

@@ -18,6 +18,7 @@ import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.sim.history.Measure;
 import egoist.sim.history.internal.ScriptedMeasure;
 import java.io.IOException;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +67,8 @@ public final class OwnPrograms {
 
     /** The files that are started whatever their folders; null if the rule decides. */
     private @Nullable List<Path> only;
+
+    private @Nullable UnaryOperator<WiringPolicy> wrapper;
 
     private record CacheKey(
             Class<?> wanted, Path file, List<Path> jars, String type, String name, int timeout, String state) {}
@@ -128,6 +132,12 @@ public final class OwnPrograms {
         OwnPrograms loader = new OwnPrograms(rule, folders, repeated, refuses, kept);
         loader.only = List.copyOf(files);
         return loader;
+    }
+
+    /** Makes this loader pass each policy that a program creates, inside all of Egoist's wrappers, through a function. */
+    public OwnPrograms wrapping(UnaryOperator<WiringPolicy> function) {
+        wrapper = function;
+        return this;
     }
 
     /** Writes the output of each script to a log file in the given folder. */
@@ -213,6 +223,10 @@ public final class OwnPrograms {
         Program program = cache.get(key);
         if (program == null) {
             program = start(named, wanted);
+            UnaryOperator<WiringPolicy> function = wrapper;
+            if (function != null && wanted == WiringPolicy.class) {
+                program = program.with(made -> ForwardingPolicy.mapInner((WiringPolicy) made, function));
+            }
             cache.put(key, program);
         }
         return program;

@@ -145,7 +145,7 @@ public final class Summary {
             return figures;
         }
 
-        /** Returns the mean number of peers that changed links in an epoch. */
+        /** Returns the mean number of peers that opened a link in an epoch. */
         public double rewiredPeersPerEpoch() {
             return value(ResultColumn.REWIRED);
         }

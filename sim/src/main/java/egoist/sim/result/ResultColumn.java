@@ -76,7 +76,7 @@ public record ResultColumn(
             "rewired",
             "rewired_peers_per_epoch",
             "",
-            "peers that changed links, per epoch after the warm-up",
+            "peers that opened a link, per epoch after the warm-up",
             false,
             Form.NUMBER,
             OverSeeds.MEAN,

@@ -8,6 +8,7 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.KClosest;
 import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.ForwardingPolicy;
@@ -111,9 +112,12 @@ public final class PolicyTrial {
                     .mapToObj(at -> new LinkFacts.Partner(others[at], at % 2 == 1, problem.linkCosts()[others[at]], 0))
                     .toArray(LinkFacts.Partner[]::new);
             LinkFacts facts = new LinkFacts(0, (int) (problem.seed() & 1), partners, null, null);
-            rule.close(
-                    facts.request(problem.self(), problem.degree(), problem.algebra(), current, memory, problem.seed()),
-                    others[0]);
+            WiringProblem request =
+                    facts.request(problem.self(), problem.degree(), problem.algebra(), current, memory, problem.seed());
+            rule.close(request, others[0]);
+            if (policy.reads(problem.degree()).has(Reads.Input.REVIEW)) {
+                rule.close(request, InLinkRule.NO_REQUEST);
+            }
         }
     }
 

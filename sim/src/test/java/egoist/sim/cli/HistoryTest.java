@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.sim.history.HistoryRows;
+import egoist.sim.report.results.ResultFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -85,6 +87,7 @@ class HistoryTest {
         assertTrue(HistoryRows.text(out).startsWith("policy,k,n,metric,seed,time_s,event,peer,other,cause\n"));
         HistoryRows.assertReplays(out);
         HistoryRows history = HistoryRows.in(out);
+        assertCounts(history);
         Set<String> fickle = history.of("Fickle").kinds();
         assertTrue(
                 fickle.containsAll(
@@ -97,6 +100,37 @@ class HistoryTest {
         assertEquals(
                 !isGame(kind),
                 closest.containsAll(List.of("leave:crash", "leave:departure", "close:crash", "close:departure")));
+    }
+
+    /** The counts of changed links and of refused requests are those of the events, for built-in policies and for users' alike. */
+    private void assertCounts(HistoryRows history) throws IOException {
+        for (Map<String, String> sample : runs.rows("timeseries.csv")) {
+            double time = Double.parseDouble(sample.get("time_s"));
+            List<Integer> openers = history.of(cell(sample)).rows().stream()
+                    .filter(row -> row.event().equals("open") && row.time() > time - 60 && row.time() <= time)
+                    .map(HistoryRows.Row::peer)
+                    .toList();
+            assertEquals(
+                    List.of("" + openers.size(), "" + Set.copyOf(openers).size()),
+                    List.of(sample.get("links_changed"), sample.get("rewired_peers")),
+                    sample::toString);
+        }
+        List<Map<String, String>> refusals = runs.rows("measures.csv").stream()
+                .filter(row -> row.get("measure").equals("refused-requests"))
+                .toList();
+        assertTrue(refusals.size() >= 2);
+        double warmup =
+                new ResultFolder(out).manifest().path("warmup_seconds").path("").asDouble(Double.NaN);
+        for (Map<String, String> row : refusals) {
+            assertEquals(
+                    history.of(cell(row)).count("refuse", warmup, 240) * 60 / (240 - warmup),
+                    Double.parseDouble(row.get("value")),
+                    1e-6);
+        }
+    }
+
+    private static String cell(Map<String, String> row) {
+        return row.get("policy") + ",4,24,delay," + row.get("seed");
     }
 
     @ParameterizedTest

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -80,7 +81,14 @@ final class DeclaredInputs {
         switch (input) {
             case COSTS -> putCosts();
             case VIEW -> name(input).put(Objects.requireNonNullElse(observed.view(), new int[0]));
-            case LINK_COUNTS -> pairs(input, members, observed::linkCount);
+            case LINK_COUNTS ->
+                pairs(
+                        input,
+                        Arrays.stream(members)
+                                .filter(peer -> observed.linkCount(peer) >= 0)
+                                .toArray(),
+                        observed::linkCount);
+            case SILENCE -> name(input).put(Boolean.toString(observed.silence()));
             case WEIGHTS -> {
                 int[] weights = problem.weights();
                 pairs(input, members, peer -> weights == null ? 1 : weights[peer]);
@@ -103,15 +111,21 @@ final class DeclaredInputs {
             case LINK_AGES -> pairs(input, observed.partners(), observed::linkAgeMicros);
             case KNOWN_FOR -> pairs(input, members, observed::knownForMicros);
 
-            case KEYS -> pairs(input, members, peer -> observed.key(peer) & MeasureScript.EXACT_BITS);
+            case KEYS -> pairs(input, withPartners(members), peer -> observed.key(peer) & MeasureScript.EXACT_BITS);
             case GROUPS ->
                 name(input)
                         .put(JsonMapper.shared()
-                                .writeValueAsString(Arrays.stream(members)
+                                .writeValueAsString(Arrays.stream(withPartners(members))
                                         .mapToObj(peer -> List.of(peer, observed.group(peer)))
                                         .toList()));
-            case NEAREST, SAMPLE, FOREMOST, LINKS -> {}
+            case NEAREST, SAMPLE, FOREMOST, LINKS, REVIEW -> {}
         }
+    }
+
+    /** The members of a large game's problem lack the peers that only link to the deciding one. */
+    private int[] withPartners(int[] members) {
+        IntStream others = IntStream.of(observed.partners()).filter(peer -> Arrays.binarySearch(members, peer) < 0);
+        return IntStream.concat(IntStream.of(members), others).toArray();
     }
 
     private LineBuffer name(Input input) {

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * links.
  */
 final class ProblemLine {
+    /** Stands for the requester if the script is to choose its links. */
+    static final int CHOOSE = -2;
+
     private final LineBuffer line = new LineBuffer();
     private int[][] rows = {};
     private int[] members = {};
@@ -34,7 +37,7 @@ final class ProblemLine {
     /**
      * Encodes a problem, together with the JSON in {@code memory} unless that is null.
      *
-     * @param requester the peer that requests a link; negative if the script is to choose its links
+     * @param requester the peer that requests a link, {@link InLinkRule#NO_REQUEST} for a review, or {@link #CHOOSE}
      */
     byte[] of(int turn, WiringProblem problem, @Nullable String memory, int requester) {
         line.clear().put("{\"turn\":").put(turn);
@@ -56,7 +59,7 @@ final class ProblemLine {
         if (memory != null) {
             line.put(",\"memory\":").put(memory);
         }
-        if (requester >= 0) {
+        if (requester != CHOOSE) {
             line.put(",\"request\":")
                     .put(requester)
                     .put(",\"room\":")

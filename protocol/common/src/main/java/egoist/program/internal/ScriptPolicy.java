@@ -7,6 +7,9 @@ import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.DeclaredPolicy;
+import java.io.IOException;
+import java.io.PrintWriter;
 import java.util.Deque;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,7 +23,7 @@ import tools.jackson.databind.JsonNode;
  * A policy whose decisions are made by a user's script. Each cell (one policy run in one setting with one seed) has
  * its own instance of this class. A script process reloads the script whenever it starts to serve another instance.
  */
-final class ScriptPolicy implements WiringPolicy, AutoCloseable {
+final class ScriptPolicy implements WiringPolicy, AutoCloseable, ScriptDebugger.Target {
     /** The maximum length, in characters, of the JSON text in which a script stores its state between decisions. */
     private static final int MAX_MEMORY_LENGTH = 1 << 19;
 
@@ -84,9 +87,11 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable {
 
     @Override
     public @Nullable InLinkRule inLinkRule() {
-        return traits.accepts
-                ? (problem, requester) -> withProcess(process -> close(process, problem, requester))
-                : null;
+        boolean reviews = reads(DeclaredPolicy.ANY_DEGREE).has(Reads.Input.REVIEW);
+        InLinkRule rule = (problem, requester) -> traits.accepts || requester == InLinkRule.NO_REQUEST
+                ? withProcess(process -> close(process, problem, requester))
+                : new int[0];
+        return traits.accepts || reviews ? rule : null;
     }
 
     private <T> T withProcess(Function<ScriptProcess, T> work) {
@@ -120,6 +125,18 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable {
         return answer;
     }
 
+    @Override
+    public void debug(WiringProblem problem, PrintWriter out) throws IOException, InterruptedException {
+        ProblemLine line = new ProblemLine();
+        line.begin(given);
+        String memory = problem.memory() instanceof ScriptMemory kept ? kept.json() : null;
+        pool.debugger()
+                .run(
+                        line.of(1, problem, memory, ProblemLine.CHOOSE),
+                        query -> EngineAnswers.of(query, problem, traits.use),
+                        out);
+    }
+
     private int[] close(ScriptProcess process, WiringProblem problem, int requester) {
         int[] closed = ScriptProcess.peers(ask(process, problem, requester).path("close"));
         if (closed == null) {
@@ -131,7 +148,7 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable {
 
     private Wiring choose(ScriptProcess process, WiringProblem problem) {
         String where = CheckedPolicy.where(problem);
-        JsonNode answer = ask(process, problem, -1);
+        JsonNode answer = ask(process, problem, ProblemLine.CHOOSE);
         int[] links = ScriptProcess.peers(answer.path("links"));
         String fault =
                 links == null ? "answered without a list of peers in 'links'" : CheckedPolicy.fault(problem, links);

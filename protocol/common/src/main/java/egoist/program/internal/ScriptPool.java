@@ -48,6 +48,10 @@ final class ScriptPool {
         command = List.copyOf(other);
     }
 
+    synchronized ScriptDebugger debugger() {
+        return new ScriptDebugger(file, greeting, command, folder);
+    }
+
     /** Returns an idle process, or starts a new one. The caller must return it with {@link #giveBack}. */
     synchronized ScriptProcess take() {
         while (!idle.isEmpty()) {

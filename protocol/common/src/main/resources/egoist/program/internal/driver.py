@@ -38,15 +38,21 @@ ARGUMENTS = {"choose": "problem", "forward": "message", "measure": "history"}
 LISTS = ("in_links", "view")
 PAIRS = ("link_counts", "weights", "partner_costs", "firsts", "keys", "groups")
 TIMES = ("link_ages", "known_for")
-INPUTS = ("costs", "links", "deliveries", "time", *LISTS, *PAIRS, *TIMES)
-NOT_FOR_REQUESTS = ("costs", "links", "deliveries", "view", "link_counts", "weights", "firsts")
+INPUTS = ("costs", "links", "deliveries", "time", "silence", *LISTS, *PAIRS, *TIMES)
+NOT_FOR_REQUESTS = ("costs", "links", "deliveries", "view", "link_counts", "weights", "firsts", "silence")
 
-# The script may print, and read: both go elsewhere from here on.
-questions = os.fdopen(os.dup(0), "rb")
-answers = os.fdopen(os.dup(1), "wb")
-os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
-os.dup2(2, 1)
-sys.stdout = sys.stderr
+debug_port = os.environ.pop("EGOIST_DEBUG_PORT", "")
+if debug_port:  # the terminal belongs to the debugger
+    import socket
+
+    connection = socket.create_connection(("127.0.0.1", int(debug_port)))
+    questions, answers = connection.makefile("rb"), connection.makefile("wb")
+else:  # the script may print, and read: both go elsewhere from here on
+    questions = os.fdopen(os.dup(0), "rb")
+    answers = os.fdopen(os.dup(1), "wb")
+    os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
+    os.dup2(2, 1)
+    sys.stdout = sys.stderr
 
 path = os.path.abspath(sys.argv[1])
 folder = os.path.dirname(path)
@@ -105,7 +111,7 @@ class Problem:
     def __getattr__(self, name: str) -> Any:
         """Called only for an attribute that this problem lacks."""
         if name in NOT_FOR_REQUESTS and self._request:
-            raise AttributeError(f"accept cannot read problem.{name}; let choose keep what it needs in the memory")
+            raise AttributeError(f"accept and review cannot read problem.{name}; let choose keep what it needs in the memory")
         if name in INPUTS:
             raise AttributeError(f'problem.{name} is not declared; add "{name}" to the script\'s reads')
         near = difflib.get_close_matches(name, [*INPUTS, *(known for known in self.__dict__ if known[0] != "_")], n=1)
@@ -173,13 +179,20 @@ class Deliveries(dict[int, tuple[float, ...]]):
         return self.never
 
 
+class Counts(dict[int, float]):
+    """By member, its number of links. One that has not reported it is not listed, and has nan."""
+
+    def __missing__(self, peer: int) -> float:
+        return math.nan
+
+
 def declared_inputs(asked: dict[str, Any]) -> dict[str, Any]:
     """Converts the inputs of a script with a declaration, apart from the links."""
     inputs: dict[str, Any] = {"candidates": tuple(asked["candidates"])}
     for name in asked.keys() & LISTS:
         inputs[name] = tuple(asked[name])
     for name in asked.keys() & PAIRS:
-        inputs[name] = types.MappingProxyType(dict(asked[name]))
+        inputs[name] = types.MappingProxyType((Counts if name == "link_counts" else dict)(asked[name]))
     for name in asked.keys() & TIMES:
         inputs[name] = types.MappingProxyType({peer: micros / 1e6 for peer, micros in asked[name]})
     if "costs" in asked:
@@ -188,8 +201,8 @@ def declared_inputs(asked: dict[str, Any]) -> dict[str, Any]:
         inputs["deliveries"] = types.MappingProxyType(Deliveries(asked["messages"], asked["deliveries"]))
     if "time" in asked:
         inputs["time"] = asked["time"] / 1e6
-    if "room" in asked:
-        inputs["room"] = asked["room"]
+    for name in asked.keys() & ("room", "silence"):
+        inputs[name] = asked[name]
     return inputs
 
 
@@ -352,6 +365,23 @@ class Reads:
 reads = Reads()
 
 
+def with_breakpoint(source: bytes) -> bytes | ast.Module:
+    """The script as it is, except under the debugger, where choose begins with a breakpoint unless the script has its own."""
+    if not debug_port or "breakpoint" in syntax()[1]:
+        return source
+    tree = ast.parse(source, path)
+    for function in ast.walk(tree):
+        if isinstance(function, ast.FunctionDef) and function.name == "choose":
+            function.body.insert(0, ast.Expr(ast.Call(ast.Name("breakpoint", ast.Load()), [], [])))
+    return ast.fix_missing_locations(tree)
+
+
+def skip_breakpoint(*_: Any, **__: Any) -> None:
+    """Stands for breakpoint() while the script has no terminal."""
+    print("egoist: breakpoint() is skipped; 'egoist sim debug' stops there in one decision of a policy", file=sys.stderr)
+    sys.breakpointhook = lambda *_, **__: None
+
+
 def load(role: str) -> types.ModuleType:
     """Reloads the script and all modules beside it. It must have the function that the role names."""
     for name in [name for name, module in sys.modules.items() if name not in known_modules and is_beside(module)]:
@@ -362,7 +392,7 @@ def load(role: str) -> types.ModuleType:
     reads.during = "load"
     try:
         with open(path, "rb") as file:
-            exec(compile(file.read(), path, "exec"), module.__dict__)  # noqa: S102 - an import might read an older cache
+            exec(compile(with_breakpoint(file.read()), path, "exec"), module.__dict__)  # noqa: S102 - an import might read an older cache
     finally:
         reads.during = ""
     if not callable(getattr(module, role, None)):
@@ -413,7 +443,9 @@ def policy_traits(module: types.ModuleType) -> tuple[dict[str, Any], list[str]]:
     used = syntax()[1]
     accepts = callable(getattr(module, "accept", None))
     if hasattr(module, "reads") and "reads" not in used:
-        return {**traits, "reads": "ask" if callable(module.reads) else declaration(module.reads), "accepts": accepts}, []
+        declared: Any = "ask" if callable(module.reads) else declaration(module.reads)
+        forgotten = callable(getattr(module, "review", None)) and "review" not in used and declared != "ask" and "review" not in declared
+        return {**traits, "reads": declared, "accepts": accepts}, ["defines 'review', which Egoist calls only if reads lists it"] * forgotten
     if hasattr(module, "reads"):
         return traits, ["uses 'reads' itself, so Egoist does not take it as a declaration"]
     return traits, ["defines 'accept', which Egoist calls only if the script declares 'reads'"] if accepts and "accept" not in used else []
@@ -555,7 +587,13 @@ class Cell:
         return answer
 
     def closed(self, problem: Problem, requester: int) -> list[int]:
-        """The in-links that the script closes for a request. The requester stands for a refusal."""
+        """The in-links that the script closes for a request, or in its review. The requester stands for a refusal."""
+        if requester < 0:
+            if not callable(getattr(self.module, "review", None)):
+                raise TypeError('reads has "review", but there is no function review(problem)')
+            names = list(inspect.signature(self.module.review).parameters)[1:]
+            closed = self.module.review(problem, **{name: self.given[name] for name in names if name in self.given})
+            return [] if closed is None else [operator.index(peer) for peer in closed]
         names = list(inspect.signature(self.module.accept).parameters)[2:]
         answer = self.module.accept(problem, requester, **{name: self.given[name] for name in names if name in self.given})
         if isinstance(answer, Iterable):
@@ -648,6 +686,8 @@ def main() -> None:
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # Egoist handles Ctrl-C, and then closes standard input
     threading.Thread(target=watch, args=(os.getppid(),), daemon=True).start()
     sys.addaudithook(reads.hear)
+    if not debug_port:
+        sys.breakpointhook = skip_breakpoint
     cell: Cell | Rule | None = None
     role = "choose"
     for line in questions:

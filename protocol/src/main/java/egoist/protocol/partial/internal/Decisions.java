@@ -5,10 +5,12 @@ import egoist.protocol.message.ViewMessage.BriefReply;
 import egoist.protocol.message.ViewMessage.PackedVector;
 import egoist.protocol.message.ViewMessage.SurveyReply;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.ArrivalLog;
 import egoist.protocol.policy.internal.Discovery;
 import egoist.protocol.policy.rival.CloseAndRandom;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,9 @@ final class Decisions {
 
     /** Whether the policy may change its links, or leave some unused, although it has learned nothing new. */
     private final boolean explores;
+
+    private final boolean readsSilence;
+    private final LocalProblems problems;
 
     private @Nullable Inquiry inquiry;
     private @Nullable VectorSearch landmarkSearch;
@@ -75,6 +80,8 @@ final class Decisions {
         this.policySearch = new PolicySearch(self, table, nearest, problems, needs);
         this.explores = vector == null && self.policy().explores();
         this.vector = vector;
+        this.problems = problems;
+        this.readsSilence = self.policy().reads(self.config.degree()).has(Reads.Input.SILENCE);
         this.workspace = workspace;
     }
 
@@ -93,6 +100,8 @@ final class Decisions {
         // A policy that only draws random peers has nothing to decide while it has all its links.
         epochDue = needs.measures() || needs.deliveries() || explores;
         slowestMicros -= slowestMicros / 4;
+        self.filledBefore = self.filled;
+        self.filled = table.count(PartnerTable.OPEN) >= self.config.degree();
         if (self.budget != null) {
             self.budget.nextEpoch();
         }
@@ -135,7 +144,7 @@ final class Decisions {
     /** Scoring deliveries takes next to no surveys, so it does not wait for credit. */
     private boolean isReady() {
         if (needs.deliveries()) {
-            return arrivals.hasMessages(self.now());
+            return readsSilence || arrivals.hasMessages(self.now());
         }
         return canAfford() && (vector == null || vector.isSteady());
     }
@@ -277,6 +286,7 @@ final class Decisions {
         // A user's policy may want fewer links than it is allowed. It is asked again in the next epoch.
         unused = (needs.links() || explores) && policySearch.hadChoice() ? degree() - next.size() : 0;
         linker.rewire(next, height());
+        Arrays.stream(problems.review()).forEach(linker::evict);
         if (lacksLinks() && !linker.isOpening()) {
             // Without candidates, the next attempt waits for the next keep-alive. A hurried one may have been too
             // short.

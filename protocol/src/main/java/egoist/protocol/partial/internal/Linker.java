@@ -19,8 +19,7 @@ import egoist.protocol.message.Pong;
 import egoist.protocol.overlay.OverlayEvent;
 import egoist.protocol.overlay.OverlayEvent.Cause;
 import egoist.protocol.overlay.Wiring;
-import egoist.protocol.policy.TwoWayLinks;
-import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.InLinkLimit;
 
 /**
  * Opens and closes links with the consent of both ends, measures them, and drops those whose keep-alives stop. New links
@@ -48,14 +47,7 @@ final class Linker {
         this.table = table;
         this.view = view;
         this.nearest = nearest;
-        this.policyInLinks = inLinks(self.policy(), self.config.degree());
-    }
-
-    /** Nobody else knows a peer's links, so the peer itself must enforce every limit on them. */
-    private static int inLinks(WiringPolicy policy, int degree) {
-        int most = policy.mostLinks(degree);
-        int accepted = policy.mostInLinks(degree);
-        return accepted < Integer.MAX_VALUE || most == TwoWayLinks.ANY_LINKS ? accepted : Math.max(0, most - degree);
+        this.policyInLinks = InLinkLimit.withPartialView(self.policy(), self.config.degree());
     }
 
     /** Returns whether this peer would accept another link. */
@@ -163,6 +155,7 @@ final class Linker {
                     table.clear(row, OWN | DONATED | REPLACED);
                 }
             }
+            self.filled |= table.count(OPEN) >= self.config.degree();
         }
         refresh();
     }
@@ -235,6 +228,7 @@ final class Linker {
         table.setHeight(row, accept.digest());
         measured(row, self.costSince(askedMicros));
         self.linksOpened++;
+
         report(OverlayEvent.Kind.OPEN, row, table.has(row, DONATED) ? Cause.RING : Cause.CHOICE);
         settle();
         return true;

@@ -14,6 +14,7 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.ArrivalLog;
 import egoist.protocol.policy.internal.Arrivals;
+import egoist.protocol.policy.internal.DeclaredPolicy;
 import egoist.protocol.policy.internal.Discovery;
 import egoist.protocol.policy.internal.Observations;
 import java.util.Arrays;
@@ -42,6 +43,7 @@ final class LocalProblems {
     private final ArrivalLog arrivals;
     private final LocalIds ids;
     private final @Nullable LocalFacts facts;
+    private final boolean countsLinks;
     private Memory memory = Memory.NONE;
 
     LocalProblems(
@@ -52,6 +54,7 @@ final class LocalProblems {
         this.nearest = nearest;
         this.arrivals = arrivals;
         this.ids = new LocalIds(self.id);
+        this.countsLinks = DeclaredPolicy.readsLinkCounts(self.policy(), self.config.degree());
     }
 
     /**
@@ -64,7 +67,8 @@ final class LocalProblems {
         int[] candidates = union(current, others);
         int[] known = union(candidates, table.peers(PartnerTable.OPEN | PartnerTable.INCOMING));
         ids.assign(known);
-        Overlay overlay = overlay(known, inquiry, needs.links() ? Integer.MAX_VALUE : COUNTED_LINKS * degree);
+        Overlay overlay =
+                overlay(known, inquiry, needs.links() ? Integer.MAX_VALUE : COUNTED_LINKS * degree, needs.links());
         int[] costs = new int[overlay.peers()];
         Arrays.fill(costs, NO_LINK);
         for (int peer : known) {
@@ -88,7 +92,8 @@ final class LocalProblems {
                 union(ids.ids(candidates), Self.NO_PEERS),
                 Wiring.of(ids.ids(current)),
                 inquiry.seed,
-                observed(policy.reads(degree), needs, known),
+                observed(policy.reads(degree), needs, known)
+                        .withLinkCounts(countsLinks ? linkCounts(known, inquiry) : null),
                 self.id);
         Wiring chosen = policy.choose(problem);
         memory = policy.remembers() ? policy.remember(problem, chosen) : Memory.NONE;
@@ -97,10 +102,30 @@ final class LocalProblems {
         return Wiring.of(peers);
     }
 
+    /** The overlay of a problem shortens the rows of hubs, and cannot show that a peer has not replied. */
+    private int[] linkCounts(int[] known, Inquiry inquiry) {
+        int[] counts = new int[ids.bound()];
+        counts[0] = table.carrying().length;
+        for (int peer : known) {
+            SurveyReply reply = inquiry.reply(inquiry.slot(peer));
+            counts[ids.id(peer)] = reply == null ? -1 : reply.links();
+        }
+        return counts;
+    }
+
+    /** Returns the partners whose in-links the policy closes after a decision; none unless it has declared a review. */
+    int[] review() {
+        InLinkRule rule = facts == null ? null : self.policy().inLinkRule();
+        return rule != null && self.policy().reads(self.config.degree()).has(Input.REVIEW)
+                ? screen(rule, InLinkRule.NO_REQUEST)
+                : Self.NO_PEERS;
+    }
+
     /** Returns the partners whose in-links a rule closes for a request; they include the requester if it is refused. */
     int[] screen(InLinkRule rule, int requester) {
-        int[] peers =
-                ids.peersWith(union(table.peers(PartnerTable.OPEN | PartnerTable.INCOMING), new int[] {requester}));
+        int[] peers = ids.peersWith(union(
+                table.peers(PartnerTable.OPEN | PartnerTable.INCOMING),
+                requester < 0 ? Self.NO_PEERS : new int[] {requester}));
         IntUnaryOperator id = peer -> IntStream.range(0, peers.length)
                 .filter(at -> peers[at] == peer)
                 .findFirst()
@@ -110,7 +135,7 @@ final class LocalProblems {
         WiringProblem problem = Objects.requireNonNull(facts)
                 .of(peers, requester)
                 .request(0, self.config.degree(), PathAlgebra.ADDITIVE, current, memory, self.random.nextLong());
-        return Arrays.stream(rule.close(problem, id.applyAsInt(requester)))
+        return Arrays.stream(rule.close(problem, requester < 0 ? requester : id.applyAsInt(requester)))
                 .map(at -> peers[at])
                 .toArray();
     }
@@ -127,8 +152,9 @@ final class LocalProblems {
             return all;
         }
         int[] partners = table.peers(PartnerTable.OPEN | PartnerTable.INCOMING);
-        // A decision that only fills a gap leaves the messages to the end of the epoch.
-        boolean scores = table.count(PartnerTable.OPEN) >= self.config.degree();
+        // A decision that only fills a gap leaves the messages to the end of the epoch, unless the gap has lasted that
+        // long.
+        boolean scores = table.count(PartnerTable.OPEN) >= self.config.degree() || !(self.filled || self.filledBefore);
         int[][] lateness = scores ? arrivals.take(partners, self.now()) : new int[0][];
         return all.withArrivals(new Arrivals(ids.ids(partners), lateness));
     }
@@ -141,7 +167,7 @@ final class LocalProblems {
         return cost >= 0 || inquiry.reply(slot) == null ? cost : inquiry.cost(slot);
     }
 
-    private Overlay overlay(int[] known, Inquiry inquiry, int counted) {
+    private Overlay overlay(int[] known, Inquiry inquiry, int counted, boolean readsCosts) {
         int mostLinks = table.size();
         for (int peer : known) {
             SurveyReply reply = inquiry.reply(inquiry.slot(peer));
@@ -151,7 +177,12 @@ final class LocalProblems {
         for (int peer : known) {
             int id = ids.id(peer);
             int row = table.find(peer);
-            int cost = row < 0 ? NO_LINK : Math.max(UNMEASURED, table.cost(row));
+            // A link that has not been measured must not look like the best one.
+            int cost = row < 0
+                    ? NO_LINK
+                    : readsCosts && table.cost(row) < 0
+                            ? PathAlgebra.MAX_LINK_COST
+                            : Math.max(UNMEASURED, table.cost(row));
             if (table.has(row, PartnerTable.CARRYING)) {
                 overlay.add(0, id, cost);
             }

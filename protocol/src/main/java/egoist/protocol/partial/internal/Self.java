@@ -30,6 +30,11 @@ final class Self {
     /** Null if the peer may send as much as its policy needs. */
     final @Nullable Budget budget;
 
+    /** Whether this peer has had all its links at some time in this epoch, and in the last one. */
+    boolean filled = true;
+
+    boolean filledBefore = true;
+
     long surveysSent;
     long surveysLost;
     long rewirings;

@@ -11,26 +11,34 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
-import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds a user's policy to its declaration: it hides all other inputs, and derives the answers that drivers would
+ * Holds a policy to its declaration: it hides all other inputs, and derives the answers that drivers would
  * otherwise ask the policy's author for.
  *
  * @param weighted whether the sources of assumed messages are drawn by their weights
- * @param groups the name of each peer's group
  */
-public record DeclaredPolicy(WiringPolicy policy, boolean weighted, IntFunction<String> groups)
-        implements ForwardingPolicy {
+public record DeclaredPolicy(WiringPolicy policy, boolean weighted, RunFacts run) implements ForwardingPolicy {
     /** The number of links for which the declaration is read when none is given. Only counts may depend on it. */
     public static final int ANY_DEGREE = 4;
 
-    /** Wraps a user's policy if it has a declaration; otherwise returns it unchanged. */
+    /** Wraps a policy if it has a declaration; otherwise returns it unchanged. */
     public static WiringPolicy of(WiringPolicy policy) {
+        if (ForwardingPolicy.find(policy, DeclaredPolicy.class) != null) {
+            return policy;
+        }
         if (ForwardingPolicy.unwrap(policy).reads(ANY_DEGREE).isDeclared()) {
-            return new DeclaredPolicy(policy, false, peer -> "others");
+            Reads reads = policy.reads(ANY_DEGREE);
+            if (reads.has(Input.SILENCE) && !reads.scoresDeliveries()) {
+                throw new IllegalArgumentException("a policy that reads silence must also read deliveries or firsts");
+            }
+            if (reads.has(Input.REVIEW) && policy.inLinkRule() == null) {
+                throw new IllegalArgumentException("a policy that declares a review needs an inLinkRule()");
+            }
+            return new DeclaredPolicy(policy, false, RunFacts.OF_NODE);
         }
         if (policy.inLinkRule() != null) {
             throw new IllegalArgumentException("a policy with an inLinkRule() must also override reads()");
@@ -38,14 +46,20 @@ public record DeclaredPolicy(WiringPolicy policy, boolean weighted, IntFunction<
         return policy;
     }
 
-    /** Returns a policy that sees the given groups if it has a declaration. */
-    public static WiringPolicy withGroups(WiringPolicy policy, IntFunction<String> groups) {
+    /** Returns a policy that sees changed facts about its run, if it has a declaration. */
+    public static WiringPolicy withRun(WiringPolicy policy, UnaryOperator<RunFacts> change) {
         if (policy instanceof DeclaredPolicy declared) {
-            return new DeclaredPolicy(declared.policy, declared.weighted, groups);
+            return new DeclaredPolicy(declared.policy, declared.weighted, change.apply(declared.run));
         }
         return policy instanceof ForwardingPolicy wrapper && ForwardingPolicy.find(policy, DeclaredPolicy.class) != null
-                ? wrapper.around(withGroups(wrapper.policy(), groups))
+                ? wrapper.around(withRun(wrapper.policy(), change))
                 : policy;
+    }
+
+    /** Returns whether a policy is held to a declaration that lets it read the numbers of others' links. */
+    public static boolean readsLinkCounts(WiringPolicy policy, int degree) {
+        return ForwardingPolicy.find(policy, DeclaredPolicy.class) != null
+                && policy.reads(degree).allows(Input.LINK_COUNTS);
     }
 
     /** Returns whether a user's policy draws the sources of assumed messages by their weights. */
@@ -56,12 +70,12 @@ public record DeclaredPolicy(WiringPolicy policy, boolean weighted, IntFunction<
 
     @Override
     public WiringPolicy around(WiringPolicy other) {
-        return new DeclaredPolicy(other, weighted, groups);
+        return new DeclaredPolicy(other, weighted, run);
     }
 
     @Override
     public WiringPolicy withWeightedSources() {
-        return new DeclaredPolicy(policy.withWeightedSources(), true, groups);
+        return new DeclaredPolicy(policy.withWeightedSources(), true, run);
     }
 
     @Override
@@ -113,7 +127,7 @@ public record DeclaredPolicy(WiringPolicy policy, boolean weighted, IntFunction<
             throw new IllegalArgumentException("a policy must read deliveries for every number of links or for none");
         }
         return problem.observations()
-                .withAccess(new Observations.Access(reads, request, weighted, groups))
+                .withAccess(new Observations.Access(reads, request, weighted, linkUse() == LinkUse.ONE_WAY, run))
                 .in(problem);
     }
 

@@ -6,8 +6,8 @@ import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 import java.util.Set;
-import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param arrivals null if deliveries are to be estimated from the links
  * @param view the near peers that a peer with a partial view has found
  * @param firsts the result of flooding messages once for all peers of a large game
+ * @param linkCounts by id, the number of links that a member has reported, or -1; null if the overlay has all links
  * @param access null if the policy may read everything
  */
 public record Observations(
@@ -26,11 +27,19 @@ public record Observations(
         @Nullable Arrivals arrivals,
         int @Nullable [] view,
         @Nullable Firsts firsts,
+        int @Nullable [] linkCounts,
         @Nullable Access access)
         implements Memory {
     /** The inputs that are too costly to prepare for each request for a link. */
     private static final Set<Input> NOT_FOR_REQUESTS = Set.of(
-            Input.COSTS, Input.VIEW, Input.LINKS, Input.LINK_COUNTS, Input.WEIGHTS, Input.DELIVERIES, Input.FIRSTS);
+            Input.COSTS,
+            Input.VIEW,
+            Input.LINKS,
+            Input.LINK_COUNTS,
+            Input.WEIGHTS,
+            Input.DELIVERIES,
+            Input.FIRSTS,
+            Input.SILENCE);
 
     /** For each of a peer's neighbours, ascending, the number of messages that it delivered before the others. */
     public record Firsts(int[] neighbours, int[] counts) {
@@ -45,13 +54,13 @@ public record Observations(
      *
      * @param request whether the problem is that of a request for a link
      * @param weighted whether the sources of assumed messages are drawn by their weights
-     * @param groups the name of each peer's group
+     * @param oneWay whether the links that the peer opens carry nothing back
      */
-    public record Access(Reads reads, boolean request, boolean weighted, IntFunction<String> groups) {}
+    public record Access(Reads reads, boolean request, boolean weighted, boolean oneWay, RunFacts run) {}
 
     /** Returns the observations that a problem's memory component holds, which are empty if it is a plain memory. */
     public static Observations of(Memory memory) {
-        return memory instanceof Observations all ? all : new Observations(memory, null, null, null, null, null);
+        return memory instanceof Observations all ? all : new Observations(memory, null, null, null, null, null, null);
     }
 
     /** Returns a problem with these observations in place of its own. */
@@ -60,32 +69,41 @@ public record Observations(
     }
 
     public Observations withOwn(Memory other) {
-        return new Observations(other, facts, arrivals, view, firsts, access);
+        return new Observations(other, facts, arrivals, view, firsts, linkCounts, access);
     }
 
     public Observations withFacts(@Nullable LinkFacts other) {
-        return new Observations(own, other, arrivals, view, firsts, access);
+        return new Observations(own, other, arrivals, view, firsts, linkCounts, access);
     }
 
     public Observations withArrivals(Arrivals other) {
-        return new Observations(own, facts, other, view, firsts, access);
+        return new Observations(own, facts, other, view, firsts, linkCounts, access);
     }
 
     public Observations withView(int[] other) {
-        return new Observations(own, facts, arrivals, other, firsts, access);
+        return new Observations(own, facts, arrivals, other, firsts, linkCounts, access);
     }
 
     public Observations withFirsts(@Nullable Firsts other) {
-        return new Observations(own, facts, arrivals, view, other, access);
+        return new Observations(own, facts, arrivals, view, other, linkCounts, access);
+    }
+
+    public Observations withLinkCounts(int @Nullable [] other) {
+        return new Observations(own, facts, arrivals, view, firsts, other, access);
     }
 
     public Observations withAccess(@Nullable Access other) {
-        return new Observations(own, facts, arrivals, view, firsts, other);
+        return new Observations(own, facts, arrivals, view, firsts, linkCounts, other);
     }
 
     /** Returns the observations of a peer with a full view under other ids. The policy's memory needs no conversion. */
     public Observations renumbered(IntUnaryOperator ids, int size) {
         Observations moved = withFacts(facts == null ? null : facts.renumbered(ids, size));
+        if (linkCounts != null) {
+            int[] counts = new int[Math.max(size, linkCounts.length)];
+            IntStream.range(0, linkCounts.length).forEach(id -> counts[ids.applyAsInt(id)] = linkCounts[id]);
+            moved = moved.withLinkCounts(counts);
+        }
         return arrivals == null
                 ? moved
                 : moved.withArrivals(
@@ -108,11 +126,15 @@ public record Observations(
         }
     }
 
-    /** Returns the name of the group of the peer with a key. */
+    public RunFacts run() {
+        return access == null ? RunFacts.OF_NODE : access.run;
+    }
+
+    /** Returns the name of the group of the peer with a global number. */
     public String group(long key) {
         if (access == null) {
             throw new IllegalStateException("only a simulation has groups");
         }
-        return access.groups.apply(Math.toIntExact(key));
+        return access.run.groups().apply(Math.toIntExact(key));
     }
 }

@@ -30,11 +30,16 @@ public interface ObservedPeers extends AutoCloseable {
     /** Returns the overlay as an online peer knows it: the links announced to it, and its own. */
     Overlay view(int id);
 
-    /** Returns the number of peers whose decisions changed a link since the last sample. */
+    /** Returns the number of peers that opened a link since the last sample. */
     int rewiredPeers();
 
-    /** Returns the number of new links that decisions chose since the last sample. */
+    /** Returns the number of links that opened since the last sample. */
     long linksChanged();
+
+    /** Returns the number of requests for links that were refused since the last sample; 0 if that is unknown. */
+    default long refusedRequests() {
+        return 0;
+    }
 
     /** Returns the bits and messages sent so far, by message kind. */
     Traffic traffic();

@@ -1,7 +1,10 @@
 package egoist.sim.report.internal;
 
+import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.DeclaredPolicy;
+import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.protocol.policy.internal.InLinkLimit;
 import egoist.sim.group.internal.Group;
 import egoist.sim.group.internal.GroupShare;
@@ -145,10 +148,10 @@ public final class PolicyNotes {
         int peers = scenario.peers().get(0);
         for (int k : degrees) {
             int degree = policy.made().degree(k, peers, 1);
+            addInputs(scenario, policy, degree, notes);
             int limit = policy.made().mostLinks(degree);
             if (!scenario.simulated()
-                    && policy.made().mostInLinks(degree)
-                            < (limit == TwoWayLinks.ANY_LINKS ? Integer.MAX_VALUE : limit - degree)) {
+                    && policy.made().mostInLinks(degree) < InLinkLimit.inGame(policy.made(), degree)) {
                 notes.add("Mode game does not use mostInLinks of " + policy.label()
                         + "; mostLinks limits links in every mode.");
             }
@@ -174,6 +177,24 @@ public final class PolicyNotes {
         }
     }
 
+    /** Adds notes on the inputs that a policy has declared, but that have no value in this kind of run. */
+    private static void addInputs(
+            Scenario scenario, Scenario.Chosen<WiringPolicy> policy, int degree, List<String> notes) {
+        DeclaredPolicy declared = ForwardingPolicy.find(policy.made(), DeclaredPolicy.class);
+        Reads reads = declared == null ? Reads.UNDECLARED : declared.policy().reads(degree);
+        if (reads.scoresDeliveries() && policy.made().linkUse() == WiringPolicy.LinkUse.ONE_WAY) {
+            notes.add(
+                    policy.label()
+                            + " scores deliveries but has one-way links, so a neighbour forwards nothing to it unless  that neighbour also links back; it can use its links both ways.");
+        }
+        if (reads.has(Reads.Input.PARTNER_COSTS)
+                && scenario.partialViews()
+                && policy.made().inLinkRule() != null) {
+            notes.add("With partial views, a peer measures a link only after it has accepted it, so " + policy.label()
+                    + " finds no cost for a new requester in partner_costs.");
+        }
+    }
+
     /** Returns whether all runs with a k have groups that differ, so that peers refuse links beyond their limits. */
     private static boolean groupsDiffer(Scenario scenario, int k) {
         return scenario.policies().stream()
@@ -188,7 +209,7 @@ public final class PolicyNotes {
     /** Adds a warning if peers that open {@code opened} links can exceed their limit in mode protocol. */
     private static void addExcess(Scenario.Chosen<WiringPolicy> policy, int opened, List<String> notes) {
         WiringPolicy made = policy.made();
-        int most = opened + InLinkLimit.of(made, opened);
+        int most = opened + InLinkLimit.withFullView(made, opened);
         if (most > made.mostLinks(opened)) {
             notes.add("Warning: in mode protocol, peers of " + policy.label() + " can have " + most
                     + " links, which exceeds their limit. With fewer, no" + " newcomer would find room.");

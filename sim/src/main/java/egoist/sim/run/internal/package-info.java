@@ -1,4 +1,4 @@
-/** Implementation of {@code verify} and {@code merge}, which work on the folders of earlier runs. Not part of the API. */
+/** Implementation of {@code verify} and {@code merge}, which work on the folders of earlier runs, and of {@code debug}. Not part of the API. */
 @NullMarked
 package egoist.sim.run.internal;
 

@@ -1,10 +1,11 @@
 package egoist.sim.live.internal;
 
 import egoist.protocol.message.Message;
+import egoist.protocol.overlay.OverlayEvent;
 import egoist.sim.engine.Traffic;
+import egoist.sim.history.internal.RewiringCounter;
 import egoist.sim.measure.Measured;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,11 +21,7 @@ final class CellCounters {
 
     private final LongAdder arrived = new LongAdder();
     private final Map<String, Long> rejected = new TreeMap<>();
-    private final BitSet rewired = new BitSet();
-    private long newLinks;
-
-    /** The number of peers whose decisions changed links, and the number of their new links. */
-    record Rewirings(int peers, long links) {}
+    private RewiringCounter rewirings = new RewiringCounter();
 
     CellCounters(int peers) {
         this.sent = new Traffic[peers + 1];
@@ -63,18 +60,14 @@ final class CellCounters {
         return arrived.sum();
     }
 
-    synchronized void decided(int peer, int links) {
-        if (links > 0) {
-            rewired.set(peer);
-            newLinks += links;
-        }
+    synchronized void linkChanged(OverlayEvent.Kind kind, int peer) {
+        rewirings.note(kind, peer);
     }
 
     /** Returns the rewirings since the last call. */
-    synchronized Rewirings takeRewirings() {
-        Rewirings since = new Rewirings(rewired.cardinality(), newLinks);
-        rewired.clear();
-        newLinks = 0;
+    synchronized RewiringCounter takeRewirings() {
+        RewiringCounter since = rewirings;
+        rewirings = new RewiringCounter();
         return since;
     }
 

@@ -226,11 +226,7 @@ final class HostedPeer implements Harness, StateMachine {
 
     @Override
     public void adopt(Wiring wiring) {
-        input(() -> {
-            Wiring before = machine().peer().chosen();
-            machine().adopt(wiring);
-            context.counters().decided(id, machine().peer().chosen().linksNotIn(before));
-        });
+        input(() -> machine().adopt(wiring));
     }
 
     @Override
@@ -342,6 +338,7 @@ final class HostedPeer implements Harness, StateMachine {
 
         @Override
         public void linkChanged(OverlayEvent.Kind kind, int other, Cause cause) {
+            context.counters().linkChanged(kind, id);
             context.history().report((log, now) -> log.linkChanged(now, kind, id, ids.toScenario(other), cause));
         }
 

@@ -6,6 +6,7 @@ import egoist.protocol.overlay.Wiring;
 import egoist.sim.engine.Carriage;
 import egoist.sim.engine.Traffic;
 import egoist.sim.engine.internal.ObservedPeers;
+import egoist.sim.history.internal.RewiringCounter;
 import egoist.sim.measure.Measured;
 import egoist.sim.realtime.internal.LiveCell;
 import java.util.List;
@@ -32,7 +33,7 @@ record Moment(
     }
 
     /** The messages so far, and the rewirings since the last sample. */
-    record Counts(Traffic traffic, long messages, CellCounters.Rewirings rewirings) {}
+    record Counts(Traffic traffic, long messages, RewiringCounter rewirings) {}
 
     /** Returns a copy with what is known only after the nodes are closed. */
     Moment finished(long fingerprint, List<Measured> own) {
@@ -81,6 +82,11 @@ record Moment(
     @Override
     public long linksChanged() {
         return counts.rewirings.links();
+    }
+
+    @Override
+    public long refusedRequests() {
+        return counts.rewirings.refusals();
     }
 
     @Override

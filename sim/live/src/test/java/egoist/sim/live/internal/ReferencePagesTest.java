@@ -38,7 +38,7 @@ class ReferencePagesTest {
         ../../node/docs/reference/settings.md replay
         large-studies.md merge
         write-a-measure.md measure
-        write-a-policy.md check allow
+        write-a-policy.md debug check allow
         """;
 
     private static final String NODE_GUIDES = """

@@ -1,0 +1,54 @@
+"""A policy that declares every input, and writes down what it is told."""
+
+import json
+import os
+import random
+from collections.abc import Mapping
+from typing import Any
+
+both_ways = False
+ring = False
+
+LEAN = {"sample": 5, "link_counts": True, "weights": True, "in_links": True, "partner_costs": True, "firsts": 20, "time": True}
+LEAN |= {"link_ages": True, "known_for": True, "keys": True, "groups": True, "silence": True, "review": True}
+ALL = LEAN | {"costs": True, "nearest": 1, "view": 6, "foremost": 2, "links": True, "deliveries": 20}
+ATTRIBUTES = ("self", "k", "members", "current", "candidates", "room", *ALL)
+
+
+def reads(lean: bool, live: bool) -> dict[str, Any]:
+    """A large game poses shortlists only to a policy without the costly inputs, and nodes have no groups."""
+    return {name: value for name, value in (LEAN if lean else ALL).items() if not (live and name == "groups")}
+
+
+def plain(value: Any) -> Any:
+    return [[key, plain(each)] for key, each in value.items()] if isinstance(value, Mapping) else value
+
+
+def write(problem: Any, log: str, **more: Any) -> None:
+    told = {name: plain(value) for name, value in vars(problem).items() if name in ATTRIBUTES}
+    if "costs" in told:
+        told["nearest"] = problem.nearest()
+    file = os.open(log, os.O_WRONLY | os.O_APPEND | os.O_CREAT)
+    os.write(file, json.dumps(told | more).encode() + b"\n")
+    os.close(file)
+
+
+def choose(problem: Any, log: str = "", lean: bool = False, live: bool = False) -> list[int]:
+    """Replaces a random link in every other decision."""
+    write(problem, log, call="choose")
+    kept = random.sample(problem.current, len(problem.current))[: problem.k - random.randrange(2)]
+    others = [peer for peer in problem.candidates if peer not in problem.current]
+    random.shuffle(others)
+    return [*kept, *others][: problem.k]
+
+
+def accept(problem: Any, peer: int, log: str) -> bool | list[int]:
+    answer: bool | list[int] = problem.room > 0 or (random.random() < 0.5 and [random.choice(problem.in_links)])
+    write(problem, log, call="accept", requester=peer, accepted=bool(answer))
+    return answer
+
+
+def review(problem: Any, log: str) -> list[int]:
+    closed = list(problem.in_links[:1]) if random.random() < 0.1 else []
+    write(problem, log, call="review", closed=closed)
+    return closed

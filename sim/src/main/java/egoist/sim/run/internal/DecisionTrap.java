@@ -1,0 +1,135 @@
+package egoist.sim.run.internal;
+
+import egoist.cli.UserError;
+import egoist.config.InvalidProgramException;
+import egoist.program.internal.ScriptDebugger;
+import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.ForwardingPolicy;
+import egoist.sim.experiment.Cell;
+import egoist.sim.experiment.Experiment;
+import egoist.sim.experiment.Grid;
+import egoist.sim.group.internal.Group;
+import egoist.sim.scenario.Scenario;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Runs a cell on one thread up to one decision of a script, and hands that decision to the user's debugger. */
+public final class DecisionTrap {
+    private final @Nullable Integer peer;
+    private final int decision;
+    private final PrintWriter out;
+    private final Consumer<String> notes;
+
+    /** For each peer, the number of its decisions, and the seed of the last one. Some are made twice, to check the policy. */
+    private final Map<Long, Integer> counts = new HashMap<>();
+
+    private final Map<Long, Long> seeds = new HashMap<>();
+    private boolean sprung;
+
+    /**
+     * Sets the trap.
+     *
+     * @param peer null for the first decision that fails
+     * @param decision the number of that peer's decision, from 1
+     */
+    public DecisionTrap(@Nullable Integer peer, int decision, PrintWriter out, Consumer<String> notes) {
+        this.peer = peer;
+        this.decision = decision;
+        this.out = out;
+        this.notes = notes;
+    }
+
+    /** Returns a policy whose decisions this trap sees, or the same one if it is no script. */
+    public WiringPolicy watch(WiringPolicy policy) {
+        return policy instanceof ScriptDebugger.Target ? new Watched(policy) : policy;
+    }
+
+    /** Returns whether a script makes decisions in a cell. */
+    public static boolean hasScript(Scenario scenario, Cell cell) {
+        return Stream.concat(
+                        Stream.of(scenario.policies().get(cell.policy()).made()),
+                        scenario.groups().policies().stream().map(Group.Policy::made))
+                .anyMatch(policy -> ForwardingPolicy.find(policy, ScriptDebugger.Target.class) != null);
+    }
+
+    /** @throws UserError if the cell has no such decision */
+    public void run(Grid grid, Cell cell) {
+        try {
+            new Experiment(grid, List.of(cell)).run(cell, () -> sprung);
+        } catch (IllegalArgumentException e) {
+            if (!sprung) {
+                throw new UserError(cell + " failed before that decision: " + e.getMessage(), e);
+            }
+        }
+        if (!sprung) {
+            throw new UserError(
+                    peer == null
+                            ? "no decision fails in " + cell + "; choose one with --peer and --decision"
+                            : "a script makes " + counts.getOrDefault((long) peer, 0) + " decisions for peer " + peer
+                                    + " in " + cell);
+        }
+    }
+
+    private final class Watched implements ForwardingPolicy {
+        private final WiringPolicy policy;
+
+        Watched(WiringPolicy policy) {
+            this.policy = policy;
+        }
+
+        @Override
+        public WiringPolicy policy() {
+            return policy;
+        }
+
+        @Override
+        public WiringPolicy around(WiringPolicy other) {
+            return new Watched(other);
+        }
+
+        @Override
+        public Wiring choose(WiringProblem problem) {
+            // With partial views every peer has the id 0 in its own problems, but its ties always have its number as
+            // their seed.
+            long number = problem.ties();
+            boolean repeated = Objects.equals(seeds.put(number, problem.seed()), problem.seed());
+            int count = counts.merge(number, repeated ? 0 : 1, Integer::sum);
+            if (peer != null && peer == number && count == decision) {
+                throw spring(problem, count);
+            }
+            try {
+                return policy.choose(problem);
+            } catch (InvalidProgramException e) {
+                if (peer != null) {
+                    throw e;
+                }
+                notes.accept(String.valueOf(e.getMessage()));
+                throw spring(problem, count);
+            }
+        }
+
+        /** Runs the debugger, and returns an exception that ends the cell. */
+        private InvalidProgramException spring(WiringProblem problem, int count) {
+            notes.accept("decision " + count + " of peer " + problem.ties() + ":");
+            try {
+                ((ScriptDebugger.Target) policy).debug(problem, out);
+                out.flush();
+            } catch (IOException e) {
+                return new InvalidProgramException("the debugger cannot be started: " + e.getMessage());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            sprung = true;
+            return new InvalidProgramException("the decision has been debugged");
+        }
+    }
+}
