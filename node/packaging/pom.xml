@@ -226,6 +226,20 @@
                   </arguments>
                 </configuration>
               </execution>
+              <execution>
+                <id>build-c5a6c912</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${root}/.ci/build-release</executable>
+                  <arguments>
+                    <argument>c5a6c912</argument>
+                    <argument>${released}/c5a6c912</argument>
+                  </arguments>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
           <plugin>
@@ -391,6 +405,22 @@
                     <configurationFile><path>${released}/4a495154/sim/spark/target/egoist-spark-0.6.0.jar</path></configurationFile>
                     <configurationFile><path>${released}/4a495154/node/target/egoist-node-0.6.0.jar</path></configurationFile>
                     <configurationFile><path>${released}/4a495154/benchmarks/target/egoist-benchmarks-0.6.0.jar</path></configurationFile>
+                  </oldVersions>
+                </configuration>
+              </execution>
+              <execution>
+                <id>c5a6c912</id>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+                <configuration>
+                  <oldVersions>
+                    <configurationFile><path>${released}/c5a6c912/protocol/target/egoist-protocol-0.7.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/c5a6c912/protocol/common/target/egoist-common-0.7.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/c5a6c912/sim/target/egoist-sim-0.7.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/c5a6c912/sim/spark/target/egoist-spark-0.7.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/c5a6c912/node/target/egoist-node-0.7.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/c5a6c912/benchmarks/target/egoist-benchmarks-0.7.0.jar</path></configurationFile>
                   </oldVersions>
                 </configuration>
               </execution>
