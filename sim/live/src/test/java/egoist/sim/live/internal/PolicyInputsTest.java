@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import egoist.protocol.policy.Reads;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -85,6 +87,7 @@ class PolicyInputsTest {
                                 "groups: {hubs: {count: 1, weight: 3, k: " + (kind.equals("live") ? 4 : 12)
                                         + ", policy: " + probe + "40}}}"));
         study.run(0, "--allow-programs", "-j", "1");
+        assertHistoryEndsInTheWirings(study);
         Path deliveries = study.results().resolve("deliveries.csv.gz");
         String raw = Files.exists(deliveries)
                 ? Files.copy(deliveries, folder.resolve("raw.gz")).toString()
@@ -105,6 +108,25 @@ class PolicyInputsTest {
                 .filter(name -> name.startsWith("checked-"))
                 .map(name -> name.substring("checked-".length()))
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static void assertHistoryEndsInTheWirings(Study study) throws IOException {
+        try (InputStream in =
+                new GZIPInputStream(Files.newInputStream(study.results().resolve("history.csv.gz")))) {
+            Files.copy(in, study.results().resolve("events.csv"));
+        }
+        Set<String> open = new TreeSet<>();
+        for (Study.Row row : study.rows("events.csv")) {
+            String link = row.text("peer") + " to " + row.text("other");
+            assertTrue(!row.text("event").equals("open") || open.add(link), link);
+            assertTrue(!row.text("event").equals("close") || open.remove(link), link);
+        }
+        Files.delete(study.results().resolve("events.csv"));
+        assertEquals(
+                study.rows("wirings.csv").stream()
+                        .map(row -> row.text("peer") + " to " + row.text("neighbour"))
+                        .collect(Collectors.toSet()),
+                open);
     }
 
     private static Set<String> allInputsBut(String... absent) {
