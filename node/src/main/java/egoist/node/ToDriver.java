@@ -68,6 +68,14 @@ final class ToDriver implements Delivery {
     }
 
     @Override
+    public void reached(int local) {
+        PeerDriver made = driver;
+        if (made != null) {
+            made.reached(local);
+        }
+    }
+
+    @Override
     public void partnerLost(int local) {
         PeerDriver made = driver;
         if (made != null) {

@@ -60,6 +60,7 @@ final class LinkState {
     private boolean summaryDue = true;
 
     private boolean summaryWanted;
+    private boolean allWanted;
     private long summaryAgainMicros;
     private int agingTicks;
     private long expiredMicros;
@@ -270,7 +271,7 @@ final class LinkState {
             return;
         }
         long now = environment.nowMicros();
-        if (database.size() <= 1) {
+        if (database.size() <= 1 || allWanted) {
             catchingUpWith = partner;
             environment.send(partner, new SyncRequest(new int[0]));
         } else if (mismatches >= 2 && (summaryDue || (summaryWanted && now >= summaryAgainMicros))) {
@@ -355,6 +356,7 @@ final class LinkState {
         }
         if (catchingUpWith == from) {
             catchingUpWith = sync.last() ? NO_PEER : from;
+            allWanted = false;
         } else if (count > 0) {
             counters.forwarded += count;
             if (config.pacingMicros() > 0) {
@@ -373,6 +375,11 @@ final class LinkState {
      */
     void wantSummary() {
         summaryWanted = true;
+    }
+
+    /** Makes this peer request all announcements from its next partner, like a newcomer, because it was cut off. */
+    void wantAll() {
+        allWanted = true;
     }
 
     /**

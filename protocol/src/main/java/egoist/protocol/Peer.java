@@ -221,6 +221,28 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
     }
 
     @Override
+    public void reached(int member) {
+        if (gone() || member < 0 || member == id || links.find(member) != null) {
+            return;
+        }
+        if (restarts.noted(member)) {
+            // The announcement that ends the restart travels only over links, which the notice itself would prevent.
+            restarts.forget(member);
+            database.forget(member);
+        }
+        if (links.all().isEmpty()) {
+            linkState.wantAll();
+        }
+        rewirer.forget(member);
+        membership.heardFrom(member);
+        if (prober.cost(member) < 0) {
+            prober.pingSoon(member);
+        } else if (rewirer.isShort()) {
+            rewirer.decideSoon();
+        }
+    }
+
+    @Override
     public void leave(boolean restarts) {
         if (!gone()) {
             departure.begin(restarts);

@@ -37,6 +37,12 @@ public interface StateMachine {
     default void screened(int requester, Wiring closed) {}
 
     /**
+     * Reports that the driver has opened a new connection to a member, which therefore runs. Nobody can dial a hidden
+     * peer, so this may be its only news of a member's return.
+     */
+    default void reached(int member) {}
+
+    /**
      * Starts leaving. The peer announces this and keeps forwarding traffic for the configured time while others find
      * new paths. It then announces its departure and closes its links, and {@link #gone} becomes true. A second call
      * skips the remaining wait.

@@ -196,6 +196,11 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
         });
     }
 
+    @Override
+    public void reached(int local) {
+        add(() -> machine.reached(local));
+    }
+
     /**
      * Makes the peer leave. The future completes when the peer has left and has passed its last messages to the
      * transport.

@@ -22,4 +22,7 @@ public interface Delivery extends PeerInput {
      * that node.
      */
     void partnerLost(int local);
+
+    /** Reports that this node is hidden, and has dialled another with success. */
+    default void reached(int local) {}
 }

@@ -316,6 +316,11 @@ public class NodeTransport implements AutoCloseable {
             sightings.seen(node.id());
             messages.connected(connection);
             learned(node);
+            if (connection.dialled()
+                    && !node.roster()
+                    && context.directory().self().isHidden()) {
+                delivery.reached(connection.local());
+            }
         }
 
         @Override

@@ -185,6 +185,11 @@ public final class JournaledPeer implements Machine, StateMachine {
     }
 
     @Override
+    public void reached(int member) {
+        input("reached " + member, () -> peer.reached(member));
+    }
+
+    @Override
     public void leave(boolean restarts) {
         input(restarts ? "leave restart" : "leave", () -> peer.leave(restarts));
     }

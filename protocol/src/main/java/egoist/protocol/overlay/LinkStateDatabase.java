@@ -1,5 +1,6 @@
 package egoist.protocol.overlay;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.message.Announcement;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -204,10 +205,7 @@ public final class LinkStateDatabase {
             } else if (announcement.departed()) {
                 forgotten.set(origin);
             } else {
-                newest.put(origin, Announcement.departure(origin, announcement.epoch(), announcement.sequence()));
-                live--;
-                forgotten.set(origin);
-                digest -= announcement.digest();
+                forget(origin);
                 lost[count++] = origin;
             }
         }
@@ -216,6 +214,22 @@ public final class LinkStateDatabase {
         Arrays.fill(heard, 0);
         newest.endGeneration();
         return Arrays.copyOf(lost, count);
+    }
+
+    /**
+     * Replaces a live announcement with its tombstone.
+     *
+     * @hidden
+     */
+    @Internal
+    public void forget(int origin) {
+        Announcement announcement = live(origin);
+        if (announcement != null) {
+            newest.put(origin, Announcement.departure(origin, announcement.epoch(), announcement.sequence()));
+            live--;
+            forgotten.set(origin);
+            digest -= announcement.digest();
+        }
     }
 
     /** Frees the memory for ids above the highest one in use. */

@@ -225,6 +225,11 @@ final class HostedPeer implements Harness, StateMachine {
     }
 
     @Override
+    public void reached(int member) {
+        input(() -> machine().reached(member));
+    }
+
+    @Override
     public void adopt(Wiring wiring) {
         input(() -> machine().adopt(wiring));
     }
