@@ -128,7 +128,7 @@ final class TinyWorld {
         }
     }
 
-    private void at(long micros, Runnable action) {
+    void at(long micros, Runnable action) {
         queue.add(new Event(micros, sequence++, action));
     }
 

@@ -6,6 +6,7 @@ import static egoist.protocol.forwarding.internal.SpreadContext.NEVER;
 import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.forwarding.internal.MessageStream.Fetch;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,9 @@ final class Repair {
     private static final long RETRY_MICROS = 125_000;
     /** The time between two requests to partners that started after a missing message. */
     private static final long NEWCOMER_MICROS = 3_000_000;
+
+    /** The time in which a search brings a message that some peer has kept for longer than it had to. */
+    private static final long SEARCH_MICROS = 2_000_000;
 
     private static final int MAX_FAILURES = 7;
     private static final int MAX_FETCHES = 64;
@@ -284,7 +288,8 @@ final class Repair {
     }
 
     /**
-     * Gives up on the next message if partners have passed it and none has it, or else after the retention time.
+     * Gives up on the next message if partners have passed it and none has it, if it is too old to be kept and
+     * holds up a later one, or else after the retention time.
      * Returns the time at which that may happen next.
      */
     private long giveUpIfLost(MessageStream stream, long now) {
@@ -299,13 +304,23 @@ final class Repair {
         }
         boolean lost = passed > stream.next && held > stream.next;
         long deadline = stream.stuckMicros + (lost ? context.gapWaitMicros() : context.limits.retentionMicros());
+        Map.Entry<Long, StoredBatch> later = stream.batches.higherEntry(stream.next);
+        if (later != null && held >= later.getKey()) {
+            long released = releaseMicrosBefore(later.getValue().header());
+            deadline = Math.min(deadline, Math.max(released, stream.stuckMicros + SEARCH_MICROS));
+        }
         if (now < deadline) {
             return deadline;
         }
-        Long stored = stream.batches.higherKey(stream.next);
-        long end = stored == null ? stream.proven : stored;
+        long end = later == null ? stream.proven : later.getKey();
         store.giveUp(stream, lost ? Math.min(end, Math.min(passed, held)) : end);
         return now;
+    }
+
+    /** Returns the time from which the messages before a batch are older than the retention time. */
+    private long releaseMicrosBefore(StoredBatch header) {
+        long earlier = Math.max(0, header.batch.publishedMicros() - header.batch.previousMicros());
+        return header.bornMicros - earlier + context.limits.retentionMicros();
     }
 
     /** Requests the missing messages that ripe notices name, and returns the time at which a deferral ends. */

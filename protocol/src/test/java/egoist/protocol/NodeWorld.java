@@ -1,0 +1,228 @@
+package egoist.protocol;
+
+import static egoist.protocol.TinyWorld.SECOND;
+
+import egoist.protocol.forwarding.ForwardingRule;
+import egoist.protocol.forwarding.ForwardingRules;
+import egoist.protocol.forwarding.Topology;
+import egoist.protocol.forwarding.internal.Batch;
+import egoist.protocol.forwarding.internal.Packet;
+import egoist.protocol.forwarding.internal.SpreadEnvironment;
+import egoist.protocol.forwarding.internal.SpreadLimits;
+import egoist.protocol.forwarding.internal.Spreader;
+import egoist.protocol.message.JoinRequest;
+import egoist.protocol.message.LinkClose;
+import egoist.protocol.message.Message;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * A {@link TinyWorld} whose peers spread messages, and are connected as nodes are. There is no bootstrap server. The
+ * first peers are open, and a hidden one is reached only over a connection that it has dialled.
+ */
+final class NodeWorld {
+    /** The longest time between two dials of a hidden node that has no connection. */
+    private static final long REDIAL_MICROS = 3 * SECOND;
+
+    final TinyWorld peers;
+
+    /** The bytes of the spreaders' packets, by the name of their type. */
+    final Map<String, Long> packetBytes = new TreeMap<>();
+
+    private final int open;
+    private final ForwardingRule rule;
+    private final Node[] nodes;
+
+    NodeWorld(int members, int open, PeerConfig config, long seed) {
+        this.peers = new TinyWorld(members, config, seed);
+        this.open = open;
+        this.rule = ForwardingRules.registry().get("tree").create(Map.of());
+        this.nodes = new Node[members];
+        peers.cut((from, to) -> !connect(from, to));
+        for (int id = 0; id < members; id++) {
+            int self = id;
+            peers.lens(id, environment -> nodes[self] = new Node(self, environment));
+        }
+    }
+
+    void start(int id) {
+        peers.join(id);
+        nodes[id].redial();
+    }
+
+    /** Ends a process. Its partners notice that their connections are closed. */
+    void kill(int id) {
+        peers.crash(id);
+        for (int other : peers.alive()) {
+            if (id < open || other < open) {
+                peers.peer(other).receive(id, new LinkClose(true));
+                peers.peer(other).receive(id, new LinkClose(false));
+            }
+        }
+    }
+
+    boolean runs(int id) {
+        return peers.peer(id) != null;
+    }
+
+    void publish(int id) {
+        if (runs(id)) {
+            Spreader spreader = nodes[id].spreader();
+            spreader.publish(spreader.nextBatch(1, 100), List.of());
+        }
+    }
+
+    /** Returns when the latest message that a member has got from a source was published, or 0. */
+    long latest(int member, int source) {
+        return nodes[member].latest[source];
+    }
+
+    /** Returns whether a packet passes, after dialling or calling back if that is necessary and possible. */
+    private boolean connect(int from, int to) {
+        if (from < open == to < open) {
+            return from < open;
+        }
+        Node hidden = nodes[Math.max(from, to)];
+        int server = Math.min(from, to);
+        if (hidden == null || !runs(server)) {
+            return false;
+        }
+        if (!hidden.isConnected(server) && hidden.runs() && (from != server || hidden.isConnected())) {
+            hidden.dial(nodes[server]);
+        }
+        return hidden.isConnected(server);
+    }
+
+    /** One run of a member. */
+    private final class Node implements Lens, SpreadEnvironment {
+        private final int id;
+        private final Environment world;
+        private final Spreader spreader;
+        private final long[] latest = new long[nodes.length];
+        /** The hidden members that have dialled this one, since the start of both. */
+        private final Node[] callers = new Node[nodes.length];
+
+        private boolean reachedAny;
+        private long wakeMicros;
+
+        Node(int id, Environment world) {
+            this.id = id;
+            this.world = world;
+            this.spreader = new Spreader(id, peers.now(), rule, SpreadLimits.DEFAULT, this, id);
+        }
+
+        boolean runs() {
+            return nodes[id] == this && NodeWorld.this.runs(id);
+        }
+
+        void later(long delayMicros, Runnable action) {
+            peers.at(peers.now() + delayMicros, () -> {
+                if (runs()) {
+                    action.run();
+                }
+            });
+        }
+
+        IntStream servers() {
+            return IntStream.range(0, open).filter(other -> other != id && NodeWorld.this.runs(other));
+        }
+
+        boolean isConnected() {
+            return servers().anyMatch(this::isConnected);
+        }
+
+        boolean isConnected(int server) {
+            return nodes[server].callers[id] == this;
+        }
+
+        void redial() {
+            if (id >= open) {
+                if (!isConnected()) {
+                    servers().limit(1).forEach(server -> dial(nodes[server]));
+                }
+                later(REDIAL_MICROS, this::redial);
+            }
+        }
+
+        void dial(Node server) {
+            server.callers[id] = this;
+            later(0, () -> peers.peer(id).reached(server.id));
+            if (!server.reachedAny) {
+                server.reachedAny = true;
+                server.later(0, () -> server.world.send(id, new JoinRequest(true)));
+            }
+        }
+
+        Spreader spreader() {
+            spreader.setPartners(peers.peer(id).partnerSet(partner -> true));
+            return spreader;
+        }
+
+        @Override
+        public Environment world() {
+            return world;
+        }
+
+        @Override
+        public long nowMicros() {
+            return peers.now();
+        }
+
+        @Override
+        public void send(int to, Message message) {
+            if (to != Bootstrap.ID) {
+                world.send(to, message);
+            } else {
+                servers().limit(1).forEach(server -> {
+                    reachedAny = true;
+                    world.send(server, message);
+                });
+            }
+        }
+
+        @Override
+        public void floodTargetsChanged() {
+            later(0, this::spreader);
+        }
+
+        @Override
+        public void wake(long atMicros) {
+            wakeMicros = atMicros;
+            later(atMicros - peers.now(), () -> {
+                if (wakeMicros == atMicros) {
+                    spreader.expire();
+                }
+            });
+        }
+
+        @Override
+        public void send(int to, Packet packet) {
+            packetBytes.merge(packet.getClass().getSimpleName(), (long) packet.wireBytes(), Long::sum);
+            Node receiver = nodes[to];
+            if (connect(id, to)) {
+                receiver.later(peers.delayMicros(id, to), () -> receiver.spreader.receive(id, packet));
+            }
+        }
+
+        @Override
+        public void deliver(Batch batch, List<Object> contents) {
+            latest[batch.source()] = batch.publishedMicros();
+        }
+
+        @Override
+        public void gap(int source, long incarnation, long first, long end) {}
+
+        @Override
+        public Topology topology() {
+            return peers.peer(id).topology(member -> true);
+        }
+    }
+
+    /** Returns the settings of a node: those that {@code invite} writes, or the default of one-way links. */
+    static PeerConfig config(boolean bothWays) {
+        Map<String, String> policy = bothWays ? Map.of("links", "both-ways") : Map.of();
+        return new PeerRecipe(bothWays ? 6 : 5, "best-response", policy, "delay", PeerConfig.nodeDefaults()).config();
+    }
+}
