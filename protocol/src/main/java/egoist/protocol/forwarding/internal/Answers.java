@@ -79,7 +79,10 @@ final class Answers {
                 }
             }
             passOn(covered, request.end());
-            if (request.end() == stream.start) { // the partner has no other way to what is older than this peer
+            // The partner has no other way to what is older than this peer. A newcomer's request for a header may end
+            // at
+            // the same number, but the header's age shows that it wants none of these messages.
+            if (request.end() == stream.start && !endsOld(refusal)) {
                 lacks(request.first(), request.end());
             }
             for (StoredBatch stored :
@@ -99,6 +102,10 @@ final class Answers {
 
         private boolean isOld(StoredBatch stored) {
             return stored.age(now) > request.maxAgeMicros();
+        }
+
+        private boolean endsOld(@Nullable StoredBatch header) {
+            return header != null && header.batch.end() >= request.end() && isOld(header);
         }
 
         private boolean isWanted(StoredBatch stored) {
