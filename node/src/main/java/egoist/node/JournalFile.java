@@ -59,7 +59,7 @@ final class JournalFile implements AutoCloseable {
                 }
             }
         }
-        return Files.newBufferedWriter(file, StandardCharsets.US_ASCII);
+        return Files.newBufferedWriter(file, StandardCharsets.UTF_8);
     }
 
     /**

@@ -63,6 +63,6 @@ public final class JournalPieces {
             streams.add(Files.newInputStream(piece));
         }
         return new BufferedReader(new InputStreamReader(
-                new SequenceInputStream(Collections.enumeration(streams)), StandardCharsets.US_ASCII));
+                new SequenceInputStream(Collections.enumeration(streams)), StandardCharsets.UTF_8));
     }
 }

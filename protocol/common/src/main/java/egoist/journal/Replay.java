@@ -43,6 +43,7 @@ public final class Replay {
     private final Map<Integer, LinkBias> biases = new HashMap<>();
     private @Nullable String peeked;
     private int line;
+    private int inputLine;
     private long inputs;
     private long decisions;
     private @Nullable WiringProblem problem;
@@ -134,10 +135,12 @@ public final class Replay {
     private Outcome run(JournaledPeer peer, World world, PeerConfig config) {
         written.clear();
         String difference = null;
-        while (difference == null && lines.hasNext()) {
-            String input = next();
+        while (difference == null) {
+            // A node also reads positions and biases between two inputs, as for the partners of its messages.
+            String input = readRecordedValues();
+            inputLine = line;
             String outputs = readRecordedValues();
-            if (outputs == null) {
+            if (input == null || outputs == null) {
                 // the journal ends after an input, because the recording process stopped before it logged that input's
                 // result
                 break;
@@ -323,10 +326,10 @@ public final class Replay {
     private @Nullable String feed(JournaledPeer peer, World world, PeerConfig config, String input, String outputs) {
         String[] parts = input.split(" ", 4);
         if (parts.length < 3) {
-            throw new IllegalArgumentException("line " + (line - 1) + ": not an input: '" + input + "'");
+            throw new IllegalArgumentException("line " + inputLine + ": not an input: '" + input + "'");
         }
         String rest = parts.length > 3 ? parts[3] : "";
-        int at = line - 1;
+        int at = inputLine;
         try {
             world.nowMicros = Long.parseLong(parts[0]);
             world.load = Double.parseDouble(parts[1]);
