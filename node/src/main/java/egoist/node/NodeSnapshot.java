@@ -102,9 +102,9 @@ record NodeSnapshot(
         String why = readiness.judge(status, others, linkable, config, nowMicros);
         String refusals = why.isEmpty()
                 ? ""
-                : transport.refusals().stream()
+                : transport.refusalTexts().stream()
                         .limit(MAX_REFUSALS)
-                        .map(refusal -> "; " + refusal.text())
+                        .map(text -> "; " + text)
                         .distinct()
                         .collect(Collectors.joining());
         return why + refusals;

@@ -29,6 +29,7 @@ record LinkFrameDispatch(
         RenewalExchange renewals,
         Reach reach,
         CallReceiver callReceiver,
+        LinkRefusals refusals,
         Consumer<KnownNode> onLearned)
         implements InboundFrames.Hooks {
     @Override
@@ -44,6 +45,11 @@ record LinkFrameDispatch(
     @Override
     public void bandwidthReported(int local, int kbps) {
         chirper.reported(local, kbps);
+    }
+
+    @Override
+    public void answered(KnownNode node, boolean accepts) {
+        refusals.answered(node.id(), node.name(), accepts);
     }
 
     @Override

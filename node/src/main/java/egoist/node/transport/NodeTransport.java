@@ -49,6 +49,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,6 +78,7 @@ public class NodeTransport implements AutoCloseable {
     private final Sightings sightings;
     private final CallRequests calls;
     private final CallReceiver callReceiver;
+    private final LinkRefusals linkRefusals;
     private final Membership membership;
     private final SecretFiles secrets;
     private final RevocationExchange revocations;
@@ -172,6 +174,7 @@ public class NodeTransport implements AutoCloseable {
                 settings.peer().config().probing().patience());
         this.chirper = new Chirper(context, probes, delivery);
         this.probeSender = new ProbeSender(context, reach, probes, pinger, chirper, outbound, messages);
+        this.linkRefusals = new LinkRefusals(reporter, clock::nanos);
         receiver.hooks(new LinkFrameDispatch(
                 context,
                 links,
@@ -183,6 +186,7 @@ public class NodeTransport implements AutoCloseable {
                 renewals,
                 reach,
                 callReceiver,
+                linkRefusals,
                 this::learned));
         context.directory().onRenewal(renewed::passOn);
         context.directory().onReplacement(sightings::renewed);
@@ -420,6 +424,12 @@ public class NodeTransport implements AutoCloseable {
     /** Returns the recent refusals by other nodes that make this node wait before it dials those nodes again. */
     public List<Refusal> refusals() {
         return links.refusals();
+    }
+
+    /** Returns a sentence for each node that has lately refused a connection or a link. */
+    public List<String> refusalTexts() {
+        return Stream.concat(refusals().stream().map(Refusal::text), linkRefusals.texts())
+                .toList();
     }
 
     /** Returns when this node's certificate or its authority expires. */

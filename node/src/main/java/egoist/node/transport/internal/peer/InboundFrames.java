@@ -33,6 +33,7 @@ import egoist.protocol.message.IdMap;
 import egoist.protocol.message.JoinReply;
 import egoist.protocol.message.JoinRequest;
 import egoist.protocol.message.Limits;
+import egoist.protocol.message.LinkAccept;
 import egoist.protocol.message.MalformedMessageException;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.MessageCodec;
@@ -79,6 +80,9 @@ public final class InboundFrames implements Connection.FrameReceiver {
 
         /** Called when a node reports the available bandwidth from this node to it. */
         default void bandwidthReported(int local, int kbps) {}
+
+        /** Called when a node accepts a link of this one, or refuses or closes it for its policy or its limit. */
+        default void answered(KnownNode node, boolean accepts) {}
 
         /** Called when another node sends a record with this node's id. */
         default void shown(KnownNode self) {}
@@ -202,6 +206,9 @@ public final class InboundFrames implements Connection.FrameReceiver {
                 hooks.bandwidthReported(from.local(), report.estimateKbps());
             } else if (message instanceof JoinReply reply) {
                 hooks.listed(reply.members());
+            } else if (message instanceof LinkAccept
+                    || (message instanceof Nack no && no.reason() == Nack.Reason.FULL)) {
+                hooks.answered(from.node(), message instanceof LinkAccept);
             }
             delivery.message(sender, message);
         }

@@ -1,0 +1,45 @@
+package egoist.node.transport;
+
+import egoist.node.identity.GlobalId;
+import egoist.node.view.NodeEvent;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/** The members that have lately refused a link of this node. Each is logged at its first refusal. Thread-safe. */
+final class LinkRefusals {
+    /** With the default epoch, a peer asks a member that has refused again within five minutes. */
+    private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+    private final Reporter reporter;
+    private final LongSupplier nanoClock;
+    private final Map<GlobalId, Latest> byMember = new ConcurrentSkipListMap<>();
+
+    private record Latest(String text, long nanos) {}
+
+    LinkRefusals(Reporter reporter, LongSupplier nanoClock) {
+        this.reporter = reporter;
+        this.nanoClock = nanoClock;
+    }
+
+    void answered(GlobalId member, String name, boolean accepts) {
+        expire();
+        String text = name + " has refused a link, because of its policy or its limit on links";
+        if (accepts) {
+            byMember.remove(member);
+        } else if (byMember.put(member, new Latest(text, nanoClock.getAsLong())) == null) {
+            reporter.happened(new NodeEvent(NodeEvent.Kind.WARNING, member.toString(), "link-refused", text));
+        }
+    }
+
+    Stream<String> texts() {
+        expire();
+        return byMember.values().stream().map(Latest::text);
+    }
+
+    private void expire() {
+        byMember.values().removeIf(latest -> nanoClock.getAsLong() - latest.nanos > KEPT_NANOS);
+    }
+}
