@@ -127,7 +127,13 @@ final class Announcer implements Reporter {
         String text = e instanceof InvalidProgramException
                 ? String.valueOf(e.getMessage())
                 : e + (trace.length > 0 ? " at " + trace[0] : "");
-        happened(NodeEvent.Kind.WARNING, "", "peer-failed", text);
+        NodeEvent event = new NodeEvent(NodeEvent.Kind.WARNING, "", "peer-failed", text);
+        if (e instanceof InvalidProgramException) {
+            // The driver reports this as the policy's problem, for exactly as long as it lasts.
+            listeners.forEach(listener -> listener.happened(event));
+        } else {
+            happened(event);
+        }
     }
 
     /** The listener of a node that was started without one. An end that may have lost messages must not be silent. */

@@ -2,17 +2,22 @@ package egoist.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.config.Checked;
 import egoist.config.GivenSetting;
 import egoist.config.InvalidConfigException;
+import egoist.config.Program;
 import egoist.config.Programs;
 import egoist.config.Source;
 import egoist.journal.Replay;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
+import egoist.node.stream.rule.TopicRules;
+import egoist.node.topic.Subscription;
+import egoist.node.view.NodeProblem;
 import egoist.program.CheckedPolicy;
 import egoist.program.internal.AllowList;
 import egoist.program.internal.NodePrograms;
@@ -153,6 +158,72 @@ class ScriptPolicyTest {
                 .difference());
     }
 
+    /** Returns a node of an overlay that runs mine.py, as node.yaml names it. */
+    private NodeSettings scripted(LocalOverlay overlay, int number) throws Exception {
+        allow(folder);
+        PeerRecipe script = read().orThrow().recipe();
+        Map<String, String> protocol =
+                LocalOverlay.fast(1).with("epoch", "300ms").protocol();
+        return new NodeSettingsBuilder()
+                .from(overlay.settings(number))
+                .peer(new PeerRecipe(
+                        1, script.policy(), script.policyParameters(), script.metric(), protocol, script.own()))
+                .journal(directory.resolve("journal"))
+                .build();
+    }
+
+    @Test
+    void aCorrectionTakesEffectWithItsDeclarationAndLeavesNoProblem() throws Exception {
+        String script = """
+            reads = ["costs"]
+            def choose(problem):
+                assert max(problem.known_for.values()) > 0 and problem.in_links is not None
+                return problem.nearest()[:1]
+            """;
+        Files.writeString(folder.resolve("mine.py"), script);
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
+            overlay.bootstrap();
+            overlay.start(overlay.settings(1));
+            Node node = overlay.start(scripted(overlay, 2));
+            overlay.await(
+                    "failures", Await.DEADLINE, () -> node.policyWarning().matches(".* in a row.*not declared.*"));
+            assertEquals(
+                    List.of(NodeProblem.Cause.POLICY),
+                    node.problems().stream().map(NodeProblem::cause).toList());
+
+            Files.writeString(folder.resolve("mine.py"), "both_ways = True\n" + script);
+            overlay.await(
+                    "a change that needs another peer",
+                    Await.DEADLINE,
+                    () -> NodePrograms.needsNewPeer(node.settings().peer().own()));
+
+            Files.writeString(folder.resolve("mine.py"), script.replace("]\ndef", ", 'known_for', 'in_links']\ndef"));
+            overlay.await("recovery", Await.DEADLINE, () -> node.problems().isEmpty());
+            assertFalse(NodePrograms.needsNewPeer(node.settings().peer().own()));
+        }
+    }
+
+    @Test
+    void theJournalOfAHiddenNodeWithMessagesReplays() throws Exception {
+        Program program;
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
+            overlay.bootstrap();
+            Node open = overlay.start(overlay.settings(1));
+            open.follow(TopicRules.parse("news from all"));
+            Subscription news = open.subscribe("news");
+            Node node = overlay.start(scripted(overlay, 2).withHidden(NodeSettings.Hidden.TRUE));
+            program = ForwardingPolicy.find(node.settings().peer().own(), CheckedPolicy.class)
+                    .program();
+            node.publish("news", new byte[1]);
+            assertTrue(node.awaitReady(Await.DEADLINE));
+            assertNotNull(news.poll(Await.DEADLINE));
+        }
+        List<String> lines = Files.readAllLines(directory.resolve("journal"));
+        assertTrue(String.join("\n", lines).matches("(?s).*\n(begin|  \\d+ \\w+)\nplace .*"), "a place between inputs");
+        assertTrue(lines.stream().anyMatch(line -> line.contains(" reached ")));
+        assertNull(Replay.of(lines.iterator(), own -> CheckedPolicy.in(program)).difference());
+    }
+
     /** In a journal, the line after an input gives the number and the hash of the peer's outputs. */
     private static void assertFailuresChangedNothing(List<String> journal) {
         int failures = 0;
@@ -201,6 +272,12 @@ class ScriptPolicyTest {
                     Await.DEADLINE,
                     () -> other.status().peer().counts().refusals() > 0 && Files.exists(folder.resolve("refused")));
 
+            overlay.await(
+                    "the name of the refusing node",
+                    Await.DEADLINE,
+                    () -> List.copyOf(overlay.log)
+                            .toString()
+                            .contains(node.status().name() + " has refused a link"));
             Files.createFile(folder.resolve("raise"));
             overlay.await(
                     "a warning", Await.DEADLINE, () -> node.policyWarning().contains("rule for in-links failed"));

@@ -84,7 +84,7 @@ final class Membership {
                 .forPeer(self)
                 .reads(context.config().degree())
                 .has(Input.KNOWN_FOR);
-        this.knownSince = read ? new long[0] : null;
+        this.knownSince = read || context.inputsMayChange() ? new long[0] : null;
     }
 
     /** Returns when a peer became known or returned, or the present time if that was not recorded. */

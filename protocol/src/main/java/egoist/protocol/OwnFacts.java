@@ -49,8 +49,8 @@ final class OwnFacts {
         this.prober = prober;
         this.partners = partners;
         WiringPolicy own = config.policy().forPeer(self);
-        this.read = LinkFacts.areReadBy(own, config.degree());
-        this.countsLinks = DeclaredPolicy.readsLinkCounts(own, config.degree());
+        this.read = LinkFacts.areReadBy(own, config.degree()) || context.inputsMayChange();
+        this.countsLinks = DeclaredPolicy.readsLinkCounts(own, config.degree()) || context.inputsMayChange();
         this.readsSilence = own.reads(config.degree()).has(Reads.Input.SILENCE);
     }
 

@@ -1,5 +1,7 @@
 package egoist.protocol;
 
+import egoist.protocol.policy.internal.DeclaredPolicy;
+import egoist.protocol.policy.internal.ForwardingPolicy;
 import java.util.random.RandomGenerator;
 
 /**
@@ -8,4 +10,9 @@ import java.util.random.RandomGenerator;
  * @param id the peer's id
  * @param random the peer's random generator
  */
-record PeerContext(int id, PeerConfig config, Environment environment, RandomGenerator random, Counters counters) {}
+record PeerContext(int id, PeerConfig config, Environment environment, RandomGenerator random, Counters counters) {
+    /** Returns whether the policy may come to read more inputs, as when a node takes a corrected script. */
+    boolean inputsMayChange() {
+        return config.ring() != RingOrder.BY_ID && ForwardingPolicy.find(config.policy(), DeclaredPolicy.class) != null;
+    }
+}

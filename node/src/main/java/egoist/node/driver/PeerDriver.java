@@ -1,5 +1,6 @@
 package egoist.node.driver;
 
+import egoist.config.InvalidProgramException;
 import egoist.node.NodeCounters;
 import egoist.node.NodeThreads;
 import egoist.node.transport.Delivery;
@@ -265,6 +266,9 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
         try {
             turn(input);
         } catch (RuntimeException e) {
+            if (e instanceof InvalidProgramException) { // a policy's memory is computed on this thread
+                decisions.failed(e);
+            }
             failed.accept(e);
         }
     }

@@ -9,8 +9,7 @@ import egoist.node.Await;
 import egoist.node.ClassPath;
 import egoist.node.client.internal.NodePresence;
 import egoist.node.log.internal.NodeLog;
-import egoist.node.service.internal.BackgroundNode;
-import egoist.node.service.internal.NodeLaunch;
+import egoist.program.internal.Executables;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -60,9 +59,9 @@ class BackgroundNodeTest {
 
     @Test
     void withoutSetsidPerlStartsTheSession() throws Exception {
-        Optional<Path> perl = NodeLaunch.find("perl", System.getenv("PATH"));
+        Optional<Path> perl = Executables.find("perl", System.getenv("PATH"));
         assumeTrue(perl.isPresent(), "needs perl");
-        List<String> command = new ArrayList<>(BackgroundNode.perlDetacher(perl.get()));
+        List<String> command = new ArrayList<>(Executables.perlDetacher(perl.get()));
         command.addAll(List.of(perl.get().toString(), "-e", "print getpgrp() == $$, @ARGV", "--", "-a $b"));
         assertEquals("1-a $b", output(command));
     }

@@ -18,6 +18,7 @@ import egoist.node.state.internal.DataDirectory;
 import egoist.node.view.NodeProblem;
 import egoist.node.view.NodeView;
 import egoist.node.view.internal.Problems;
+import egoist.program.internal.NodePrograms;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -217,9 +218,13 @@ final class NodeSupervisor implements AutoCloseable {
             LOG.warn("restarting: {}", reason.get());
             leave(true);
             run(now.node.settings(), now.reload);
-        } else if (!current.problems().isEmpty() && seconds % PROGRAM_RETRY_SECONDS == 0) {
+        } else if ((!current.problems().isEmpty() || isEdited(now.node)) && seconds % PROGRAM_RETRY_SECONDS == 0) {
             retryPrograms(now.node);
         }
+    }
+
+    private static boolean isEdited(Node node) {
+        return NodePrograms.needsNewPeer(node.settings().peer().own());
     }
 
     /** Replaces the node if a program has loaded, unless the new node could not start. */
@@ -228,7 +233,7 @@ final class NodeSupervisor implements AutoCloseable {
         if (!read.checked().ok() || read.lacksSecrets() || read.standIns() > current.standIns()) {
             return;
         }
-        if (read.standIns() == current.standIns()) {
+        if (read.standIns() == current.standIns() && !isEdited(node)) {
             current = new StartConfig(current.checked(), read.problems());
             node.problemList().update("start", read.problems());
             return;

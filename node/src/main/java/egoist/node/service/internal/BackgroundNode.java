@@ -3,6 +3,7 @@ package egoist.node.service.internal;
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.node.log.internal.NodeLog;
+import egoist.program.internal.Executables;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -41,7 +42,8 @@ public final class BackgroundNode {
     public static BackgroundNode start(List<String> arguments, Path logFile) throws IOException {
         NodeLog log = new NodeLog(logFile);
 
-        List<String> command = new ArrayList<>(detacher(System.getenv().getOrDefault("PATH", "")));
+        List<String> command =
+                new ArrayList<>(Executables.detacher(System.getenv().getOrDefault("PATH", "")));
         command.addAll(NodeLaunch.current().command(arguments));
         command.add(NodeLog.ROTATE_OPTION + "=" + logFile.toAbsolutePath());
         ProcessBuilder builder =
@@ -64,23 +66,6 @@ public final class BackgroundNode {
         } catch (IOException e) {
             return ProcessBuilder.Redirect.DISCARD;
         }
-    }
-
-    /**
-     * Returns the prefix of a command line that runs the rest in a new session, where the terminal's signals do not
-     * reach it. Java has no call for this. Each prefix replaces itself with the command, so the process id is the node's.
-     */
-    static List<String> detacher(String searchPath) {
-        String folders = searchPath + File.pathSeparator + "/usr/bin" + File.pathSeparator + "/bin";
-        return NodeLaunch.find("setsid", folders)
-                .map(setsid -> List.of(setsid.toString()))
-                .or(() -> NodeLaunch.find("perl", folders).map(BackgroundNode::perlDetacher))
-                .orElse(List.of());
-    }
-
-    /** Returns the prefix for macOS, which has Perl but no {@code setsid} program. */
-    public static List<String> perlDetacher(Path perl) {
-        return List.of(perl.toString(), "-MPOSIX", "-e", "POSIX::setsid(); exec { $ARGV[0] } @ARGV or die $!", "--");
     }
 
     public long pid() {

@@ -1,10 +1,10 @@
 package egoist.node.service.internal;
 
+import egoist.program.internal.Executables;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +58,8 @@ public record NodeLaunch(Path java, List<String> options, List<Path> classPath) 
         List<String> kept = options.stream()
                 .filter(option -> !TRANSIENT.matcher(option).lookingAt())
                 .toList();
-        return new NodeLaunch(find("java", searchPath).filter(this::isThisJava).orElse(java), kept, classPath);
+        return new NodeLaunch(
+                Executables.find("java", searchPath).filter(this::isThisJava).orElse(java), kept, classPath);
     }
 
     /** Returns the script of this installation that makes a class archive. The node's package needs none, and has none. */
@@ -93,20 +94,5 @@ public record NodeLaunch(Path java, List<String> options, List<Path> classPath) 
         } catch (IOException e) {
             return false;
         }
-    }
-
-    /** Returns the first executable of this name in the absolute folders of a search path. */
-    public static Optional<Path> find(String program, String searchPath) {
-        for (String folder : searchPath.split(File.pathSeparator)) {
-            try {
-                Path file = Path.of(folder, program);
-                if (file.isAbsolute() && Files.isRegularFile(file) && Files.isExecutable(file)) {
-                    return Optional.of(file);
-                }
-            } catch (InvalidPathException e) {
-                // A folder that the locale cannot name is skipped.
-            }
-        }
-        return Optional.empty();
     }
 }

@@ -1,5 +1,6 @@
 package egoist.node.service.internal;
 
+import egoist.program.internal.Executables;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +24,7 @@ public final class StartNotice {
         }
         try {
             // A service has the search path of the shell that installed it.
-            String tool = NodeLaunch.find(TOOL, System.getenv("PATH") + ":/usr/bin:/bin")
+            String tool = Executables.find(TOOL, System.getenv("PATH") + ":/usr/bin:/bin")
                     .map(Path::toString)
                     .orElse(TOOL);
             Process notify = new ProcessBuilder(tool, "--ready").inheritIO().start();

@@ -11,6 +11,7 @@ import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.ForwardingPolicy;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -78,6 +79,13 @@ public final class NodePrograms {
         return (WiringPolicy) policies().open(named).entry().create(Map.of());
     }
 
+    /** Returns whether a policy is a script that was edited in a way that its running peer cannot follow. */
+    public static boolean needsNewPeer(@Nullable WiringPolicy policy) {
+        return policy != null
+                && ForwardingPolicy.unwrap(policy) instanceof ScriptPolicy script
+                && script.needsNewPeer();
+    }
+
     private static Programs cached(Function<Programs.Named, Program> opener) {
         Map<Programs.Named, Program> opened = new ConcurrentHashMap<>();
         return new Programs() {
@@ -116,6 +124,6 @@ public final class NodePrograms {
         ScriptOutput output =
                 ScriptOutput.unlimited(String.valueOf(named.file().getFileName()), line -> System.err.println(line));
         return ScriptProgram.open(
-                named.name(), named.file(), wanted, decisionSeconds, ScriptProgram.python(environment), output);
+                named.name(), named.file(), wanted, decisionSeconds, ScriptProgram.python(environment), output, true);
     }
 }

@@ -1,5 +1,6 @@
 package egoist.program.internal;
 
+import egoist.config.InvalidProgramException;
 import egoist.program.CheckedPolicy;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.InLinkRule;
@@ -10,6 +11,7 @@ import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.DeclaredPolicy;
 import java.io.IOException;
 import java.io.PrintWriter;
+import egoist.protocol.policy.internal.Observations.Access;
 import java.util.Deque;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,8 +32,9 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable, ScriptDebugger.
     private final ScriptPool pool;
     private final String given;
     private final Traits traits;
-    private final IntFunction<Reads> declaration;
+    private volatile IntFunction<Reads> declaration;
     private final int ticks;
+    private final @Nullable ScriptCorrections corrections;
     private final Deque<ScriptProcess> processes = new ConcurrentLinkedDeque<>();
 
     /** The most recent choice of links by each peer, as the script answered it. */
@@ -66,8 +69,16 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable, ScriptDebugger.
      * @param given the script's parameters as JSON
      * @param declaration returns what the script reads, given the number of links
      * @param ticks timeout of a decision, in units of {@link ScriptPool#TICK_MILLIS}
+     * @param corrections null unless the script runs on a node
      */
-    ScriptPolicy(ScriptPool pool, String given, Traits traits, IntFunction<Reads> declaration, int ticks) {
+    ScriptPolicy(
+            ScriptPool pool,
+            String given,
+            Traits traits,
+            IntFunction<Reads> declaration,
+            int ticks,
+            @Nullable ScriptCorrections corrections) {
+        this.corrections = corrections;
         this.pool = pool;
         this.given = given;
         this.traits = traits;
@@ -101,6 +112,14 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable, ScriptDebugger.
         }
         try {
             return work.apply(process);
+        } catch (InvalidProgramException e) {
+            if (corrections != null) { // no process may keep a version of the script that is about to be corrected
+                process.end();
+                for (ScriptProcess other = processes.poll(); other != null; other = processes.poll()) {
+                    other.end();
+                }
+            }
+            throw e;
         } finally {
             if (process.isAlive()) {
                 processes.push(process);
@@ -110,9 +129,36 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable, ScriptDebugger.
         }
     }
 
-    private JsonNode ask(ScriptProcess process, WiringProblem problem, int requester) {
+    /** Returns whether the script was edited in a way that only a new peer can follow. */
+    boolean needsNewPeer() {
+        return corrections != null && corrections.needsNewPeer();
+    }
+
+    /** Greets a new process, and returns the problem with the inputs that the script declares now. */
+    private WiringProblem greet(ScriptProcess process, WiringProblem problem) {
+        JsonNode description = process.greet();
+        if (corrections == null) {
+            return problem;
+        }
+        if (description != null) {
+            IntFunction<Reads> corrected = corrections.take(description, reads(problem.degree()), problem.degree());
+            if (corrected == null) {
+                throw process.fault("has changed its parameters or what it declares, so the node must restart");
+            }
+            declaration = corrected;
+        }
+        Access old = problem.observations().access();
+        return old == null
+                ? problem
+                : problem.observations()
+                        .withAccess(new Access(
+                                reads(problem.degree()), old.request(), old.weighted(), old.oneWay(), old.run()))
+                        .in(problem);
+    }
+
+    private JsonNode ask(ScriptProcess process, WiringProblem posed, int requester) {
+        WiringProblem problem = greet(process, posed);
         String where = CheckedPolicy.where(problem);
-        process.greet();
         if (process.owner != this) {
             process.owner = this;
             process.line.begin(given);

@@ -22,6 +22,7 @@ final class ScriptPool {
     private final String greeting;
     private final Path folder;
     private final ScriptOutput output;
+    private final boolean onNode;
     private final Set<ScriptProcess> all = new LinkedHashSet<>();
     private final Deque<ScriptProcess> idle = new ArrayDeque<>();
     private final Thread atExit = new Thread(this::endAll);
@@ -35,7 +36,8 @@ final class ScriptPool {
      * @param greeting the first request to each process
      * @param folder working directory of the processes
      */
-    ScriptPool(String file, String greeting, List<String> command, Path folder, ScriptOutput output) {
+    ScriptPool(String file, String greeting, List<String> command, Path folder, ScriptOutput output, boolean onNode) {
+        this.onNode = onNode;
         this.file = file;
         this.greeting = greeting;
         this.command = List.copyOf(command);
@@ -60,10 +62,9 @@ final class ScriptPool {
                 process.idleTicks = 0;
                 return process;
             }
-            all.remove(process);
         }
         try {
-            ScriptProcess process = new ScriptProcess(file, greeting, command, folder, output);
+            ScriptProcess process = new ScriptProcess(file, greeting, command, folder, output, onNode);
             all.add(process);
             if (watchdog == null) {
                 Runtime.getRuntime().addShutdownHook(atExit);
@@ -85,6 +86,7 @@ final class ScriptPool {
         if (process.isAlive()) {
             idle.push(process);
         } else {
+            process.end();
             all.remove(process);
         }
     }
@@ -102,12 +104,13 @@ final class ScriptPool {
 
     private synchronized boolean tick() {
         for (ScriptProcess process : List.copyOf(all)) {
-            process.tick();
+            boolean watched = process.tick();
             if (idle.contains(process) && ++process.idleTicks > IDLE_SECONDS * 1000 / TICK_MILLIS) {
                 process.end();
                 idle.remove(process);
             }
-            if (!process.isAlive()) {
+            if (!watched) {
+                process.end();
                 all.remove(process);
                 idle.remove(process);
             }

@@ -11,6 +11,13 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -29,6 +36,9 @@ final class ScriptProcess {
     /** How long to wait for the exit code of a script that has closed its standard output. */
     private static final int EXIT_SECONDS = 10;
 
+    /** How often the guard looks for new children of a script that is busy. */
+    private static final int SEARCH_TICKS = 1000 / ScriptPool.TICK_MILLIS;
+
     private static final JsonMapper JSON = new JsonMapper();
 
     private final String file;
@@ -37,6 +47,16 @@ final class ScriptProcess {
     private final OutputStream out;
     private final InputStream in;
     private final ScriptErrors errors;
+
+    /** Null in the simulator, like {@link #exchanges}. */
+    private final @Nullable ScriptGuard guard;
+
+    /** Writes and reads for a node, whose decision must end even if some process keeps the script's pipes open. */
+    private final @Nullable ExecutorService exchanges;
+
+    private volatile @Nullable Future<?> exchange;
+    private int age;
+    private boolean askedLately;
 
     /**
      * Time until the pending request times out, in units of {@link ScriptPool#TICK_MILLIS}; 0 if no request is
@@ -81,22 +101,35 @@ final class ScriptProcess {
      *
      * @param file file name of the script, for messages
      * @param greeting the first request
+     * @param onNode whether a node runs the script, and must survive whatever it does
      */
-    ScriptProcess(String file, String greeting, List<String> command, Path folder, ScriptOutput output)
+    ScriptProcess(String file, String greeting, List<String> command, Path folder, ScriptOutput output, boolean onNode)
             throws IOException {
         this.file = file;
         this.greeting = greeting;
-        ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
+        ProcessBuilder builder =
+                new ProcessBuilder(onNode ? ScriptGuard.grouped(command) : command).directory(folder.toFile());
         // Makes Python iterate over a set of strings in the same order in every process.
         builder.environment().put("PYTHONHASHSEED", "0");
         builder.environment().put("PYTHONUTF8", "1");
         this.process = builder.start();
+        try {
+            this.guard = onNode ? new ScriptGuard(process) : null;
+        } catch (IOException e) {
+            process.destroyForcibly();
+            throw e;
+        }
+        this.exchanges = onNode ? Executors.newSingleThreadExecutor(work -> daemon(work, "answers of " + file)) : null;
         this.out = process.getOutputStream();
         this.in = new BufferedInputStream(process.getInputStream(), 1 << 16);
         this.errors = new ScriptErrors(process, output, SHOWN);
-        Thread reader = new Thread(errors::follow, "output of " + file);
-        reader.setDaemon(true);
-        reader.start();
+        daemon(errors::follow, "output of " + file).start();
+    }
+
+    private static Thread daemon(Runnable work, String name) {
+        Thread thread = new Thread(work, name);
+        thread.setDaemon(true);
+        return thread;
     }
 
     /** Passes on everything that the script has printed so far. */
@@ -119,28 +152,15 @@ final class ScriptProcess {
     }
 
     /**
-     * Sends a request and returns the script's answer.
+     * Sends a request and returns the script's answer. If that is a question, the timeout keeps running through the reply.
      *
      * @param ticks timeout, in units of {@link ScriptPool#TICK_MILLIS}
      * @param where context of the request, for error messages
      */
     JsonNode ask(byte[] request, int ticks, String where) {
-        String text;
-        try {
-            if (in.available() > 0) {
-                byte[] early = new byte[Math.min(SHOWN, in.available())];
-                int length = in.read(early);
-                throw fault("wrote unexpected output: "
-                        + new String(early, 0, Math.max(0, length), StandardCharsets.UTF_8).strip());
-            }
-            setTimeout(ticks);
-            out.write(request);
-            out.flush();
-            text = readLine();
-        } catch (IOException e) {
-            text = null;
-        }
-        if (setTimeout(0)) {
+        startTimeout(ticks);
+        String text = exchanges == null ? exchange(request) : exchangeOn(exchanges, request);
+        if (hasTimedOut()) {
             throw fault("gave no answer within " + ticks / (1000 / ScriptPool.TICK_MILLIS) + " s (" + where
                     + "); raise its 'decision-timeout' to allow more");
         }
@@ -166,7 +186,42 @@ final class ScriptProcess {
             throw fault("answered turn " + answer.path("turn") + " when it was asked for turn " + turn + ": "
                     + shortened(text));
         }
+        if (!answer.has("ask")) {
+            cancelTimeout();
+        }
         return answer;
+    }
+
+    /** Returns the line that answers a request, or null if none will come. */
+    private @Nullable String exchange(byte[] request) {
+        try {
+            if (in.available() > 0) {
+                byte[] early = new byte[Math.min(SHOWN, in.available())];
+                int length = in.read(early);
+                throw fault("wrote unexpected output: "
+                        + new String(early, 0, Math.max(0, length), StandardCharsets.UTF_8).strip());
+            }
+            out.write(request);
+            out.flush();
+            return readLine();
+        } catch (IOException e) {
+            return null;
+        }
+    }
+
+    private @Nullable String exchangeOn(ExecutorService thread, byte[] request) {
+        try {
+            Future<Optional<String>> line = thread.submit(() -> Optional.ofNullable(exchange(request)));
+            exchange = line;
+            return hasTimedOut() ? null : line.get().orElse(null);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof InvalidProgramException known ? known : fault("failed: " + e.getCause());
+        } catch (CancellationException | RejectedExecutionException e) {
+            return null;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw fault("was stopped with its node");
+        }
     }
 
     private @Nullable String readLine() throws IOException {
@@ -176,7 +231,6 @@ final class ScriptProcess {
                 return null;
             }
             if (text.size() == MAX_LINE_BYTES) {
-                setTimeout(0);
                 throw fault(
                         "answered more than 1 MiB in one line: " + shortened(text.toString(StandardCharsets.UTF_8)));
             }
@@ -206,24 +260,37 @@ final class ScriptProcess {
         return plain.length() <= SHOWN ? plain : plain.substring(0, SHOWN) + "...";
     }
 
-    /**
-     * Sets the timeout, in units of {@link ScriptPool#TICK_MILLIS}, or cancels the timeout if the value is 0. Returns
-     * whether a request has timed out.
-     */
-    private synchronized boolean setTimeout(int ticks) {
-        ticksLeft = ticks;
+    /** Starts the timeout unless it runs already, in units of {@link ScriptPool#TICK_MILLIS}. */
+    private synchronized void startTimeout(int ticks) {
+        ticksLeft = ticksLeft > 0 ? ticksLeft : ticks;
+        askedLately = true;
+    }
+
+    private synchronized void cancelTimeout() {
+        ticksLeft = 0;
+    }
+
+    private synchronized boolean hasTimedOut() {
         return timedOut;
     }
 
     /**
      * Counts the pending request's timeout down by {@link ScriptPool#TICK_MILLIS}, and kills the process when the
-     * timeout expires.
+     * timeout expires. Returns whether it needs further calls.
      */
-    synchronized void tick() {
+    synchronized boolean tick() {
+        if (guard != null && !process.isAlive()) {
+            guard.killAll(); // closes the pipes that children have inherited, but leaves the last output readable
+        } else if (guard != null && ++age % SEARCH_TICKS == 0) {
+            guard.update(askedLately || ticksLeft > 0);
+            askedLately = false;
+        }
         if (ticksLeft > 0 && --ticksLeft == 0) {
             timedOut = true;
             end();
+            Optional.ofNullable(exchange).ifPresent(line -> line.cancel(false));
         }
+        return isAlive() || (!ended && ticksLeft > 0);
     }
 
     private InvalidProgramException unexpectedExit(String where) {
@@ -256,6 +323,11 @@ final class ScriptProcess {
     void end() {
         ended = true;
         process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly();
+        if (guard == null || exchanges == null) {
+            process.destroyForcibly();
+        } else {
+            guard.killAll(); // destroying the process would also close its input, and wait for a blocked write
+            exchanges.shutdown();
+        }
     }
 }

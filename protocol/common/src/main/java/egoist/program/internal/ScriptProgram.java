@@ -81,19 +81,24 @@ public final class ScriptProgram {
     private final ScriptPool pool;
     private final int ticks;
     private final String role;
+    private final boolean onNode;
 
     /** The declaration of a script that computes it, by the request that asks for it. */
     private final Map<String, Reads> declarations = new ConcurrentHashMap<>();
 
-    private ScriptProgram(Path path, String role, int decisionSeconds, String python, ScriptOutput output) {
+    private ScriptProgram(
+            Path path, String role, int decisionSeconds, String python, ScriptOutput output, boolean onNode) {
+        this.onNode = onNode;
         this.python = python;
         this.path = path;
         this.role = role;
         this.file = String.valueOf(path.getFileName());
         this.ticks = ticks(decisionSeconds);
         Path folder = path.getParent();
-        String greeting = "{\"egoist\":" + VERSION + (role.isEmpty() ? "}" : ",\"role\":\"" + role + "\"}");
-        this.pool = new ScriptPool(file, greeting, command(python), folder == null ? Path.of("") : folder, output);
+        String greeting = "{\"egoist\":" + VERSION + (onNode && isPython() ? ",\"node\":true" : "")
+                + (role.isEmpty() ? "}" : ",\"role\":\"" + role + "\"}");
+        this.pool =
+                new ScriptPool(file, greeting, command(python), folder == null ? Path.of("") : folder, output, onNode);
     }
 
     private static int ticks(int seconds) {
@@ -110,8 +115,20 @@ public final class ScriptProgram {
      */
     public static Program open(
             String entry, Path file, Class<?> wanted, int decisionSeconds, String python, ScriptOutput output) {
+        return open(entry, file, wanted, decisionSeconds, python, output, false);
+    }
+
+    /** Does the same, also for a node. That guards the script's processes, and takes its corrections. */
+    static Program open(
+            String entry,
+            Path file,
+            Class<?> wanted,
+            int decisionSeconds,
+            String python,
+            ScriptOutput output,
+            boolean onNode) {
         String role = wanted == ForwardingRule.class ? RULE : wanted == MeasureScript.class ? MEASURE : "";
-        Program program = new ScriptProgram(file, role, decisionSeconds, python, output).program(entry);
+        Program program = new ScriptProgram(file, role, decisionSeconds, python, output, onNode).program(entry);
         return role.isEmpty() ? CheckedPolicy.in(program) : role.equals(RULE) ? CheckedRule.in(program) : program;
     }
 
@@ -252,7 +269,11 @@ public final class ScriptProgram {
                                         json(parameters, given),
                                         traits,
                                         computed ? declaration(json(parameters, given)) : degree -> fixed,
-                                        ticks);
+                                        ticks,
+                                        onNode
+                                                ? new ScriptCorrections(
+                                                        hello, later -> declaration(later, json(parameters, given)))
+                                                : null);
                         }),
                 files,
                 identity,
@@ -266,6 +287,16 @@ public final class ScriptProgram {
                 degree,
                 k -> declarations.computeIfAbsent(
                         ",\"ask\":\"reads\",\"k\":" + k + ",\"parameters\":" + given, this::askReads));
+    }
+
+    /** Returns the declaration of a script that was started again, and may have changed. */
+    private IntFunction<Reads> declaration(JsonNode hello, String given) {
+        declarations.clear();
+        if (hello.path("reads").isString()) {
+            return declaration(given);
+        }
+        Reads fixed = hello.has("reads") ? DeclaredInputs.parse(file, hello.path("reads")) : Reads.UNDECLARED;
+        return degree -> fixed;
     }
 
     private Reads askReads(String question) {

@@ -340,6 +340,7 @@ class Reads:
         self.watched: set[str] = set()
         self.told: set[str] = set()
         self.during = ""
+        self.on_node = False
 
     def hear(self, event: str, arguments: tuple[Any, ...]) -> None:
         """Watches what is read beside the script while it is loaded. Other files cannot be known before a cell runs."""
@@ -353,7 +354,7 @@ class Reads:
         if beside and self.during == "load":
             if not file.endswith(".pyc"):
                 self.watched.add(file)
-        elif file not in self.watched and file not in self.told:
+        elif file not in self.watched and file not in self.told and not self.on_node:
             self.told.add(file)
             print(
                 f"egoist: a change of {file} does not re-run finished cells; keep it beside the script"
@@ -681,10 +682,19 @@ def watch(parent: int) -> None:
     os._exit(1)
 
 
+def leave_pipes() -> None:
+    """Runs in a forked worker. If that kept the pipes open, Egoist would not notice the end of the script."""
+    with open(os.devnull, "r+b") as nothing:
+        for pipe in (questions, answers):
+            os.dup2(nothing.fileno(), pipe.fileno(), inheritable=False)
+
+
 def main() -> None:
     """Answers requests until standard input is closed."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # Egoist handles Ctrl-C, and then closes standard input
     threading.Thread(target=watch, args=(os.getppid(),), daemon=True).start()
+    if hasattr(os, "register_at_fork"):  # Windows has no fork
+        os.register_at_fork(after_in_child=leave_pipes)
     sys.addaudithook(reads.hear)
     if not debug_port:
         sys.breakpointhook = skip_breakpoint
@@ -698,6 +708,7 @@ def main() -> None:
                 if sys.version_info < OLDEST:
                     raise RuntimeError("it needs Python 3.10 or newer, and this is " + sys.version.split()[0])
                 role = asked.get("role", role)
+                reads.on_node = asked.get("node", False)
                 say({"turn": turn, **describe(load(role), role)})
                 continue
             if asked.get("ask") == "reads":
