@@ -62,6 +62,8 @@ public final class Systemd implements InitSystem {
             RestartPreventExitStatus=0
             SuccessExitStatus=143
             TimeoutStopSec=20
+            # If the kernel kills a script for lack of memory, the node starts it again.
+            OOMPolicy=continue
             UMask=0077
             NoNewPrivileges=yes
 

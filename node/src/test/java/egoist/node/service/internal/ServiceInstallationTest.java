@@ -114,6 +114,7 @@ class ServiceInstallationTest {
                 " start \"--config=" + root + "/a b--%%h $$HOME \\\"<&>\\\"\\\\/node.yaml\" ",
                 " /jdk/bin/java -Xmx64m -cp ",
                 "\nExecReload=/jdk/bin/java -cp ",
+                "\nOOMPolicy=continue\n",
                 "\nWantedBy=default.target\n")) {
             assertTrue(text.contains(part), part + " is not in\n" + text);
         }
