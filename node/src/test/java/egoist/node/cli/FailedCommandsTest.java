@@ -2,12 +2,22 @@ package egoist.node.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.node.Await;
 import egoist.node.Loopback;
+import egoist.node.Node;
+import egoist.node.NodeSettings;
+import egoist.node.config.NodeConfig;
+import egoist.node.config.NodeConfigReader;
 import egoist.node.files.internal.FileChanges;
+import egoist.node.stream.rule.TopicRules;
+import egoist.node.topic.CatchUp;
+import egoist.node.topic.Subscription;
+import egoist.node.topic.TopicMessage;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.PrintWriter;
@@ -134,6 +144,42 @@ class FailedCommandsTest {
             assertTrue(error.contains("TCP port"), error);
             assertTrue(error.indexOf("were undone") > error.indexOf("no longer admitted"), error);
         }
+    }
+
+    /** The node that the command starts belongs to another overlay, whose founder does not run. */
+    @Test
+    void aFailedJoinLeavesWhatClientsCanRead() throws Exception {
+        String member =
+                "-c @/b/node.yaml --listen " + Loopback.freeEndpoint() + " --api.listen " + Loopback.freeEndpoint();
+        assertEquals(0, run("invite --no-start --name b " + member).code());
+        try (Node node = start("b")) {
+            node.topics().subscribe("recorder", List.of("p"), CatchUp.RETAINED).close();
+            node.topics().publishDurably("p", new byte[] {1}).get();
+            node.topics().publishDurably("p", new byte[] {2}, true, null).get();
+        }
+        Path members = Files.writeString(directory.resolve("b/egoist-data/nodes"), "of no use to the new node");
+
+        CommandRun run = run("join -c @/b/node.yaml --wait 1");
+        assertTrue(run.code() != 0 && run.err().contains("all changes of this command were undone"), run::toString);
+        assertEquals("of no use to the new node", Files.readString(members));
+        try (Node node = start("b")) {
+            assertEquals(2, next(node.topics().subscribe(List.of("p"), CatchUp.RETAINED)));
+            assertEquals(1, next(node.topics().subscribe("recorder", List.of("p"), CatchUp.NONE)));
+        }
+    }
+
+    private Node start(String machine) throws IOException {
+        NodeConfig config = new NodeConfigReader(Map.of())
+                .read(directory.resolve(machine + "/node.yaml"), List.of())
+                .orThrow();
+        Node node = Node.start(config.nodeSettings(NodeSettings.Role.MEMBER));
+        node.follow(TopicRules.parse("p from all"));
+        return node;
+    }
+
+    private static int next(Subscription subscription) throws InterruptedException {
+        return assertInstanceOf(TopicMessage.class, subscription.poll(Await.DEADLINE))
+                .payload()[0];
     }
 
     @Test

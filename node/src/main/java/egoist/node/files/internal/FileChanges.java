@@ -85,6 +85,9 @@ public final class FileChanges implements AutoCloseable {
             if (!now.permissions().equals(before.permissions())) {
                 view.setPermissions(before.permissions());
             }
+            if (!now.owner().equals(before.owner())) { // root restores the files of a service
+                view.setOwner(before.owner());
+            }
             if (!now.group().equals(before.group())) {
                 view.setGroup(before.group());
             }

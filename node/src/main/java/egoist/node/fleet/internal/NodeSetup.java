@@ -64,6 +64,7 @@ public final class NodeSetup implements AutoCloseable {
     private volatile @Nullable NodeConfig started;
     private volatile boolean stoppedPrevious;
     private volatile @Nullable Path newData;
+    private volatile @Nullable EarlierData earlierData;
     private @Nullable AuthorityFolder authority;
     private boolean ended;
     private Runnable restoreSignal = () -> {};
@@ -312,6 +313,7 @@ public final class NodeSetup implements AutoCloseable {
     /** Starts the node after {@link #prepareStart} and {@link #write}, and returns when its ports are open. */
     public NodeRunner start(NodeConfig config) throws IOException, InterruptedException {
         NodeRunner node = Objects.requireNonNull(runner);
+        earlierData = new EarlierData(config.dataDirectory(), changes);
         started = config;
         node.start(config);
         return node;
@@ -388,14 +390,17 @@ public final class NodeSetup implements AutoCloseable {
         ended = true;
         NodeRunner node = runner;
         NodeConfig config = started;
+        boolean whole = false;
         try {
             try {
                 if (node != null && config != null) {
                     node.abort(config);
+                    Objects.requireNonNull(earlierData).restoreStore(err);
                     emptyNewData();
                 }
+                whole = true;
             } finally {
-                if (files.undo()) { // the command may have reported its steps
+                if (files.undo() && whole) { // the command may have reported its steps
                     err.println("all changes of this command were undone");
                 }
             }
