@@ -22,6 +22,7 @@ import egoist.node.view.Traffic;
 import egoist.node.view.Ways;
 import egoist.protocol.PeerStatus;
 import egoist.protocol.message.Leaving;
+import egoist.protocol.policy.WiringPolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -439,8 +440,8 @@ final class Documents {
         return event;
     }
 
-    static ObjectNode config(List<Setting> settings) {
-        ObjectNode document = document();
+    static ObjectNode config(List<Setting> settings, WiringPolicy policy) {
+        ObjectNode document = document().put("bothWays", policy.linkUse() == WiringPolicy.LinkUse.BOTH_WAYS);
         ArrayNode array = document.putArray("settings");
         for (Setting setting : settings) {
             array.addObject()

@@ -83,11 +83,12 @@ final class ScenarioChecks {
                 protocol, 1, new FullMesh(), Metrics.registry().get("delay").create(Map.of()), Preference.UNIFORM);
     }
 
-    private static void degrees(SelectedCells cells, List<Problem> problems) {
+    private void degrees(SelectedCells cells, List<Problem> problems) {
         Section scenario = cells.scenario();
         cells.stream()
                 .filter(cell -> !PolicyProfile.orOwn(cell.policy().name()).isMesh()
                         && !cell.policy().equals(SelectedCells.TODAY))
+                .filter(cell -> !fitsBothWays(cell))
                 .max(Comparator.comparingInt(cell -> cell.degree() - cell.peers()))
                 .ifPresent(cell -> degree(scenario, cell.degree(), cell.peers(), problems));
         if (scenario.sound(GroupFormat.KEY)) {
@@ -96,6 +97,14 @@ final class ScenarioChecks {
                     .filter(group -> group.has("k"))
                     .forEach(group -> degree(group, group.parameters().integer("k"), peers, problems));
         }
+    }
+
+    /** Links that are used both ways count twice, so a peer that opens one to every other has a k beyond their number. */
+    private boolean fitsBothWays(SelectedCells.Cell cell) {
+        return cell.degree() >= cell.peers()
+                && cell.degree() <= 2 * (cell.peers() - 1)
+                && !cell.policy().name().isEmpty()
+                && cell.policy().create(registries.policies()).linkUse() == WiringPolicy.LinkUse.BOTH_WAYS;
     }
 
     private static void degree(Section block, int degree, int peers, List<Problem> problems) {

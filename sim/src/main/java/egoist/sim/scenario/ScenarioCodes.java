@@ -18,7 +18,7 @@ public final class ScenarioCodes {
     static final Code TOO_MANY_LINKS = new Code("E101", "more links than there are peers to link to", """
         A peer can link to every other peer once, so k is at most the number of peers minus one. In a grid, the
         k of every run that 'where' keeps must fit its number of peers. The policy full-mesh ignores k, so it may have
-        any k.\
+        any k. A link that is used both ways counts twice, so such a policy may have twice that k.\
         """);
 
     static final Code SAME_LABEL = new Code("E102", "two policies, metrics or applications with the same name", """

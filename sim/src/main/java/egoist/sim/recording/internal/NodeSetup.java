@@ -21,6 +21,7 @@ import tools.jackson.databind.JsonNode;
  *
  * @param policy the name of a built-in policy, or the file name of the operator's own
  * @param reportedPolicy the policy as the status names it
+ * @param bothWays whether the policy uses links both ways; a member up to version 0.7 does not report it
  * @param policyValues the parameters that the operator gave the policy
  * @param protocol the keys whose values differ from the defaults of a node of this version
  * @param notes what the member did not report, and what a scenario cannot express
@@ -32,6 +33,7 @@ record NodeSetup(
         int degree,
         String policy,
         String reportedPolicy,
+        boolean bothWays,
         Map<String, String> policyValues,
         Map<String, String> protocol,
         List<String> notes) {
@@ -88,6 +90,7 @@ record NodeSetup(
                 status.path("k").asInt(1),
                 named.replaceFirst("^.*[/\\\\]", ""),
                 status.path("policy").asString(""),
+                config.path("bothWays").asBoolean(false),
                 policy,
                 differences(protocol, notes),
                 notes);

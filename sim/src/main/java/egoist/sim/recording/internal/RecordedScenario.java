@@ -95,13 +95,20 @@ final class RecordedScenario {
         if (policy.isEmpty()) {
             // The recorded links are measured without running any policy, so only the label matters.
             overrides.add("policies=[{policy: k-random, as: " + quoted(setup.policy()) + "}]");
+            overrides.add("k=" + Math.min(degree(), names.size() - 1));
         }
         return overrides;
     }
 
-    /** A node accepts a k that its overlay is too small for, but a scenario does not. */
+    /**
+     * A node accepts a k that its overlay is too small for, but a scenario does not. Two-way links count twice, and only
+     * the simulator lets some peers open a further one for an odd k.
+     */
     private int degree() {
-        return Math.min(setup.degree(), names.size() - 1);
+        int others = names.size() - 1;
+        return usesLinksBothWays()
+                ? 2 * Math.min(Math.max(1, setup.degree() / 2), others)
+                : Math.min(setup.degree(), others);
     }
 
     private long warmupMicros() {
@@ -122,7 +129,7 @@ final class RecordedScenario {
     /** Returns whether announcements also list links that their origin did not open. */
     boolean usesLinksBothWays() {
         return policy.map(each -> each.linkUse() == WiringPolicy.LinkUse.BOTH_WAYS)
-                .orElse(false);
+                .orElse(setup.bothWays());
     }
 
     /** Returns what the member could not see, and what else a reader of the recording should know. */
@@ -181,10 +188,11 @@ final class RecordedScenario {
         if (policy.isEmpty()) {
             notes.add("the policy " + setup.policy()
                     + " is not built in; copy its file beside the scenario, and run 'egoist sim allow' on that folder");
-        } else if (usesLinksBothWays()) {
+        }
+        if (usesLinksBothWays()) {
             notes.add(
                     "links are used both ways, and announcements do not say which end chose one, so the rewirings per epoch are not reported");
-        } else {
+        } else if (policy.isPresent()) {
             int most = policy.get().degree(setup.degree(), names.size(), 1);
             List<String> more = recording.last().links().entrySet().stream()
                     .filter(member -> member.getValue().length
@@ -197,8 +205,8 @@ final class RecordedScenario {
             }
         }
         if (degree() < setup.degree()) {
-            notes.add("k is " + degree() + " instead of " + setup.degree() + ", because there are only " + names.size()
-                    + " members");
+            notes.add("k is " + degree() + " instead of " + setup.degree() + ", which gives each of " + names.size()
+                    + " members the same links");
         }
     }
 
