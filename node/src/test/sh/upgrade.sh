@@ -84,6 +84,10 @@ as 'dpkg -r egoist-node; if systemctl is-active egoist-node; then exit 1; fi
   [ ! -e /var/lib/egoist ]; [ ! -e /etc/egoist/node.yaml ]; [ -f /etc/egoist/server.p12 ]; [ -f /etc/egoist/ca/ca.p12 ]
   ! dpkg-divert --list | grep egoist'
 
+step 'a diversion by the administrator hinders neither an installation nor a purge'
+as 'dpkg-divert --local --no-rename --add /etc/egoist/node.yaml; dpkg -i /new.deb; dpkg -P egoist-node
+  dpkg-divert --list | grep "local diversion of /etc/egoist"; dpkg-divert --local --no-rename --remove /etc/egoist/node.yaml'
+
 step 'a first installation, and a downgrade from it'
 as 'rm -r /etc/egoist; dpkg -i /new.deb; cmp /usr/lib/egoist/node.yaml /etc/egoist/node.yaml'
 found
