@@ -1,0 +1,253 @@
+#!/usr/bin/env python3
+"""Follows the guides to real nodes from their own text: guides.py [--machines] [GUIDE...]. Run it after './mvnw verify'.
+
+Each machine is a folder with ports of its own on 127.0.0.1. The blocks 'sh' and 'console' are run, the latter on the machine that the
+prompt names. As for scenarios/readme.sh, a comment before a block marks it:
+
+  <!-- file: NAME -->      the block is saved under that name
+  <!-- edit: NAME -->      its lines are appended on each machine, and replace those of the same keys only if the text says so
+  <!-- keeps running -->   the command must print the lines that are shown, and does not end
+  <!-- needs machines -->  it needs root or a real machine, and runs only with --machines
+"""
+
+import contextlib
+import csv
+import json
+import os
+import re
+import shutil
+import signal
+import socket
+import socketserver
+import subprocess
+import sys
+import tempfile
+import threading
+import time
+from collections.abc import Callable
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parent.parent
+BLOCK = re.compile(r"(?ms)^(?:<!-- ([^\n]*) -->\n)?```(\w*)\n(.*?)^```$")
+COMMAND = re.compile(r"(?m)^(\w+)\$ (.*)\n((?:(?!\w+\$ ).*\n)*)")
+TIMEOUT_SECONDS = 300
+
+# The only changes to commands, apart from ports. They shorten what would take many minutes.
+SHORTENED = {
+    "--for 30m": "--for 5s",
+    "mode=game,protocol,live": "mode=game,protocol,live --set policies=spread.py --set seeds=1 --set duration=2m --set warmup=1m",
+    "--set seeds=30": "--set seeds=3",
+}
+
+# Stands in for ssh: succeeds if the service behind the port greets it.
+SSH = """#!/usr/bin/env python3
+import socket, sys
+sys.exit(socket.create_connection(("127.0.0.1", int(sys.argv[2])), 60).recv(3) != b"SSH")
+"""
+
+
+class Greeter(socketserver.BaseRequestHandler):
+    """Stands in for the SSH server."""
+
+    def handle(self) -> None:
+        self.request.sendall(b"SSH")
+
+
+def archive() -> Path:
+    return max((ROOT / "target").glob("egoist-*.tar.gz"), key=lambda file: file.stat().st_mtime)
+
+
+def eventually(what: str, condition: Callable[[], bool]) -> None:
+    end = time.monotonic() + TIMEOUT_SECONDS
+    while not condition():
+        if time.monotonic() > end:
+            raise SystemExit(f"timed out while waiting for {what}")
+        time.sleep(0.3)
+
+
+def require(condition: bool, failure: str) -> None:
+    if not condition:
+        raise SystemExit(failure)
+
+
+class Reader:
+    """A reader of one guide, with its machines."""
+
+    def __init__(self, home: Path, machines: list[str], sshd: int) -> None:
+        self.home = home
+        self.machines = machines
+        self.sshd = sshd
+        self.ports: dict[tuple[str, str], int] = {}
+        self.token = ""
+        self.running: list[subprocess.Popen[bytes]] = []
+        (home / "bin").mkdir()
+        (home / "bin/ssh").write_text(SSH)
+        (home / "bin/ssh").chmod(0o755)
+        for machine in machines:
+            (home / machine).mkdir()
+
+    def port(self, machine: str, printed: str) -> int:
+        """Returns the port that stands for one of the guide. It lies below those that the system gives to connections."""
+        number = max(self.ports.values(), default=20_000 + os.getpid() % 100 * 100)
+        while (machine, printed) not in self.ports:
+            number += 1
+            with contextlib.suppress(OSError), socket.create_server(("127.0.0.1", number)):
+                self.ports[machine, printed] = number
+        return self.ports[machine, printed]
+
+    def localized(self, machine: str, text: str) -> str:
+        text = text.replace("'22 to", f"'22={self.sshd} to")
+        return re.sub(r"\b(2222|1883|61224)\b", lambda port: str(self.port(machine, port[0])), text)
+
+    def start(self, machine: str, command: str, output: str) -> subprocess.Popen[bytes]:
+        for long, short in SHORTENED.items():
+            command = command.replace(long, short)
+        # The guide relies on the default port of mosquitto_pub.
+        command = self.localized(machine, command.replace("mosquitto_pub ", "mosquitto_pub -p 1883 "))
+        print(f"{machine}$ {command}", flush=True)
+        environment = os.environ | {
+            "PATH": os.pathsep.join([str(self.home / "bin"), str(ROOT), os.environ["PATH"]]),
+            "XDG_CONFIG_HOME": str(self.home / machine / ".config"),
+            "EGOIST_LISTEN": f"127.0.0.1:{self.port(machine, '61223')}",
+            "EGOIST_API_LISTEN": f"127.0.0.1:{self.port(machine, '61224')}",
+            "PYTHONUNBUFFERED": "1",
+        }
+        (self.home / "input").write_text(self.token)
+        with (self.home / "input").open() as token, (self.home / output).open("w") as out, (self.home / "errors").open("w") as errors:
+            return subprocess.Popen(
+                ["sh", "-c", "exec " + command], cwd=self.home / machine, env=environment, stdin=token, stdout=out, stderr=errors
+            )
+
+    def attempt(self, machine: str, command: str) -> int:
+        process = self.start(machine, command, "output")
+        self.running.append(process)
+        return process.wait(TIMEOUT_SECONDS)
+
+    def read(self, file: str) -> str:
+        return (self.home / file).read_text()
+
+    def run(self, machine: str, command: str) -> str:
+        code = self.attempt(machine, command)
+        # Delays on one busy machine are mostly noise, so 'compare' may find a difference.
+        require(code == 0 or (code == 3 and " compare " in command), f"exit code {code}\n{self.read('output')}{self.read('errors')}")
+        if " node invite " in command:
+            self.token = self.read("output")
+        return self.read("output")
+
+    def prints(self, line: str) -> None:
+        eventually(f"the line '{line}'", lambda: line in self.read("printed").splitlines())
+
+    def edit(self, name: str, lines: str, replaces: bool) -> None:
+        keys = tuple(line.split(":")[0] + ":" for line in lines.splitlines()) if replaces else ()
+        for machine in self.machines:
+            file = self.home / machine / name
+            file.write_text("".join(line for line in file.read_text().splitlines(True) if not line.startswith(keys)) + lines)
+
+    def console(self, text: str, keeps_running: bool) -> None:
+        for prompt, command, shown in COMMAND.findall(text):
+            for machine in {"both": self.machines[:2], "each": self.machines}.get(prompt, [prompt]):
+                if keeps_running:
+                    self.running.append(self.start(machine, command, "printed"))
+                    for line in shown.splitlines():
+                        self.prints(line)
+                else:
+                    self.run(machine, command)
+
+    def follow(self, text: str) -> None:
+        for block in BLOCK.finditer(text):
+            mark, language, content = block[1] or "", block[2], block[3]
+            if mark.startswith("file: "):
+                (self.home / "server" / mark[6:]).write_text(self.localized("server", content))
+            elif mark.startswith("edit: "):
+                self.edit(mark[6:], content, "replace" in text[: block.start()].rstrip().rpartition("\n\n")[2])
+            elif language == "sh":
+                for command in content.splitlines():
+                    self.run("server", command)
+            elif mark != "needs machines":
+                require(language == "console", f"this block has no mark:\n{block[0]}")
+                self.console(content, mark == "keeps running")
+
+    def stop(self) -> None:
+        for process in self.running:
+            process.kill()
+        for lock in self.home.glob("*/egoist-data/lock"):
+            with contextlib.suppress(ProcessLookupError, ValueError):
+                os.kill(int(lock.read_text()), signal.SIGKILL)
+
+
+def first_overlay(reader: Reader, text: str) -> None:
+    for machine in reader.machines:
+        shutil.copy(archive(), reader.home / machine)
+    reader.follow(text)
+    eventually("the end of the laptop's access", lambda: reader.attempt("laptop", "ssh -p 2222") != 0)
+    reader.run("desktop", "ssh -p 2222")
+
+
+def first_sensor(reader: Reader, text: str) -> None:
+    reader.follow(text)
+    reader.prints("sensors/garden/temperature 21.7")
+
+
+def to_real_machines(reader: Reader, text: str) -> None:
+    policy = next(block[3] for block in BLOCK.finditer((ROOT / "sim/docs/write-a-policy.md").read_text()) if block[1] == "file: spread.py")
+    for machine in reader.machines:
+        (reader.home / machine / "spread.py").write_text(policy)
+    reader.run("server", "egoist sim allow .")  # the earlier guide has done so
+    study, deployment, recording = re.split(r"(?m)^## [34]\. ", text)
+    reader.follow(study)
+
+    founding = "--name server --expose '22 to all' --topics 'news from all' "
+    for machine in reader.machines[1:]:
+        reader.run("server", f"egoist node invite {founding}--for {machine}")
+        reader.run(machine, "egoist node join --forward '2222 -> server:22'")
+        founding = ""
+    reader.follow(deployment)
+
+    def is_mesh() -> bool:
+        graph = json.loads(reader.run("server", "curl -sS --noproxy '*' http://127.0.0.1:61224/v1/graph"))
+        return len(graph["links"]) == 12
+
+    eventually("the links of all members", is_mesh)
+    require("spread.py" in reader.run("server", "egoist node status"), "the status does not name the policy")
+    # The journal must replay with messages and streams too.
+    reader.run("laptop", "egoist node publish news hello")
+    reader.run("laptop", "ssh -p 2222")
+    reader.follow(recording)
+    require(reader.read("output").endswith("identical\n"), "the last command must replay the journal")
+
+    def links(folder: str) -> int:
+        rows = list(csv.DictReader(reader.read(f"server/{folder}/wirings.csv").splitlines()))
+        return sum(row["seed"] == rows[0]["seed"] for row in rows)
+
+    require(links("real") == links("simulated") == 12, f"{links('real')} links were recorded, and {links('simulated')} simulated")
+
+
+GUIDES: dict[str, tuple[Callable[[Reader, str], None], list[str]]] = {
+    "node/docs/first-overlay.md": (first_overlay, ["server", "laptop", "desktop"]),
+    "node/docs/first-sensor.md": (first_sensor, ["server", "garden"]),
+    "sim/docs/to-real-machines.md": (to_real_machines, ["server", "laptop", "desktop", "garden"]),
+}
+
+
+def main(arguments: list[str]) -> None:
+    pages = [each for each in arguments if each != "--machines"] or list(GUIDES)
+    with socketserver.ThreadingTCPServer(("127.0.0.1", 0), Greeter) as sshd:
+        threading.Thread(target=sshd.serve_forever, daemon=True).start()
+        for page in pages:
+            began = time.monotonic()
+            walk, machines = GUIDES[page]
+            with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as home:
+                reader = Reader(Path(home), machines, sshd.server_address[1])
+                try:
+                    walk(reader, (ROOT / page).read_text())
+                finally:
+                    reader.stop()
+            print(f"{page} works ({time.monotonic() - began:.0f} s)", flush=True)
+    for page in pages if "--machines" in arguments else []:
+        script = ROOT / "node/src/test/sh" / Path(page).with_suffix(".sh").name
+        if script.exists():
+            subprocess.run(["sh", script, archive()], check=True)
+
+
+if __name__ == "__main__":
+    main(sys.argv[1:])
