@@ -52,7 +52,8 @@ final class ScriptCorrections {
     @Nullable
     IntFunction<Reads> take(JsonNode description, Reads before, int degree) {
         IntFunction<Reads> declaration = declarations.apply(description);
-        declaration.apply(DeclaredPolicy.ANY_DEGREE); // caches it, because the peer's thread must not wait for a script
+        // The answer is cached, and the peer's thread must not wait for the script to compute it.
+        var unused = declaration.apply(DeclaredPolicy.ANY_DEGREE);
         Reads now = declaration.apply(degree);
         needsNewPeer = !essence(first).equals(essence(description))
                 || now.isDeclared() != before.isDeclared()

@@ -110,6 +110,7 @@ final class ScriptPool {
                 idle.remove(process);
             }
             if (!watched) {
+                process.flushOutput();
                 process.end();
                 all.remove(process);
                 idle.remove(process);
