@@ -94,7 +94,7 @@ final class Session {
     /** Begins a connection, and returns the packet ids that need their PUBREL again. */
     synchronized List<Integer> attach(ConnectRequest request, Runnable wake) {
         wakeSender = wake;
-        return window.attach(request.window(), request.expirySeconds() > 0);
+        return window.attach(request);
     }
 
     void detach() {

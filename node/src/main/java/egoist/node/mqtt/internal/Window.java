@@ -3,6 +3,7 @@ package egoist.node.mqtt.internal;
 import egoist.node.mqtt.internal.MqttWire.CopyNote;
 import egoist.node.mqtt.internal.MqttWire.FilterNote;
 import egoist.node.topic.internal.Delivery;
+import io.netty.handler.codec.mqtt.MqttVersion;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Window {
     private static final int MAX_PACKET_ID = 65_535;
+    /** Before MQTT 5 a client cannot state its limit. A bridged mosquitto loses messages beyond this many with QoS 2. */
+    private static final int ASSUMED_QOS_2_WINDOW = 20;
+
     private static final long NOT_READ = Long.MAX_VALUE;
 
     private final SessionStore store;
@@ -45,6 +49,9 @@ final class Window {
     private int lastPacketId;
     private long lastOrder;
     private int size;
+    /** The size from the first message with QoS 2 on. */
+    private int sizeWithQos2;
+
     private boolean keepsRead;
 
     private static final class Message {
@@ -109,9 +116,11 @@ final class Window {
     }
 
     /** Prepares a new connection to repeat what is unacknowledged (MQTT-4.4.0-1), and returns the ids that need PUBREL. */
-    List<Integer> attach(int receiveMaximum, boolean persistent) {
-        size = receiveMaximum;
-        if (persistent && !keepsRead) {
+    List<Integer> attach(ConnectRequest request) {
+        sizeWithQos2 =
+                request.version() == MqttVersion.MQTT_5.protocolLevel() ? request.window() : ASSUMED_QOS_2_WINDOW;
+        size = awaitingPubComp.isEmpty() ? request.window() : sizeWithQos2;
+        if (request.expirySeconds() > 0 && !keepsRead) {
             keepsRead = true;
             store.feed.keepRead();
         }
@@ -215,6 +224,7 @@ final class Window {
         unsent.remove();
         copy.item = null;
         copy.attempted = true;
+        size = copy.options.getQos() == 2 ? sizeWithQos2 : size;
         if (copy.packetId == 0) {
             complete(copy);
         } else {

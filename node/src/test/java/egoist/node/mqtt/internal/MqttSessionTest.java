@@ -212,6 +212,19 @@ class MqttSessionTest extends OneServer {
         rig.resume("reader", true).expect("62 0001").expectStart("34 't' 0002");
     }
 
+    /** A bridged mosquitto loses further ones. */
+    @Test
+    void sendsAClientOfMqtt3TwentyUnfinishedMessagesWithQos2() throws Exception {
+        RawClient reader = rig.connect("reader").subscribe("t", 2);
+        for (int i = 0; i < 21; i++) {
+            node.publish("t", new byte[] {'a'});
+        }
+        for (int id = 1; id <= 20; id++) {
+            reader.expect("34 't' %04x <a>".formatted(id));
+        }
+        reader.send("50 0001").expect("62 0001").ping().send("70 0001").expect("34 't' 0015 <a>");
+    }
+
     /** Home Assistant and Node-RED assign messages to overlapping subscriptions by one identifier in each packet. */
     @Test
     void sendsSubscriptionIdentifiersAndHonoursOptions() throws Exception {
