@@ -78,11 +78,15 @@ final class Fleet implements AutoCloseable {
             super.crash();
         }
 
-        /** Stops in order, and starts again. */
-        void restart() {
+        /** Stops in order. */
+        void stop() {
             state.stop("restart");
             runStore();
             crash();
+        }
+
+        void restart() {
+            stop();
             start();
         }
 

@@ -107,7 +107,10 @@ CREATE TRIGGER added AFTER INSERT ON payload BEGIN
 CREATE TRIGGER deleted BEFORE DELETE ON payload BEGIN
   UPDATE fact SET value = value - length(old.content) WHERE key = 'payload-bytes'; END""");
 
+    /** The file and its journal, which SQLite keeps beside the target of a symbolic link. */
     private final Path file;
+
+    private final Path journal;
     private final Connection connection;
     private final Map<String, PreparedStatement> statements = new HashMap<>();
     private long changes;
@@ -126,6 +129,7 @@ CREATE TRIGGER deleted BEFORE DELETE ON payload BEGIN
 
     private Database(Path file, Connection connection) {
         this.file = file;
+        this.journal = Path.of(file + "-wal");
         this.connection = connection;
     }
 
@@ -137,7 +141,9 @@ CREATE TRIGGER deleted BEFORE DELETE ON payload BEGIN
     static Database open(Path directory, boolean syncs) throws SQLException, IOException {
         SqliteLibrary.load(directory);
         Path file = directory.resolve(NAME);
-        if (!Files.exists(file)) { // SQLite gives its log the permissions of this file
+        if (Files.isSymbolicLink(file) && !Files.exists(file)) { // its disk may not be mounted yet
+            throw new IOException("it is a symbolic link to " + Files.readSymbolicLink(file) + ", which is missing");
+        } else if (!Files.exists(file)) { // SQLite gives its log the permissions of this file
             DurableFiles.write(file, new byte[0], DurableFiles.Readers.OWNER);
         }
         SQLiteConfig config = new SQLiteConfig();
@@ -146,7 +152,7 @@ CREATE TRIGGER deleted BEFORE DELETE ON payload BEGIN
         SQLiteConnection connection = (SQLiteConnection) config.createConnection("jdbc:sqlite:" + file.toUri());
         // Transactions are explicit. The driver would otherwise try to begin one after each statement.
         connection.getConnectionConfig().setAutoCommit(false);
-        Database database = new Database(file, connection);
+        Database database = new Database(file.toRealPath(), connection);
         try {
             database.prepare(syncs);
             return database;
@@ -205,9 +211,13 @@ CREATE TRIGGER deleted BEFORE DELETE ON payload BEGIN
         execute("DELETE FROM fact WHERE key = 'trial'");
     }
 
+    boolean isDeleted() {
+        return !Files.exists(file) || !Files.exists(journal);
+    }
+
     /** Keeps the file from taking the room that its log needs. */
     void keepReserve() throws SQLException {
-        File log = new File(file + "-wal");
+        File log = journal.toFile();
         long room = file.toFile().length() + log.length() + log.getUsableSpace();
         if (log.getTotalSpace() > 0) { // some file systems do not tell
             long bytes = room - Math.min(RESERVE_BYTES, room / 2);
@@ -301,7 +311,12 @@ CREATE TRIGGER deleted BEFORE DELETE ON payload BEGIN
     public void close() {
         try {
             connection.close();
-        } catch (SQLException e) {
+            // A copy of the folder must replace the journal of an earlier copy, which SQLite would apply to the newer
+            // file.
+            if (Files.exists(file) && !Files.exists(journal)) {
+                DurableFiles.write(journal, new byte[0], DurableFiles.Readers.OWNER);
+            }
+        } catch (SQLException | IOException e) {
             // What was committed is in the write-ahead log, from which the next run recovers it.
         }
     }

@@ -158,9 +158,9 @@ public final class Store {
      */
     public void load(Consumer<Contents> restoring, Runnable then) {
         synchronized (running) {
-            if (!enabled
-                    || (unreadable == null
-                            && !(Files.isRegularFile(file) && file.toFile().length() > 0))) {
+            boolean present = Files.isSymbolicLink(file)
+                    || (Files.isRegularFile(file) && file.toFile().length() > 0);
+            if (!enabled || (unreadable == null && !present)) {
                 return;
             }
             List<Contents> found = new ArrayList<>();
@@ -346,7 +346,7 @@ public final class Store {
         if (open.changes() != changes) {
             host.changed();
         }
-        if (!Files.exists(file) || !Files.exists(directory.resolve(Database.NAME + "-wal"))) {
+        if (!Files.exists(file) || open.isDeleted()) {
             throw new IOException("its files were deleted while the node was running; restart the node");
         }
         host.beforeCommit();
