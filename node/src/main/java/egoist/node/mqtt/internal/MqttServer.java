@@ -79,6 +79,7 @@ public final class MqttServer implements AutoCloseable {
                         topics,
                         reporter,
                         System::nanoTime,
+                        topics::wallMillis,
                         Runtime.getRuntime().maxMemory()));
     }
 

@@ -24,6 +24,10 @@ final class ServerContext {
     final NodeThreads threads;
     final Acknowledger acknowledger;
     final LongSupplier nanoClock;
+
+    /** The machine's clock, by which messages expire. */
+    final LongSupplier wallClock;
+
     final NodeCounters counters = new NodeCounters();
     final LongAdder received = new LongAdder();
     final LongAdder sent = new LongAdder();
@@ -47,12 +51,14 @@ final class ServerContext {
             NodeTopics topics,
             Reporter reporter,
             LongSupplier nanoClock,
+            LongSupplier wallClock,
             long heapBytes) {
         this.nodeId = nodeId;
         this.settings = settings;
         this.topics = topics;
         this.reporter = reporter;
         this.nanoClock = nanoClock;
+        this.wallClock = wallClock;
         this.threads = new NodeThreads("mqtt", counters, reporter);
         this.acknowledger = new Acknowledger(threads);
         int share = (int)

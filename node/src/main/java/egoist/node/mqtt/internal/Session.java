@@ -233,8 +233,7 @@ final class Session {
     }
 
     private long secondsLeft(Delivery item, Attributes attributes) {
-        long waited = TimeUnit.NANOSECONDS.toSeconds(
-                context.nanoClock.getAsLong() + context.topics.sleptNanos() - item.arrivedNanos());
+        long waited = TimeUnit.MILLISECONDS.toSeconds(context.wallClock.getAsLong() - item.publishedMillis());
         return Math.max(0, Integer.toUnsignedLong(attributes.getExpirySeconds()) - Math.max(0, waited));
     }
 

@@ -3,6 +3,9 @@ package egoist.node.topic.internal;
 import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
 import egoist.node.topic.internal.message.DurableWire.Item;
+import egoist.node.topic.internal.message.DurableWire.SavedClock;
+import egoist.node.topic.internal.message.MessageClock;
+import egoist.node.topic.internal.store.Contents;
 import egoist.node.topic.internal.store.Database;
 import egoist.node.topic.internal.store.Position;
 import egoist.node.topic.internal.store.Store;
@@ -21,6 +24,8 @@ import java.util.Optional;
  * its sessions lack. Guarded by {@link Deliveries}.
  */
 final class Checkpoints {
+    private static final String CLOCK = "clock";
+
     private final Object lock;
     private final StoredSessions sessions;
     private final Positions positions;
@@ -39,6 +44,7 @@ final class Checkpoints {
         this.positions = positions;
         this.retained = retained;
         this.self = self;
+        saveClock();
         sessions.store.beginWith(database -> writeFacts(database, unsavedFacts()));
     }
 
@@ -49,6 +55,18 @@ final class Checkpoints {
 
     void putFact(String key, ByteString value) {
         facts.put(key, value);
+    }
+
+    /** Continues the time of the earlier runs, and returns the result of {@link MessageClock#load}. */
+    long loadClock(Contents contents) {
+        SavedClock saved = contents.fact(CLOCK, SavedClock.parser(), SavedClock.getDefaultInstance());
+        long shiftMillis = sessions.clock.load(saved, contents.lastMillis);
+        saveClock();
+        return shiftMillis;
+    }
+
+    void saveClock() {
+        putFact(CLOCK, sessions.clock.save().toByteString());
     }
 
     private boolean hasFacts() {
@@ -120,6 +138,7 @@ final class Checkpoints {
 
     /** Writes the last checkpoint. The sessions are about to stop collecting, so later positions would skip messages. */
     void end() {
+        saveClock();
         write(true);
         ended = true;
         sessions.subscriptions.run(sessions::saveUnsaved);
@@ -133,7 +152,7 @@ final class Checkpoints {
             if (saved == null || saved.message().origin.member().equals(self)) {
                 Tables.deleteRetained(database, value.getKey());
             } else {
-                Item.Builder item = Items.of(saved.message(), sessions.clock).toBuilder();
+                Item.Builder item = Items.of(saved.message()).toBuilder();
                 item.getMarkBuilder()
                         .setPublishedIn(Revision.of(saved.message()).incarnation());
                 Tables.putRetained(

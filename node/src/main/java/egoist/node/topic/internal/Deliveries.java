@@ -99,12 +99,12 @@ final class Deliveries implements Inbox {
     synchronized void load(Contents contents, Collection<Body.Entry> own) {
         Set<String> unsaved = intake.store.takeChanges().keySet();
         contents.retained.stream().filter(item -> !item.getSource().isEmpty()).forEach(item -> intake.restore(item));
-        own.forEach(entry -> intake.restore(message(ownRun(), entry, clock.nanos())));
+        own.forEach(entry -> intake.restore(message(ownRun(), entry, clock.wallMillis())));
         intake.store.loadedExcept(unsaved);
         contents.wills.stream()
                 .filter(will -> !will.getValue().getMessage().getSource().isEmpty())
                 .forEach(will -> wills.restore(will.getKey(), will.getValue()));
-        recovery.history.load(contents);
+        recovery.history.load(contents, checkpoints.loadClock(contents));
         boolean hasWitnesses = recovery.runs.load(contents);
         if (recovery.runs.restored() != 0) {
             recovery.announceRestored();
@@ -139,9 +139,7 @@ final class Deliveries implements Inbox {
                 warnOfUncovered(before);
                 return;
             }
-            if (rules().all().isEmpty()) {
-                recovery.beginWanting();
-            }
+
             intake.follow(next);
             warnOfUncovered(before);
             if (rules().all().isEmpty()) { // nothing will keep the positions up to date
@@ -239,7 +237,7 @@ final class Deliveries implements Inbox {
             }
         }
         if (!rules().all().isEmpty()) {
-            source.resolve(clock.nanos());
+            source.resolve(clock.steadyNanos());
         }
         return source;
     }
@@ -248,11 +246,9 @@ final class Deliveries implements Inbox {
         return source(surroundings.self(), surroundings.incarnation());
     }
 
-    private Delivery message(SourceRun source, Body.Entry entry, long publishedNanos) {
+    private Delivery message(SourceRun source, Body.Entry entry, long publishedMillis) {
         return Delivery.ofMessage(
-                source.origin,
-                entry,
-                entry.isMarked() ? clock.toNanos(entry.mark().getMillis()) : publishedNanos);
+                source.origin, entry, entry.isMarked() ? entry.mark().getMillis() : publishedMillis);
     }
 
     /** Delivers messages that this node has just published. They share a checkpoint. */
@@ -260,7 +256,7 @@ final class Deliveries implements Inbox {
         if (!entries.isEmpty() && !rules().all().isEmpty()) {
             change(() -> {
                 SourceRun own = ownRun();
-                long now = clock.nanos();
+                long now = clock.wallMillis();
                 List<Delivery> live = new ArrayList<>(entries.size());
                 for (Body.Entry entry : entries) {
                     published(own, entry, now, live);
@@ -271,7 +267,7 @@ final class Deliveries implements Inbox {
     }
 
     void deliverOwn(Page page) {
-        change(() -> recovery.receive(ownRun(), page, page.getNowMillis()));
+        change(() -> recovery.receive(ownRun(), page, 0));
     }
 
     /** Takes all retained messages of this node. */
@@ -279,7 +275,8 @@ final class Deliveries implements Inbox {
         change(() -> {
             SourceRun own = ownRun();
             intake.retained.begin(surroundings.self(), Set.of());
-            entries.forEach(entry -> intake.restated(own, message(own, entry.as(Body.Kind.RESTATED), clock.nanos())));
+            entries.forEach(
+                    entry -> intake.restated(own, message(own, entry.as(Body.Kind.RESTATED), clock.wallMillis())));
             intake.retained.end(surroundings.self());
             intake.takeOutdated();
         });
@@ -291,7 +288,7 @@ final class Deliveries implements Inbox {
             SourceRun source = source(id, incarnation);
             if (source.origin.incarnation() == incarnation && first >= source.next) {
                 losses.advance(source, first, first + body.count(), body.entries());
-                deliver(source, body, clock.nanos() - 1_000_000 * ageMillis);
+                deliver(source, body, ageMillis);
             }
         });
     }
@@ -307,16 +304,17 @@ final class Deliveries implements Inbox {
                     && !losses.hasUnreported(source)) {
                 before.run();
                 source.next += body.count();
-                deliver(source(id, incarnation), body, clock.nanos() - 1_000_000 * ageMillis);
+                deliver(source(id, incarnation), body, ageMillis);
             }
         });
     }
 
-    private void deliver(SourceRun source, Body body, long signedNanos) {
+    private void deliver(SourceRun source, Body body, long ageMillis) {
+        long signedMillis = clock.wallMillis() - ageMillis;
         GlobalId id = source.origin.member();
         List<Delivery> live = new ArrayList<>(body.entries().size());
         for (Body.Entry sent : body.entries()) {
-            Body.Entry entry = sent.shifted(clock.toMillis(signedNanos));
+            Body.Entry entry = sent.shifted(signedMillis);
             if (source.doubtedFrom >= 0 && (entry.isPlain() || entry.isMarked())) {
                 losses.endDoubt(source, entry.isPlain() || entry.mark().getPlainEnd() > source.doubtedFrom);
             }
@@ -325,10 +323,10 @@ final class Deliveries implements Inbox {
                 live.clear();
             }
             switch (entry.kind()) {
-                case MESSAGE -> published(source, entry, signedNanos, live);
+                case MESSAGE -> published(source, entry, signedMillis, live);
                 case RESTATED, RESTATED_LAST -> {
                     if (!positions.isBehind(id)) {
-                        intake.restated(source, message(source, entry, signedNanos));
+                        intake.restated(source, message(source, entry, signedMillis));
                     }
                 }
                 case BEGIN -> {
@@ -338,19 +336,20 @@ final class Deliveries implements Inbox {
                 }
                 case END -> intake.retained.end(id);
                 case REQUEST -> calls.add(own -> own.requested(entry.payload()));
-                case ASK, PARCEL -> recovery.receive(source, entry);
+                case ASK, PARCEL ->
+                    recovery.receive(source, entry, ageMillis - sent.mark().getMillis());
             }
         }
         subscriptions.add(live);
         recovery.reportOutdated(id);
     }
 
-    private void published(SourceRun source, Body.Entry entry, long publishedNanos, List<Delivery> live) {
+    private void published(SourceRun source, Body.Entry entry, long publishedMillis, List<Delivery> live) {
         if (rules().all().isEmpty()) {
             return;
         }
         if (!entry.isDurable() || recovery.isNext(source, entry)) {
-            intake.published(source, message(source, entry, publishedNanos), false, live);
+            intake.published(source, message(source, entry, publishedMillis), false, live);
         } else if (entry.isRetained()) { // the page may leave it out, or have a gap in its place
             intake.retained.missed(source.origin.member());
         }
@@ -399,7 +398,10 @@ final class Deliveries implements Inbox {
     void poll() {
         change(() -> {
             sources.values().forEach(losses::poll);
-            intake.store.expire(clock.nanos());
+            intake.store.expire(clock);
+            if (clock.isUnsaved()) {
+                checkpoints.saveClock();
+            }
             if (!rules().all().isEmpty()) {
                 recovery.poll();
             }

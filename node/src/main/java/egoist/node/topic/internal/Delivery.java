@@ -5,7 +5,7 @@ import egoist.node.topic.TopicGap;
 import egoist.node.topic.TopicItem;
 import egoist.node.topic.TopicMessage;
 import egoist.node.topic.internal.message.Body;
-import java.util.concurrent.TimeUnit;
+import egoist.node.topic.internal.message.MessageClock;
 import org.jspecify.annotations.Nullable;
 
 /** A message or gap for subscribers. Their queues share it. */
@@ -13,16 +13,13 @@ public final class Delivery {
     /** The memory of a delivery apart from its topic, payload and attributes. */
     static final int OVERHEAD_BYTES = 192;
 
-    /** The longest lifetime of MQTT, which does not overflow in nanoseconds. */
-    private static final long MAX_LIFETIME_MILLIS = 1000L << Integer.SIZE;
-
     final Origin origin;
     /** The message. For a gap, it holds the topic and the count. */
     final Body.Entry entry;
 
     private final TopicGap.@Nullable Reason reason;
     private final String storedFor;
-    private final long arrivedNanos;
+    private final long publishedMillis;
 
     /** The id in a session's queue; for an item that is only in memory, the negated id of the last stored one before it. */
     private long id;
@@ -42,18 +39,18 @@ public final class Delivery {
             Body.Entry entry,
             TopicGap.@Nullable Reason reason,
             String storedFor,
-            long arrivedNanos,
+            long publishedMillis,
             @Nullable Delivery content) {
         this.origin = origin;
         this.entry = entry;
         this.reason = reason;
         this.storedFor = storedFor;
-        this.arrivedNanos = arrivedNanos;
+        this.publishedMillis = publishedMillis;
         this.content = content == null ? this : content;
     }
 
-    static Delivery ofMessage(Origin origin, Body.Entry entry, long arrivedNanos) {
-        return new Delivery(origin, entry, null, "", arrivedNanos, null);
+    static Delivery ofMessage(Origin origin, Body.Entry entry, long publishedMillis) {
+        return new Delivery(origin, entry, null, "", publishedMillis, null);
     }
 
     static Delivery ofGap(Origin origin, String topic, long missed, TopicGap.Reason reason) {
@@ -62,7 +59,7 @@ public final class Delivery {
 
     /** Returns this message as a retained one that a filter has asked for. */
     Delivery retainedFor(String filter, boolean isUpdate) {
-        Delivery copy = new Delivery(origin, entry, null, filter, arrivedNanos, content);
+        Delivery copy = new Delivery(origin, entry, null, filter, publishedMillis, content);
         copy.update = isUpdate;
         return copy;
     }
@@ -74,7 +71,7 @@ public final class Delivery {
 
     /** Returns a copy with an id, or with 0 for one that is only in memory. */
     Delivery storedAs(long storedId) {
-        Delivery copy = new Delivery(origin, entry, reason, storedFor, arrivedNanos, content);
+        Delivery copy = new Delivery(origin, entry, reason, storedFor, publishedMillis, content);
         copy.id = storedId;
         copy.update = update;
         return copy;
@@ -107,17 +104,13 @@ public final class Delivery {
     }
 
     Delivery emptied() {
-        return ofMessage(origin, entry.emptied(), arrivedNanos);
+        return ofMessage(origin, entry.emptied(), publishedMillis);
     }
 
-    /** Returns the time on the scale of {@link #arrivedNanos} at which the message expires. It must have a lifetime. */
-    long expiryNanos() {
-        long millis = Math.min(entry.mark().getLifetimeMillis(), MAX_LIFETIME_MILLIS);
-        return arrivedNanos + TimeUnit.MILLISECONDS.toNanos(millis);
-    }
-
-    boolean isExpired(long nowNanos) {
-        return entry.mark().hasLifetimeMillis() && nowNanos - expiryNanos() >= 0;
+    /** Returns whether the message has expired by the machine's clock. */
+    boolean isExpired(MessageClock clock) {
+        return entry.mark().hasLifetimeMillis()
+                && clock.wallMillis() - publishedMillis >= entry.mark().getLifetimeMillis();
     }
 
     long bytes() {
@@ -146,9 +139,9 @@ public final class Delivery {
         return entry.isRetained();
     }
 
-    /** Returns when the message was published, as far as this node can tell, on the scale of {@link System#nanoTime} plus the time asleep. */
-    public long arrivedNanos() {
-        return arrivedNanos;
+    /** Returns when the message was published, as far as this node can tell, by the machine's clock. */
+    public long publishedMillis() {
+        return publishedMillis;
     }
 
     /** Returns the id of the source. */

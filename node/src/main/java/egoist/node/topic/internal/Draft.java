@@ -145,6 +145,6 @@ public final class Draft {
                 payload,
                 stamp,
                 attributes,
-                marked ? mark.toBuilder().setMillis(clock.millis()).build() : Body.NO_MARK);
+                marked ? mark.toBuilder().setMillis(clock.wallMillis()).build() : Body.NO_MARK);
     }
 }

@@ -91,17 +91,17 @@ final class Exchange implements Publisher {
     }
 
     @Override
-    public void ask(Ask ask, long sinceMillis) {
+    public void ask(Ask ask, long ageMillis) {
         if (ask.getSource().equals(selfBytes)) {
-            asked(self, ask, sinceMillis);
+            asked(self, ask, ageMillis);
         } else {
-            queue.addAsk(Parcel.newBuilder().setAsk(ask).build(), sinceMillis);
+            queue.addAsk(Parcel.newBuilder().setAsk(ask).build(), ageMillis);
         }
     }
 
     @Override
     public void report(Outdated report) {
-        queue.addAsk(Parcel.newBuilder().setOutdated(report).build(), state.clock.millis());
+        queue.addAsk(Parcel.newBuilder().setOutdated(report).build(), 0);
     }
 
     @Override
@@ -120,7 +120,7 @@ final class Exchange implements Publisher {
     }
 
     @Override
-    public void asked(GlobalId asker, Ask ask, long sinceMillis) {
+    public void asked(GlobalId asker, Ask ask, long ageMillis) {
         if (ask.getInterestCount() > Interest.MAX_PATTERNS) {
             return;
         }
@@ -140,9 +140,7 @@ final class Exchange implements Publisher {
             return;
         }
         // The time is fixed here, because the disk may stall before the page is read.
-        long wantedMillis = sinceMillis - state.clock.sleptMillis();
-        long startMillis = wantedMillis
-                - (wantedMillis < state.clock.startMillis() ? RuleHistory.CLOCK_DOUBT_MILLIS : TRANSIT_MILLIS);
+        long startMillis = state.clock.olderThan(ageMillis + TRANSIT_MILLIS);
         int maxBytes = Math.max(0, Math.min(Positions.MAX_PAGE_BYTES, ask.getMaxBytes()));
         state.store.read(
                 database -> {
@@ -170,16 +168,7 @@ final class Exchange implements Publisher {
     }
 
     private void send(GlobalId asker, Ask ask, Page.Builder page) {
-        long now = state.clock.millis();
-        long uptime = state.clock.steadyMillis() - state.clock.startMillis();
-        page.setNowMillis(now).setUptimeMillis(uptime);
-        for (int i = 0; i < page.getItemsCount(); i++) {
-            Item item = page.getItems(i);
-            // A clock that was set back must not make a message of an earlier run look later than this run's start.
-            if (item.getMark().getSequence() < state.clock.firstNumber() && item.getAgeMillis() <= uptime) {
-                page.setItems(i, item.toBuilder().setAgeMillis(uptime + 1));
-            }
-        }
+        page.setNowMillis(state.clock.wallMillis()).setUptimeMillis(state.clock.uptimeMillis());
         state.deliveries.addRuns(asker, page);
         synchronized (queue) {
             if (asker.equals(self)) {
@@ -193,7 +182,7 @@ final class Exchange implements Publisher {
                 page.addAllWills(state.wills.matching(new Interest(ask.getInterestList())));
             }
             String topic = page.getItemsCount() > 0 ? page.getItems(0).getTopic() : Body.NO_TOPIC;
-            queue.addParcel(topic, Parcel.newBuilder().setPage(page).build(), now);
+            queue.addParcel(topic, Parcel.newBuilder().setPage(page).build());
         }
     }
 }

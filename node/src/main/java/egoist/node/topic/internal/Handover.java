@@ -3,6 +3,7 @@ package egoist.node.topic.internal;
 import egoist.node.NodeSettings;
 import egoist.node.topic.internal.forwarding.Engine;
 import egoist.node.topic.internal.forwarding.Receipts;
+import egoist.node.topic.internal.message.Boot;
 import egoist.node.transport.MessageLinks;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -39,9 +40,7 @@ final class Handover {
         this.links = links;
         this.joins = !settings.bootstraps().isEmpty();
         this.file = new UnconfirmedFile(
-                settings.dataDirectory(),
-                UnconfirmedFile.bootId(),
-                problems -> links.problems("unconfirmed", problems));
+                settings.dataDirectory(), Boot.current().id(), problems -> links.problems("unconfirmed", problems));
     }
 
     /** Reports an unconfirmed end of the previous run to all subscribers. Must precede the first message. */

@@ -206,6 +206,6 @@ final class HeldWills {
     private Delivery message(Testament will) {
         Body.Entry entry = Draft.of(will).entry(will.getMessage().getStamp(), clock);
         Mark presumed = entry.mark().toBuilder().setPresumed(true).build();
-        return Delivery.ofMessage(Items.origin(will.getMessage()), entry.with(presumed), clock.nanos());
+        return Delivery.ofMessage(Items.origin(will.getMessage()), entry.with(presumed), clock.wallMillis());
     }
 }

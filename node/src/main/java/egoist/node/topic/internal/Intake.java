@@ -124,14 +124,14 @@ final class Intake {
         matching.forEach(rule -> (accepted ? rule.delivered() : rule.refused()).increment());
         if (accepted && message.publishedRetained()) {
             retain(message, replayed, items);
-        } else if (accepted && !told && !wills.isSuperseded(message) && !isExpired(message)) {
+        } else if (accepted && !told && !wills.isSuperseded(message) && !message.isExpired(clock)) {
             items.add(message);
         }
     }
 
     /** Takes another member's retained message from the disk. */
     void restore(Item stored) {
-        Delivery message = Items.delivery(stored, Items.origin(stored), clock);
+        Delivery message = Items.delivery(stored, Items.origin(stored));
         if (stored.getWithdrawn()) {
             store.restoreWithdrawn(message);
         } else {
@@ -152,12 +152,8 @@ final class Intake {
         }
     }
 
-    private boolean isExpired(Delivery message) {
-        return message.entry.mark().hasLifetimeMillis() && message.isExpired(clock.nanos());
-    }
-
     private void retain(Delivery message, boolean replayed, List<Delivery> items) {
-        boolean expired = isExpired(message);
+        boolean expired = message.isExpired(clock);
         long result = retained.put(expired ? message.emptied() : message, replayed);
         offerReplacement(message);
         if (result == RetainedStore.OUTDATED && !expired && message.entry.mark().getWill() == 0) {
@@ -192,7 +188,7 @@ final class Intake {
             return;
         }
         offerReplacement(message);
-        boolean expired = isExpired(message);
+        boolean expired = message.isExpired(clock);
         boolean replaces = store.stamp(message.topic()) != 0;
         long seen = retained.put(expired ? message.emptied() : message, false);
         if (seen >= RetainedStore.OUTDATED || expired) {

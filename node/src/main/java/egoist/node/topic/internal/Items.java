@@ -5,20 +5,19 @@ import egoist.node.identity.GlobalId;
 import egoist.node.topic.TopicGap;
 import egoist.node.topic.internal.message.Body;
 import egoist.node.topic.internal.message.DurableWire.Item;
-import egoist.node.topic.internal.message.MessageClock;
 
 /** Converts messages and gaps to and from the form in which they are stored, and sent in pages and wills. */
 final class Items {
     private Items() {}
 
     /** Returns a received item with its source. A message gets a mark, which holds the time of its publication. */
-    static Item of(Delivery delivery, MessageClock clock) {
+    static Item of(Delivery delivery) {
         Item.Builder item = from(delivery.entry.item(), delivery.origin)
                 .setStoredFor(delivery.storedFor())
                 .setUpdate(delivery.isUpdate());
         TopicGap gap = delivery.gap();
         if (gap == null) {
-            item.getMarkBuilder().setMillis(clock.toMillis(delivery.arrivedNanos()));
+            item.getMarkBuilder().setMillis(delivery.publishedMillis());
         } else {
             item.setGap(Item.Gap.valueOf(gap.reason().name()));
         }
@@ -36,13 +35,13 @@ final class Items {
         return new Origin(source, source.toString(), item.getSourceName(), item.getIncarnation());
     }
 
-    static Delivery delivery(Item item, Origin origin, MessageClock clock) {
+    static Delivery delivery(Item item, Origin origin) {
         if (item.getGap() != Item.Gap.NONE) {
             TopicGap.Reason reason = TopicGap.Reason.valueOf(item.getGap().name());
             return Delivery.ofGap(origin, item.getTopic(), item.getNumber(), reason);
         }
-        Delivery message = Delivery.ofMessage(
-                origin, Body.Entry.of(item), clock.toNanos(item.getMark().getMillis()));
+        Delivery message =
+                Delivery.ofMessage(origin, Body.Entry.of(item), item.getMark().getMillis());
         return item.getStoredFor().isEmpty() ? message : message.retainedFor(item.getStoredFor(), item.getUpdate());
     }
 

@@ -37,7 +37,7 @@ final class LostLogs {
         }
         wills.forgotten(id, page.getRestored());
         long ageMillis = page.getNowMillis() - TimeUnit.MICROSECONDS.toMillis(page.getRestored());
-        return positions.of(id).sequence() >= 0 || ageMillis <= wantedForMillis;
+        return positions.of(id).isKnown() || ageMillis <= wantedForMillis;
     }
 
     /** Notes a durable message, which may be far ahead of the record that announces its log. */

@@ -18,6 +18,7 @@ import egoist.node.topic.internal.forwarding.Core;
 import egoist.node.topic.internal.forwarding.Engine;
 import egoist.node.topic.internal.forwarding.HeapShare;
 import egoist.node.topic.internal.forwarding.Outcomes;
+import egoist.node.topic.internal.message.Boot;
 import egoist.node.topic.internal.message.MessageClock;
 import egoist.node.topic.internal.message.MessageCounters;
 import egoist.node.topic.internal.store.StoreThread;
@@ -50,7 +51,7 @@ public final class NodeTopics implements Topics, AutoCloseable {
     private final Deliveries deliveries;
     private final Outcomes outcomes;
     private final Streams streams;
-    private final WallClock clock;
+
     private final Engine engine;
     private final Handover handover;
     private final ConnectivityWatch connectivity;
@@ -79,14 +80,14 @@ public final class NodeTopics implements Topics, AutoCloseable {
                 HeapShare.fit(settings.messages(), Runtime.getRuntime().maxMemory());
         this.poller = threads.standing("topics", this::poll);
         this.streams = streams;
-        this.clock = links.clock();
+        WallClock clock = links.clock();
         NodeSurroundings surroundings = new NodeSurroundings(links, streams, members);
         this.storeThread =
                 new StoreThread(settings.dataDirectory(), store.bytes() > 0, settings.overlay(), links, threads);
         this.state = new TopicState(
                 new TopicState.Limits(fitted, store, settings.limits().members()),
                 surroundings,
-                new MessageClock(clock.micros() / 1000, clock::nanos, this::sleptNanos),
+                new MessageClock(clock.micros() / 1000, clock::wallMillis, clock::nanos, Boot.current()),
                 storeThread.store,
                 counters);
         this.subscriptions = state.subscriptions;
@@ -340,9 +341,9 @@ public final class NodeTopics implements Topics, AutoCloseable {
         }
     }
 
-    /** Returns how long the machine has slept, which counts towards the age of a message. */
-    public long sleptNanos() {
-        return TimeUnit.MICROSECONDS.toNanos(clock.sleptMicros());
+    /** Returns the clock of {@link Delivery#publishedMillis}. */
+    public long wallMillis() {
+        return state.clock.wallMillis();
     }
 
     public TopicRules rules() {

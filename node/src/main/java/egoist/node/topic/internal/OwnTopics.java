@@ -204,7 +204,7 @@ final class OwnTopics {
     }
 
     private void expire() {
-        long now = clock.millis();
+        long now = clock.wallMillis();
         expiring.stream()
                 .map(topic -> Objects.requireNonNull(retained.get(topic)))
                 .filter(entry -> entry.expiryMillis() <= now)

@@ -109,7 +109,7 @@ final class OwnWills {
         }
 
         private void send(Parcel.Builder parcel) {
-            queue.addParcel(will.getMessage().getTopic(), parcel.build(), clock.millis());
+            queue.addParcel(will.getMessage().getTopic(), parcel.build());
         }
     }
 

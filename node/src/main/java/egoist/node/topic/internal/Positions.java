@@ -1,6 +1,9 @@
 package egoist.node.topic.internal;
 
+import static egoist.node.topic.internal.store.Position.NONE;
+
 import egoist.node.identity.GlobalId;
+import egoist.node.topic.internal.SourceState.Event;
 import egoist.node.topic.internal.message.DurableWire.Ask;
 import egoist.node.topic.internal.message.DurableWire.Mark;
 import egoist.node.topic.internal.message.DurableWire.Page;
@@ -11,19 +14,20 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * How far this node has got in the log of each source. It is <em>in step</em> with a source from the last page of that log
- * until it misses a part of the source's stream. Then it gets every wanted message through the stream. Otherwise it ignores
- * the stream's durable messages, and asks for pages, one at a time. Guarded by {@link Deliveries}.
+ * How far this node has got in the log of each source, and in which {@link SourceState}. It asks for pages, one at a time.
+ * Guarded by {@link Deliveries}.
  */
 final class Positions {
     static final int MAX_PAGE_BYTES = 1 << 20;
 
     private static final int MIN_PAGE_BYTES = 32 << 10;
-    private static final long NONE = -1;
+
     private static final int FIRST_PAUSE_SECONDS = 3;
     private static final int MAX_PAUSE_SECONDS = 48;
 
@@ -53,21 +57,27 @@ final class Positions {
 
         private long highest;
         private long settled;
-        private boolean inStep;
+        private SourceState state = SourceState.BEHIND;
 
         /** Whether the position is from the disk, and the source has not answered since. It may show that the disk is outdated. */
         private boolean unconfirmed;
 
-        /** See {@link Replay.Reading#liveAfter}. It is set when this run has been in step, or has had a message. */
-        private long liveAfter = Long.MAX_VALUE;
+        /** The subscribers of this run get all messages above this sequence, whatever their age. Empty until they have had one. */
+        private OptionalLong liveAfter = OptionalLong.empty();
 
-        private boolean asked;
         private long askedAfter;
         private long askedMillis;
+
+        /** The {@link Surroundings.Standing#run} that was last polled. */
         private long run;
+
         private int waitSeconds;
         private int pauseSeconds = FIRST_PAUSE_SECONDS;
         private int pageBytes = MIN_PAGE_BYTES;
+
+        private void on(Event event) {
+            state = state.after(event);
+        }
     }
 
     /** @param asker sends a request, with whether it is only for the end of the log */
@@ -85,14 +95,14 @@ final class Positions {
     void restore(Map<GlobalId, Position> stored, GlobalId self, long tail) {
         sources.remove(self);
         sources.forEach((id, source) -> {
-            source.liveAfter = source.position == NONE ? Long.MAX_VALUE : source.position;
+            source.liveAfter = source.position == NONE ? OptionalLong.empty() : OptionalLong.of(source.position);
             rewind(source, NONE, 0);
         });
         start(self, tail);
         empty.clear();
         stored.forEach((id, position) -> {
             empty.put(id, position.empty());
-            if (position.sequence() != NONE) {
+            if (position.isKnown()) {
                 rewind(source(id), position.sequence(), position.settled());
                 source(id).highest = position.highest();
                 source(id).unconfirmed = true;
@@ -102,7 +112,7 @@ final class Positions {
     }
 
     private static void rewind(Source source, long position, long settled) {
-        source.inStep = false;
+        source.on(Event.REWOUND);
         source.position = position;
         source.settled = settled;
     }
@@ -118,11 +128,6 @@ final class Positions {
     Position of(GlobalId id) {
         Source source = sources.getOrDefault(id, new Source());
         return new Position(source.position, source.highest, source.settled, empty.getOrDefault(id, 0L));
-    }
-
-    /** Notes, if so, that all of a source's messages from before the current rules are handled. */
-    private void settle(GlobalId id, boolean yes) {
-        settle(id, yes ? period : 0);
     }
 
     /** Notes that a source's next messages are later than the start of a period of the rules. */
@@ -164,7 +169,7 @@ final class Positions {
     /** Starts at the end of a log. */
     void start(GlobalId id, long sequence) {
         advance(id, sequence);
-        source(id).inStep = true;
+        source(id).on(Event.REACHED_END);
     }
 
     private void advance(GlobalId id, long sequence) {
@@ -181,7 +186,7 @@ final class Positions {
     }
 
     boolean isBehind(GlobalId id) {
-        return follows(id) && !source(id).inStep;
+        return follows(id) && source(id).state.isBehind();
     }
 
     /** Returns whether a source is known to have published durable messages. */
@@ -191,11 +196,13 @@ final class Positions {
 
     /** Notes that the subscribers of this run have had a message, so that they get all later ones. */
     void live(GlobalId id, long sequence) {
-        source(id).liveAfter = Math.min(source(id).liveAfter, sequence);
+        source(id).liveAfter = OptionalLong.of(Math.min(source(id).liveAfter.orElse(sequence), sequence));
     }
 
-    long liveAfter(GlobalId id) {
-        return source(id).liveAfter;
+    /** Returns whether the subscribers of this run get a message, or nothing if only its age can show that. */
+    Optional<Boolean> isLive(GlobalId id, long sequence) {
+        OptionalLong after = source(id).liveAfter;
+        return after.isEmpty() ? Optional.empty() : Optional.of(sequence > after.getAsLong());
     }
 
     long run(GlobalId id) {
@@ -208,8 +215,8 @@ final class Positions {
         period = periodId;
         ticket++;
         sources.forEach((id, source) -> {
-            source.asked = false;
-            if (source.inStep && !next.equals(Interest.NONE)) {
+            source.on(Event.REQUEST_ENDED);
+            if (!source.state.isBehind() && !next.equals(Interest.NONE)) {
                 asker.accept(request(id).clearAfter().build(), true);
             }
         });
@@ -226,17 +233,19 @@ final class Positions {
     /** Notes that this node may lack messages or wills of a source. */
     void missed(GlobalId id) {
         Source source = sources.get(id);
-        if (source != null && source.inStep) {
-            source.liveAfter = source.run >= 0 ? NONE : source.liveAfter;
-            source.inStep = false;
-            source.asked = false;
+        if (source != null) {
+            if (source.state == SourceState.IN_STEP) {
+                live(id, NONE);
+            }
+            source.on(Event.MISSED);
         }
     }
 
     /** Returns whether a durable message in a source's stream is the next one. Otherwise a page will bring it. */
     boolean accept(GlobalId id, Mark mark) {
         Source source = source(id);
-        boolean next = source.inStep || (!source.unconfirmed && mark.getPrevious() == Math.max(0, source.position));
+        boolean next =
+                !source.state.isBehind() || (!source.unconfirmed && mark.getPrevious() == Math.max(0, source.position));
         if (next) {
             live(id, mark.getSequence());
             advance(id, mark.getSequence());
@@ -245,48 +254,52 @@ final class Positions {
         return next;
     }
 
-    /**
-     * Takes a page. The caller must deliver its gaps and the messages above the result, and then call {@link #ask}.
-     *
-     * @return the previous position, or {@link Long#MAX_VALUE} if the page is of no use
-     */
-    long accept(GlobalId id, Page page) {
+    /** Takes a page, and returns whether the caller must deliver its gaps and the messages above the previous position. */
+    boolean accept(GlobalId id, Page page) {
         Source source = source(id);
         long before = source.position;
         long after = page.hasAfter() ? page.getAfter() : NONE;
         if (page.getTicket() != ticket) {
-            return Long.MAX_VALUE;
+            return false;
         }
         source.unconfirmed = false;
-        if (source.inStep) {
-            settle(id, page.getLast() && page.hasEnd());
-            advance(id, page.getLast() && page.hasEnd() ? Math.max(before, page.getEnd()) : before);
-            return Long.MAX_VALUE;
+        boolean endsLog = page.getLast() && page.hasEnd();
+        if (!source.state.isBehind()) {
+            if (endsLog) {
+                settle(id, period);
+                advance(id, Math.max(before, page.getEnd()));
+            }
+            return false;
+        }
+        if (after == source.askedAfter && after <= before) {
+            source.on(Event.REQUEST_ENDED);
         }
         // The stream may have brought the first messages of the page meanwhile.
         boolean overtaken = after < before && page.getGapsCount() == 0 && page.hasAfter();
         if (after != before && !overtaken) {
-            source.asked &= after > before || source.askedAfter != after;
-            return Long.MAX_VALUE;
+            return false;
         }
         if (page.hasEnd()) {
             advance(id, overtaken ? Math.max(before, page.getEnd()) : page.getEnd());
         }
-        settle(id, page.getLast() && page.hasEnd());
-        source.inStep = page.getLast();
-        source.asked &= source.askedAfter != after;
+        if (endsLog) {
+            settle(id, period);
+        }
+        if (page.getLast()) {
+            source.on(Event.REACHED_END);
+        }
         source.pauseSeconds = FIRST_PAUSE_SECONDS;
         boolean quick = clock.steadyMillis() - source.askedMillis < PAGE_MILLIS;
         source.pageBytes =
                 quick ? Math.min(MAX_PAGE_BYTES, 4 * source.pageBytes) : Math.max(MIN_PAGE_BYTES, source.pageBytes / 2);
-        return before;
+        return true;
     }
 
     /** Asks a source for its next page, unless none is needed or one is under way. */
     void ask(GlobalId id) {
         Source source = source(id);
-        if (!source.inStep && !source.asked && !interest.equals(Interest.NONE)) {
-            source.asked = true;
+        if (source.state == SourceState.BEHIND && !interest.equals(Interest.NONE)) {
+            source.on(Event.ASKED);
             source.askedAfter = source.position;
             source.askedMillis = clock.steadyMillis();
             source.waitSeconds = source.pauseSeconds;
@@ -310,12 +323,14 @@ final class Positions {
         Source source = source(id);
         boolean restarted = source.run != standing.run() && source.run != 0;
         source.run = standing.run();
-        if (restarted || !standing.alive()) {
+        if (restarted || source.state == SourceState.IDLE || !standing.alive()) {
             missed(id);
-            source.asked = false;
+            source.waitSeconds = 0;
             source.pauseSeconds = FIRST_PAUSE_SECONDS;
         }
-        source.asked &= --source.waitSeconds > 0;
+        if (--source.waitSeconds <= 0) {
+            source.on(Event.REQUEST_ENDED);
+        }
         if (standing.alive() && mayAsk) {
             ask(id);
         }
@@ -324,8 +339,7 @@ final class Positions {
     /** Stops waiting for the pages of a source that has none for this node. Its position stays on the disk. */
     void stopFollowing(GlobalId id) {
         if (follows(id)) {
-            source(id).inStep = true;
-            source(id).run = -1; // so that the node asks if the source has some after all
+            source(id).on(Event.UNWANTED);
         }
     }
 

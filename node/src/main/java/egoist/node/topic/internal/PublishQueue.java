@@ -231,23 +231,23 @@ final class PublishQueue implements Outbox {
     }
 
     /** Sends a parcel to the members that want a topic. */
-    synchronized void addParcel(String topic, Parcel parcel, long millis) {
+    synchronized void addParcel(String topic, Parcel parcel) {
         if (bytes >= HARD_BYTES) {
             owesReset = true;
         } else if (stopped.isEmpty()) {
-            append(parcel(Body.Kind.PARCEL, parcel, millis).on(topic));
+            append(parcel(Body.Kind.PARCEL, parcel, clock.millis()).on(topic));
         }
     }
 
     /** Makes the members ask for this node's log, wills and retained messages. */
     void addReset() {
-        addParcel(Body.NO_TOPIC, Parcel.newBuilder().setReset(true).build(), clock.millis());
+        addParcel(Body.NO_TOPIC, Parcel.newBuilder().setReset(true).build());
     }
 
-    /** Sends a request to all members. The asker repeats it if necessary. */
-    synchronized void addAsk(Parcel parcel, long millis) {
+    /** Sends a request to all members, with a mark that is {@code ageMillis} old. The asker repeats it if necessary. */
+    synchronized void addAsk(Parcel parcel, long ageMillis) {
         if (stopped.isEmpty() && bytes < HARD_BYTES) {
-            append(parcel(Body.Kind.ASK, parcel, millis));
+            append(parcel(Body.Kind.ASK, parcel, clock.millis() - ageMillis));
         }
     }
 
@@ -367,14 +367,14 @@ final class PublishQueue implements Outbox {
         return was;
     }
 
-    /** Returns an entry as it is sent, with its time relative to now. */
+    /** Returns an entry as it is sent, with its time relative to now. A step of the machine's clock ages only messages. */
     @GuardedBy("this")
     private Body.Entry outgoing(Body.Entry entry) {
         Mark mark = entry.mark();
         Body.Entry sent = !entry.isMarked()
                 ? entry
                 : entry.with(mark.toBuilder()
-                        .setMillis(mark.getMillis() - clock.millis())
+                        .setMillis(mark.getMillis() - (entry.kind().isControl() ? clock.millis() : clock.wallMillis()))
                         .setPlainEnd(polledPlainEnd)
                         .build());
         polled += entry.slots();

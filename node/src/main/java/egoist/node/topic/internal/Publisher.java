@@ -27,10 +27,10 @@ interface Publisher {
     /** Learns that a retained message has ended to which this node may have yielded. */
     void exposed();
 
-    /** Asks for a page. Without a position, it starts at {@code sinceMillis}. */
-    void ask(Ask ask, long sinceMillis);
+    /** Asks for a page. Without a position, it omits what is certainly older than {@code ageMillis}. */
+    void ask(Ask ask, long ageMillis);
 
-    void asked(GlobalId asker, Ask ask, long sinceMillis);
+    void asked(GlobalId asker, Ask ask, long ageMillis);
 
     /** Tells a source that it has restated outdated values. */
     void report(Outdated report);

@@ -228,7 +228,7 @@ final class Reader implements Feed {
         while (gaps.isEmpty()) {
             SessionQueue stored = storedFirst();
             Delivery item = stored == null ? queue.oldestUnread() : stored.peek();
-            if (item == null || !owner.isExpired(item)) {
+            if (item == null || !item.isExpired(owner.clock)) {
                 return item;
             }
             removeHead();

@@ -14,7 +14,9 @@ import egoist.node.topic.internal.message.DurableWire.Page;
 import egoist.node.topic.internal.message.DurableWire.Parcel;
 import egoist.node.topic.internal.message.DurableWire.Runs;
 import egoist.node.topic.internal.message.DurableWire.Testament;
+import egoist.node.topic.internal.message.MessageClock;
 import egoist.node.topic.internal.store.DurableLog;
+import egoist.node.topic.internal.store.Position;
 import egoist.protocol.forwarding.internal.Interest;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,20 +36,21 @@ final class Recovery {
     /** How long the queues of an earlier run wait for a member to show that the store is current. */
     private static final int HOLD_SECONDS = 10;
 
+    /** How far another member's clock may be ahead. Each of two may differ from the others' by five minutes. */
+    private static final long MAX_SKEW_MILLIS = 600_000;
+
     final RunHistory runs;
     final RuleHistory history;
-
-    private final Intake intake;
-    private final Positions positions;
+    final MessageClock clock;
+    final Intake intake;
+    final Positions positions;
+    final Subscriptions subscriptions;
     private final HeldWills wills;
     private final LostLogs lostLogs;
     private final StoredSessions sessions;
-    private final Subscriptions subscriptions;
+
     private final Surroundings surroundings;
     private final Consumer<Consumer<Publisher>> publisher;
-
-    /** Since when the node has had rules. Earlier messages are only for the sessions of an earlier run. */
-    private long wantedMillis;
 
     private int heldSeconds;
     private long unreadBytes;
@@ -62,8 +65,9 @@ final class Recovery {
             Surroundings surroundings,
             Checkpoints checkpoints,
             Consumer<Consumer<Publisher>> publisher) {
-        this.runs = new RunHistory(sessions.clock.firstNumber(), checkpoints::putFact);
-        this.history = new RuleHistory(sessions.clock, checkpoints::putFact);
+        this.clock = sessions.clock;
+        this.runs = new RunHistory(clock.firstNumber(), checkpoints::putFact);
+        this.history = new RuleHistory(clock, checkpoints::putFact);
         this.intake = intake;
         this.positions = positions;
         this.wills = wills;
@@ -74,29 +78,27 @@ final class Recovery {
         this.publisher = publisher;
     }
 
-    void beginWanting() {
-        wantedMillis = sessions.clock.millis();
+    /** Returns since when any subscriber wants the messages of a rule. Only sessions want those from before this run. */
+    long sinceMillis(RuleHistory.Period rule) {
+        return Math.max(
+                rule.startMillis(),
+                subscriptions.get(() -> sessions.oldestMillis(history.wanted().startMillis())));
     }
 
-    /** Returns since when any subscriber wants messages. */
-    private long startMillis() {
-        return Math.min(wantedMillis, subscriptions.get(sessions::oldestMillis));
-    }
-
-    /** Returns since when this node wants any message of a source. */
-    private long sinceMillis(SourceRun source) {
+    /** Returns the age above which this node certainly wants no message of a source. */
+    long maxAgeMillis(SourceRun source) {
         RuleHistory.Period rule = history.since("#", source::isIn);
-        return rule == null ? startMillis() : Math.max(rule.startMillis(), startMillis());
+        return clock.age(sinceMillis(rule == null ? history.wanted() : rule)).mostMillis();
     }
 
     /** Sends a request, with whether it is only for the end of the log. */
     void ask(Ask ask, boolean forEnd) {
         GlobalId id = GlobalId.of(ask.getSource().toByteArray());
-        long since = sinceMillis(new SourceRun(new Origin(id, "", "", 0), surroundings));
-        long doubt = since < sessions.clock.startMillis() ? RuleHistory.CLOCK_DOUBT_MILLIS : 0;
-        long from = forEnd ? sessions.clock.millis() + Exchange.TRANSIT_MILLIS + 1 : since - doubt;
+        long ageMillis = forEnd
+                ? -Exchange.TRANSIT_MILLIS - 1
+                : maxAgeMillis(new SourceRun(new Origin(id, "", "", 0), surroundings));
         Ask told = ask.toBuilder().setRuns(tell(id)).build();
-        publisher.accept(own -> own.ask(told, from));
+        publisher.accept(own -> own.ask(told, ageMillis));
     }
 
     Runs tell(GlobalId member) {
@@ -110,7 +112,8 @@ final class Recovery {
         RuleHistory.Period rule = positions.isSettled(id) ? null : history.since(entry.topic(), source::isIn);
         if (rule != null
                 && rule.id() > positions.of(id).settled()
-                && entry.mark().getMillis() - history.sleptSince(rule) < rule.startMillis()) {
+                && clock.wallMillis() - entry.mark().getMillis()
+                        > clock.age(rule.startMillis()).leastMillis()) {
             positions.missed(id); // the message may be older than its rule, which the page will show
             positions.ask(id);
             return false;
@@ -122,13 +125,13 @@ final class Recovery {
         return next;
     }
 
-    private void asked(GlobalId asker, Ask ask, long millis) {
+    private void asked(GlobalId asker, Ask ask, long ageMillis) {
         if (ask.getSource().equals(Items.bytes(surroundings.self()))) {
             heard(asker, ask.getRuns());
             if (runs.hasMissed(ask.getAfter())) {
                 leavePast(ask.getRuns());
             }
-            publisher.accept(own -> own.asked(asker, ask, millis));
+            publisher.accept(own -> own.asked(asker, ask, ageMillis));
         }
     }
 
@@ -173,8 +176,7 @@ final class Recovery {
     private void outdated(Outdated report) {
         if (report.getSource().equals(Items.bytes(surroundings.self())) && runs.restored() != 0) {
             intake.retained.missed(surroundings.self());
-            publisher.accept(own ->
-                    own.outdated(report.getItemsList(), surroundings.stampMillis() + RuleHistory.CLOCK_DOUBT_MILLIS));
+            publisher.accept(own -> own.outdated(report.getItemsList(), surroundings.stampMillis() + MAX_SKEW_MILLIS));
         }
     }
 
@@ -198,8 +200,8 @@ final class Recovery {
         }
     }
 
-    /** Takes an entry of the kind {@code ASK} or {@code PARCEL}. */
-    void receive(SourceRun source, Body.Entry entry) {
+    /** Takes an entry of the kind {@code ASK} or {@code PARCEL}, with the age of its mark. */
+    void receive(SourceRun source, Body.Entry entry, long ageMillis) {
         GlobalId id = source.origin.member();
         Parcel parcel;
         try {
@@ -207,11 +209,11 @@ final class Recovery {
         } catch (InvalidProtocolBufferException e) {
             return; // only a faulty source sends this, and harms only its own messages
         }
-        long millis = entry.mark().getMillis();
+
         switch (parcel.getContentCase()) {
-            case ASK -> asked(id, parcel.getAsk(), millis);
+            case ASK -> asked(id, parcel.getAsk(), ageMillis);
             case OUTDATED -> outdated(parcel.getOutdated());
-            case PAGE -> receive(source, parcel.getPage(), millis);
+            case PAGE -> receive(source, parcel.getPage(), ageMillis);
             case WILL -> accepted(source, List.of(parcel.getWill())).forEach(will -> wills.put(id, will));
             case CANCELLED ->
                 wills.remove(
@@ -242,7 +244,7 @@ final class Recovery {
     }
 
     /** A signature does not make an item valid, because its source may be faulty. */
-    private static boolean isValid(Item item) {
+    static boolean isValid(Item item) {
         try {
             TopicRules.checkTopic(item.getTopic());
         } catch (IllegalArgumentException e) {
@@ -255,47 +257,35 @@ final class Recovery {
                 && item.getAttributes().size() <= Body.MAX_ATTRIBUTES;
     }
 
-    /** Takes a page that its source sent at a time of this node's clock. */
-    void receive(SourceRun source, Page page, long sentMillis) {
+    /** Takes a page that has been under way for at least {@code transitMillis}. */
+    void receive(SourceRun source, Page page, long transitMillis) {
         GlobalId id = source.origin.member();
         if (!page.getAsker().equals(Items.bytes(surroundings.self())) || !positions.follows(id)) {
             return;
         }
         heard(id, page.getRuns());
         intake.store.protect(id, page.getRestored());
-        Replay.Reading reading = new Replay.Reading(
-                positions.of(id),
-                positions.liveAfter(id),
-                sentMillis,
-                startMillis(),
-                wantedMillis,
-                runs.emptyMillis(id),
-                runs.skewMillis(id));
-        boolean restored = !id.equals(surroundings.self()) && lostLogs.take(id, page, sentMillis - sinceMillis(source));
-        long position = positions.accept(id, page);
-        if (restored && (position == Long.MAX_VALUE || !page.getGapsList().contains(DurableLog.unknownGap()))) {
-            report(source, DurableLog.unknownGap());
+        Position known = positions.of(id);
+
+        boolean restored =
+                !id.equals(surroundings.self()) && lostLogs.take(id, page, maxAgeMillis(source) - transitMillis);
+        boolean isNext = positions.accept(id, page);
+        if (restored && !(isNext && page.getGapsList().contains(DurableLog.unknownGap()))) {
+            report(source, TopicGap.UNKNOWN);
         }
-        if (position != Long.MAX_VALUE) {
-            page.getGapsList().forEach(gap -> report(source, gap));
-            if (page.hasSkippedAgeMillis() && sentMillis - page.getSkippedAgeMillis() >= sinceMillis(source)) {
-                // the request was under way for longer than the source has allowed
-                report(source, DurableLog.unknownGap());
-            }
+        if (isNext) {
+
             List<Item> items = page.getItemsList().stream()
-                    .filter(item -> item.getMark().getSequence() > position && isValid(item))
+                    .filter(item -> item.getMark().getSequence() > known.sequence() && isValid(item))
                     .toList();
-            Replay replay = new Replay(intake, history, sessions.clock, source, page, reading);
-            replay.deliver(items, subscriptions);
-            positions.settle(id, replay.settled());
-            positions.live(id, replay.liveAfter());
+            new Replay(this, source, page, known, transitMillis).deliver(items);
             if (id.equals(surroundings.self())
                     && !items.isEmpty()
                     && items.get(0).getIncarnation() != surroundings.incarnation()) {
                 subscriptions.run(sessions::countAsRestored);
             }
             if (page.getLast()) {
-                runs.sawSkew(id, sentMillis - page.getNowMillis());
+
                 wills.replace(id, accepted(source, page.getWillsList()), positions.run(id));
                 request(intake.retained.requestNow(id));
             }
@@ -305,14 +295,9 @@ final class Recovery {
         }
     }
 
-    private void report(SourceRun source, Item gap) {
-        if (!isValid(gap)) { // it has no count, or stands for several topics
-            long count = gap.getNumber() > 0 ? gap.getNumber() : TopicGap.UNKNOWN;
-            subscriptions.addGap(source.origin, count, filter -> intake.rules().accepts(filter, source::isIn));
-        } else if (intake.rules().accepts(gap.getTopic(), source::isIn)) {
-            subscriptions.add(
-                    List.of(Delivery.ofGap(source.origin, gap.getTopic(), gap.getNumber(), TopicGap.Reason.LOST)));
-        }
+    /** Reports a loss on any of a source's topics. */
+    void report(SourceRun source, long count) {
+        subscriptions.addGap(source.origin, count, filter -> intake.rules().accepts(filter, source::isIn));
     }
 
     private boolean isCrowded() {
@@ -357,7 +342,7 @@ final class Recovery {
             }
             if (lostLogs.poll(id, standing)) {
                 Origin named = new Origin(id, id.toString(), surroundings.verifiedName(id), 0);
-                report(new SourceRun(named, surroundings), DurableLog.unknownGap());
+                report(new SourceRun(named, surroundings), TopicGap.UNKNOWN);
             }
             holders.put(
                     id,
@@ -381,7 +366,7 @@ final class Recovery {
         List<Delivery> items = new ArrayList<>();
         intake.published(
                 new SourceRun(will.origin, surroundings),
-                Delivery.ofMessage(will.origin, entry, will.arrivedNanos()),
+                Delivery.ofMessage(will.origin, entry, will.publishedMillis()),
                 false,
                 items);
         subscriptions.add(items);

@@ -1,189 +1,197 @@
 package egoist.node.topic.internal;
 
+import egoist.node.identity.GlobalId;
 import egoist.node.topic.TopicGap;
-import egoist.node.topic.internal.PublicationTime.Order;
+import egoist.node.topic.internal.message.Age;
 import egoist.node.topic.internal.message.Body;
 import egoist.node.topic.internal.message.DurableWire.Item;
 import egoist.node.topic.internal.message.DurableWire.Page;
-import egoist.node.topic.internal.message.MessageClock;
 import egoist.node.topic.internal.store.Position;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /**
- * Sorts the messages of one page: those from before their rule are dropped, those whose order cannot be known become gaps,
- * and those from before this run are only for the sessions of an earlier one. Guarded by {@link Deliveries}.
+ * Sorts the messages of one page: those from before their rule are dropped, and those from before this run are only for the
+ * sessions of an earlier one. Positions decide if they can, and otherwise ages. Guarded by {@link Deliveries}.
  */
 final class Replay {
-    private final Intake intake;
-    private final RuleHistory history;
-    private final MessageClock clock;
+    private final Recovery recovery;
+    private final Subscriptions subscriptions;
     private final SourceRun source;
+    private final GlobalId id;
     private final Page page;
-    private final Reading reading;
+    private final Position known;
+    private final long transitMillis;
+
+    /** When the page was sent, by this machine's clock. */
+    private final long sentMillis;
+
     private final List<Delivery> earlier = new ArrayList<>();
     private final List<Delivery> current = new ArrayList<>();
 
-    /** For each topic, how many of the earlier messages may have been for the subscribers of this run after all. */
-    private final Map<String, Long> doubtedEarlier = new LinkedHashMap<>();
+    /** The topics of the earlier messages that may have been for the subscribers of this run after all. */
+    private final Set<String> doubtedEarlier = new LinkedHashSet<>();
 
-    /** The latest period of the rules that a message is known to have followed. */
+    /** The latest period of the rules that a message has followed. */
     private long settled;
 
-    /** See {@link Reading#liveAfter}. */
-    private long liveAfter;
-
-    /**
-     * The state of this node when a page arrives. Times are by its own clock.
-     *
-     * @param known the position before the page
-     * @param liveAfter the sequence above which the subscribers of this run get all messages, whatever their age
-     * @param sentMillis when the source sent the page, at the latest
-     * @param startMillis since when any subscriber wants messages
-     * @param wantedMillis since when this run has had rules
-     * @param emptyMillis the source's own time at {@link Position#empty}
-     * @param skewMillis how far this node's clock was ahead of the source's when it last caught up
-     */
-    record Reading(
-            Position known,
-            long liveAfter,
-            long sentMillis,
-            long startMillis,
-            long wantedMillis,
-            long emptyMillis,
-            long skewMillis) {}
-
-    Replay(Intake intake, RuleHistory history, MessageClock clock, SourceRun source, Page page, Reading reading) {
-        this.intake = intake;
-        this.history = history;
-        this.clock = clock;
-        this.source = source;
-        this.page = page;
-        this.reading = reading;
-        this.settled = reading.known.settled();
-        this.liveAfter = reading.liveAfter;
+    /** Where a message stands relative to some moment. */
+    private enum Order {
+        /** It is certainly older, so it is not wanted. */
+        BEFORE,
+        /** It is likely to be older. Subscribers get a gap without a count, because they may have had it. */
+        DOUBTED,
+        AFTER
     }
 
-    /** Gives the subscribers what they get of some valid items of the page. */
-    void deliver(List<Item> items, Subscriptions subscriptions) {
+    /**
+     * @param known the position before the page
+     * @param transitMillis how long the page has been under way, at least
+     */
+    Replay(Recovery recovery, SourceRun source, Page page, Position known, long transitMillis) {
+        this.recovery = recovery;
+        this.subscriptions = recovery.subscriptions;
+        this.source = source;
+        this.id = source.origin.member();
+        this.page = page;
+        this.known = known;
+        this.transitMillis = transitMillis;
+        this.sentMillis = recovery.clock.wallMillis() - transitMillis;
+        this.settled = known.settled();
+    }
+
+    /** Gives the subscribers what they get of the page's gaps, and of some valid items of it. */
+    void deliver(List<Item> items) {
+        page.getGapsList().forEach(this::report);
+        if (page.hasSkippedAgeMillis() && page.getSkippedAgeMillis() + transitMillis <= recovery.maxAgeMillis(source)) {
+            recovery.report(
+                    source, TopicGap.UNKNOWN); // the request was under way for longer than the source has allowed
+        }
+        RetainedStore store = recovery.intake.store;
         // What precedes a will that subscribers already have would make a dead client look alive, and repeat the will.
         Map<String, Long> outdated = new HashMap<>();
         Set<String> hadValues = new HashSet<>();
-        Map<String, Long> doubted = new LinkedHashMap<>();
+        Set<String> doubted = new LinkedHashSet<>();
         List<Item> wanted = new ArrayList<>();
         for (Item item : items) {
-            if (item.getMark().getWill() != 0 && intake.store.anticipates(item.getTopic(), item.getMark())) {
+            if (item.getMark().getWill() != 0 && store.anticipates(item.getTopic(), item.getMark())) {
                 outdated.put(item.getTopic(), item.getMark().getSequence());
             }
-            if (item.getStamp() != 0 && intake.store.stamp(item.getTopic()) != 0) {
+            if (item.getStamp() != 0 && store.stamp(item.getTopic()) != 0) {
                 hadValues.add(item.getTopic());
             }
-            switch (order(item)) {
+            switch (orderToRule(item)) {
                 case AFTER -> wanted.add(item);
-                case UNKNOWN -> doubted.merge(item.getTopic(), 1L, Long::sum);
+                case DOUBTED -> doubted.add(item.getTopic());
                 case BEFORE -> {}
             }
         }
+        recovery.positions.settle(id, settled);
         subscriptions.add(gaps(doubted));
         wanted.forEach(item -> add(item, outdated.getOrDefault(item.getTopic(), 0L)));
         Map<String, Delivery> values = new LinkedHashMap<>();
         earlier.stream().filter(Delivery::publishedRetained).forEach(value -> values.put(value.topic(), value));
         current.stream().filter(Delivery::publishedRetained).forEach(value -> values.remove(value.topic()));
-        values.values().removeIf(value -> !intake.store.holds(value));
+        values.values().removeIf(value -> !store.holds(value));
         subscriptions.addEarlier(earlier, gaps(doubtedEarlier), values.values(), hadValues);
         subscriptions.add(current);
     }
 
-    private List<Delivery> gaps(Map<String, Long> counts) {
-        return counts.entrySet().stream()
-                .map(count -> Delivery.ofGap(source.origin, count.getKey(), count.getValue(), TopicGap.Reason.LOST))
-                .toList();
+    /** A count is true only if no earlier run can have delivered the messages. For sessions, the position shows that. */
+    private void report(Item gap) {
+        long wantedForMillis =
+                recovery.clock.age(recovery.history.wanted().startMillis()).leastMillis();
+        boolean ofThisRun = (known.isKnown()
+                        && recovery.positions.isLive(id, known.sequence() + 1).orElse(false))
+                || (page.hasDiscardedAgeMillis() && page.getDiscardedAgeMillis() + transitMillis <= wantedForMillis);
+        if (!Recovery.isValid(gap)) { // it has no count, or stands for several topics
+            recovery.report(source, ofThisRun && gap.getNumber() > 0 ? gap.getNumber() : TopicGap.UNKNOWN);
+        } else if (recovery.intake.rules().accepts(gap.getTopic(), source::isIn)) {
+            List<Delivery> counted = List.of(gap(gap.getTopic(), gap.getNumber()));
+            List<Delivery> uncounted = gaps(Set.of(gap.getTopic()));
+            if (ofThisRun) {
+                subscriptions.add(counted);
+            } else {
+                subscriptions.addEarlier(known.isKnown() ? counted : uncounted, uncounted, List.of(), Set.of());
+            }
+        }
+    }
+
+    private Delivery gap(String topic, long count) {
+        return Delivery.ofGap(source.origin, topic, count, TopicGap.Reason.LOST);
+    }
+
+    private List<Delivery> gaps(Set<String> topics) {
+        return topics.stream().map(topic -> gap(topic, TopicGap.UNKNOWN)).toList();
     }
 
     private void add(Item item, long outdatedBelow) {
         long sequence = item.getMark().getSequence();
-        Body.Entry entry = Body.Entry.of(item)
-                .with(Body.checked(item.getMark()))
-                .shifted(reading.sentMillis - page.getNowMillis());
-        Origin origin =
-                new Origin(source.origin.member(), source.origin.id(), source.origin.name(), item.getIncarnation());
-        List<Delivery> items = switch (orderInRun(item)) {
-            case AFTER -> {
-                liveAfter = Math.min(liveAfter, sequence - 1);
-                yield current;
-            }
-            case UNKNOWN -> {
-                doubtedEarlier.merge(item.getTopic(), 1L, Long::sum);
-                yield earlier;
-            }
-            case BEFORE -> earlier;
-        };
+        Body.Entry entry =
+                Body.Entry.of(item).with(Body.checked(item.getMark())).shifted(sentMillis - page.getNowMillis());
+        Origin origin = new Origin(id, source.origin.id(), source.origin.name(), item.getIncarnation());
+        Order order = orderToRun(item);
+        if (order == Order.AFTER) {
+            recovery.positions.live(id, sequence - 1);
+        } else if (order == Order.DOUBTED) {
+            doubtedEarlier.add(item.getTopic());
+        }
+        List<Delivery> items = order == Order.AFTER ? current : earlier;
         if (entry.isRetained() && sequence < outdatedBelow) {
             items.add(Delivery.ofGap(origin, item.getTopic(), 1, TopicGap.Reason.LOST));
         } else {
-            intake.published(
-                    source,
-                    Delivery.ofMessage(origin, entry, clock.toNanos(entry.mark().getMillis())),
-                    true,
-                    items);
+            recovery.intake.published(
+                    source, Delivery.ofMessage(origin, entry, entry.mark().getMillis()), true, items);
         }
     }
 
-    /** Returns the {@link Position#settled} after the page. */
-    long settled() {
-        return settled;
+    private Order orderToRun(Item item) {
+        RuleHistory.Period wanted = recovery.history.wanted();
+        return recovery.positions
+                .isLive(id, item.getMark().getSequence())
+                .map(live -> live ? Order.AFTER : Order.BEFORE)
+                .orElseGet(() -> order(item, wanted, wanted.startMillis()));
     }
 
-    /** Returns the {@link Reading#liveAfter} after the page. */
-    long liveAfter() {
-        return liveAfter;
-    }
-
-    private PublicationTime time(Item item) {
-        return PublicationTime.of(item, page, reading.sentMillis, reading.skewMillis);
-    }
-
-    /** Returns whether a message came before the subscribers of this run. */
-    private Order orderInRun(Item item) {
-        if (liveAfter == Long.MAX_VALUE) {
-            return time(item).sinceSubscribers(reading.wantedMillis);
-        }
-        return item.getMark().getSequence() > liveAfter ? Order.AFTER : Order.BEFORE;
-    }
-
-    /** Returns whether a message came before its rule. Positions decide if they can, then elapsed times, and clocks last. */
-    private Order order(Item item) {
-        if (item.getMark().getSequence() <= reading.known.highest()
-                && item.getIncarnation() != source.origin.incarnation()) {
-            return Order.UNKNOWN; // the source has regained a log that it had lost, or its clock was set back
+    private Order orderToRule(Item item) {
+        if (item.getMark().getSequence() <= known.highest() && item.getIncarnation() != source.origin.incarnation()) {
+            return Order.DOUBTED; // the source has regained a log that it had lost
         }
         // A restored log may have messages that the source did not show when this node passed their place.
-        boolean restored = item.getIncarnation() < page.getRestored();
-        long passed = restored ? 0 : settled;
-        RuleHistory.Period rule = passed >= history.current() ? null : history.since(item.getTopic(), source::isIn);
-        if (rule == null || rule.id() <= passed) {
+        boolean passed = !isRestored(item) && settled >= recovery.history.current();
+        RuleHistory.Period rule = passed ? null : recovery.history.since(item.getTopic(), source::isIn);
+        if (rule == null || (!isRestored(item) && settled >= rule.id())) {
             return Order.AFTER; // Intake counts what the rules refuse
         }
-        long sinceMillis = Math.max(rule.startMillis(), reading.startMillis);
-        Order order = time(item).since(Math.max(sinceMillis, clock.startMillis()), false, history.sleptSince(rule));
-        if (order != Order.AFTER
-                && sinceMillis < clock.startMillis()) { // the rule is older than this run, and the message may be
-            order = time(item).since(sinceMillis, true, 0);
+        Order order = order(item, rule, recovery.sinceMillis(rule));
+        settled = order == Order.AFTER ? Math.max(settled, rule.id()) : settled;
+        return order;
+    }
+
+    private boolean isRestored(Item item) {
+        return item.getIncarnation() < page.getRestored();
+    }
+
+    /** Compares a message with a time in a period of the rules. */
+    private Order order(Item item, RuleHistory.Period period, long sinceMillis) {
+        Age since = recovery.clock.age(sinceMillis);
+        Age age = Age.of(item, page, sentMillis);
+        if (age.leastMillis() + transitMillis > since.mostMillis()) {
+            return Order.BEFORE;
         }
         // A source that starts seems to have no log until it has read its store.
-        boolean seenEmpty = !restored
-                && rule.id() <= reading.known.empty()
+        boolean followsEmptyLog = !isRestored(item)
+                && period.id() <= known.empty()
                 && (item.getIncarnation() == source.origin.incarnation()
-                        || item.getMark().getMillis() > reading.emptyMillis);
-        if (order == Order.BEFORE || (order == Order.UNKNOWN && !seenEmpty)) {
-            return order;
-        }
-        settled = Math.max(settled, rule.id());
-        return Order.AFTER;
+                        || recovery.runs.sawEmptyBefore(id, item.getMark().getMillis()));
+        return followsEmptyLog || age.likelyMillis() + transitMillis <= since.likelyMillis()
+                ? Order.AFTER
+                : Order.DOUBTED;
     }
 }

@@ -6,6 +6,7 @@ import egoist.node.internal.Filters;
 import egoist.node.topic.TopicGap;
 import egoist.node.topic.internal.message.Body;
 import egoist.node.topic.internal.message.DurableWire.Mark;
+import egoist.node.topic.internal.message.MessageClock;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -210,9 +211,9 @@ final class RetainedStore {
     }
 
     /** Turns the messages that have expired into tombstones. */
-    void expire(long nowNanos) {
+    void expire(MessageClock clock) {
         expiring.stream()
-                .filter(value -> value.message.isExpired(nowNanos))
+                .filter(value -> value.message.isExpired(clock))
                 .toList()
                 .forEach(value -> replace(value, value.message.emptied(), -1));
     }
@@ -247,7 +248,7 @@ final class RetainedStore {
         }
     }
 
-    /** Notes that the disk has all values but some. */
+    /** Marks the values as read from the disk, except on the topics that this run had changed before the disk was readable. */
     void loadedExcept(Set<String> topics) {
         values.forEach((topic, value) -> value.loaded = !topics.contains(topic));
         changed = new HashSet<>(topics);
@@ -298,7 +299,7 @@ final class RetainedStore {
     private void replace(Value value, Delivery message, long withdrawn) {
         String topic = value.message.topic(); // the maps and the message share this copy
         count(value, -1).remove(topic);
-        value.message = Delivery.ofMessage(message.origin, message.entry.on(topic), message.arrivedNanos());
+        value.message = Delivery.ofMessage(message.origin, message.entry.on(topic), message.publishedMillis());
         value.withdrawn = withdrawn;
         value.confirmed = true;
         value.loaded = false;

@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Knows since when this node's rules have accepted a message without interruption, also across restarts. Guarded by {@link Deliveries}. */
 final class RuleHistory {
-    /** How far the clocks of two runs may be apart. Each may differ from the members' clocks by five minutes. */
-    static final long CLOCK_DOUBT_MILLIS = 600_000;
 
     private static final String KEY = "rules";
     private static final int MAX_PERIODS = 32;
@@ -29,22 +27,33 @@ final class RuleHistory {
     private final List<Period> periods = new ArrayList<>();
     private boolean truncated;
 
+    /** The period since which this run has had rules without interruption. */
+    private Period wanted;
+
     /**
      * A time with the same rules.
      *
      * @param id rises from period to period
-     * @param sleptMillis the {@link MessageClock#sleptMillis} at its start; -1 if it began in an earlier run
+     * @param startMillis a {@link MessageClock#millis}
      */
-    record Period(long id, long startMillis, long sleptMillis, RuleIndex rules) {}
+    record Period(long id, long startMillis, boolean ofThisRun, RuleIndex rules) {
+        private Period shifted(long millis) {
+            return new Period(id, startMillis + millis, ofThisRun, rules);
+        }
+    }
 
     /** @param facts takes what the store must remember */
     RuleHistory(MessageClock clock, BiConsumer<String, ByteString> facts) {
         this.clock = clock;
         this.facts = facts;
+        this.wanted = new Period(UNKNOWN_PERIOD, clock.millis(), true, RuleIndex.NONE);
         save();
     }
 
-    void load(Contents contents) {
+    /** @param shiftMillis the result of {@link MessageClock#load} */
+    void load(Contents contents, long shiftMillis) {
+        periods.replaceAll(period -> period.shifted(shiftMillis));
+        wanted = wanted.shifted(shiftMillis);
         SavedRules saved = contents.fact(KEY, SavedRules.parser(), SavedRules.getDefaultInstance());
         List<Period> earlier = new ArrayList<>();
         truncated |= saved.getTruncated();
@@ -63,18 +72,16 @@ final class RuleHistory {
     }
 
     private Period earlier(long id, long startMillis, String rules) {
-        return new Period(
-                id, clock.earlierMillis(startMillis, id), -1, RuleIndex.NONE.replacedBy(TopicRules.parse(rules)));
+        return new Period(id, clock.earlier(startMillis), false, RuleIndex.NONE.replacedBy(TopicRules.parse(rules)));
     }
 
-    /** Returns how long the machine has slept in this run since a period began, or how far its clock was set forward. */
-    long sleptSince(Period period) {
-        return clock.sleptMillis() - Math.max(0, period.sleptMillis);
+    Period wanted() {
+        return wanted;
     }
 
     /** Returns whether this run has been given its rules. */
     boolean hasBegun() {
-        return !periods.isEmpty() && periods.get(periods.size() - 1).sleptMillis >= 0;
+        return !periods.isEmpty() && periods.get(periods.size() - 1).ofThisRun;
     }
 
     /** Begins a period, unless this run has these rules already. Returns whether it has. */
@@ -83,7 +90,11 @@ final class RuleHistory {
             return false;
         }
         long id = Math.max(current() + 1, TimeUnit.MILLISECONDS.toMicros(clock.steadyMillis()));
-        periods.add(new Period(id, clock.millis(), clock.sleptMillis(), RuleIndex.NONE.replacedBy(rules)));
+        Period period = new Period(id, clock.millis(), true, RuleIndex.NONE.replacedBy(rules));
+        if (!hasBegun() || periods.get(periods.size() - 1).rules.all().isEmpty()) {
+            wanted = period;
+        }
+        periods.add(period);
         save();
         return true;
     }
@@ -91,14 +102,14 @@ final class RuleHistory {
     /** Returns the rules with which the previous run ended, or {@link RuleIndex#NONE} if the store does not know them. */
     RuleIndex ofPreviousRun() {
         return periods.stream()
-                .filter(period -> period.sleptMillis < 0 && period.id != UNKNOWN_PERIOD)
+                .filter(period -> !period.ofThisRun && period.id != UNKNOWN_PERIOD)
                 .map(Period::rules)
                 .reduce(RuleIndex.NONE, (earlier, later) -> later);
     }
 
     /** Lets the rules begin with this run. */
     void forgetEarlierRuns() {
-        periods.removeIf(period -> period.sleptMillis < 0);
+        periods.removeIf(period -> !period.ofThisRun);
         save();
     }
 
@@ -150,6 +161,6 @@ final class RuleHistory {
             return null;
         }
         // What was accepted in all remembered periods counts as accepted from the beginning.
-        return first == 0 && truncated ? new Period(UNKNOWN_PERIOD, 0, -1, RuleIndex.NONE) : periods.get(first);
+        return first == 0 && truncated ? new Period(UNKNOWN_PERIOD, 0, false, RuleIndex.NONE) : periods.get(first);
     }
 }

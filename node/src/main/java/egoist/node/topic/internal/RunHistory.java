@@ -21,7 +21,6 @@ final class RunHistory {
     private static final String KEY = "runs";
     private static final String MEMBER = KEY + "/";
     private static final int MAX_OWN = 64;
-    private static final long SKEW_STEP_MILLIS = 1000;
 
     /** More than one, because a restored node may start again before it has heard the answer. */
     private static final int MAX_SEEN = 4;
@@ -31,8 +30,11 @@ final class RunHistory {
     private final Map<GlobalId, Runs> seen = new HashMap<>();
     private SavedRuns saved;
 
-    /** The end of the log at the start; -1 if this run has read no store. */
-    private long tail = -1;
+    /** Whether this run has read a store that has not been found to be old. */
+    private boolean trustsStore;
+
+    /** The end of that store's log at the start. */
+    private long tail;
 
     /** @param facts takes what the store must remember */
     RunHistory(long run, BiConsumer<String, ByteString> facts) {
@@ -44,6 +46,7 @@ final class RunHistory {
 
     /** Returns whether some member should be able to tell if the store is current. */
     boolean load(Contents contents) {
+        trustsStore = true;
         tail = contents.tail;
         SavedRuns.Builder next = contents.fact(KEY, SavedRuns.parser(), SavedRuns.getDefaultInstance()).toBuilder();
         List<Long> runs = List.copyOf(next.getRunsList());
@@ -94,10 +97,10 @@ final class RunHistory {
         note(member, seen(member).toBuilder().setSeenEmpty(micros).build());
     }
 
-    /** Returns the time of {@link #sawEmpty} in milliseconds, or {@link Long#MAX_VALUE}. */
-    long emptyMillis(GlobalId member) {
+    /** Returns whether {@link #sawEmpty} came before a time of the member's clock. */
+    boolean sawEmptyBefore(GlobalId member, long millis) {
         long micros = seen(member).getSeenEmpty();
-        return micros == 0 ? Long.MAX_VALUE : TimeUnit.MICROSECONDS.toMillis(micros);
+        return micros != 0 && TimeUnit.MICROSECONDS.toMillis(micros) < millis;
     }
 
     /** Notes a member's {@link #restored}, and returns whether that is news. */
@@ -117,17 +120,6 @@ final class RunHistory {
             note(member, seen(member).toBuilder().setSeenWithoutLog(yes).build());
         }
         return news;
-    }
-
-    /** Notes how far this node's clock is ahead of a member's, unless the change could be due to the network. */
-    void sawSkew(GlobalId member, long millis) {
-        if (Math.abs(millis - skewMillis(member)) > SKEW_STEP_MILLIS) {
-            note(member, seen(member).toBuilder().setSkewMillis(millis).build());
-        }
-    }
-
-    long skewMillis(GlobalId member) {
-        return seen(member).getSkewMillis();
     }
 
     private Runs seen(GlobalId member) {
@@ -150,23 +142,24 @@ final class RunHistory {
 
     /** Returns whether a member has seen a run that the store has missed. */
     boolean hasMissed(Runs told) {
-        // The first listed run has converted the file, so version 0.6 may have used it until then.
+        // Version 0.6 cannot use the file once the first listed run has converted it, so the store has missed any later
+        // run of 0.6.
         boolean downgraded = told.getSeenUnconverted() > Math.max(saved.getFloor(), saved.getRuns(0));
         boolean unlisted = told.getSeenList().stream()
                 .anyMatch(one -> one > saved.getFloor() && !saved.getRunsList().contains(one));
-        return tail >= 0 && (downgraded || unlisted);
+        return trustsStore && (downgraded || unlisted);
     }
 
     /** Returns whether a member has had a message of an earlier run that the log lacks. */
     boolean hasMissed(long sequence) {
-        return tail >= 0 && sequence > Math.max(tail, saved.getFloor()) && sequence < run;
+        return trustsStore && sequence > Math.max(tail, saved.getFloor()) && sequence < run;
     }
 
     /** Notes that the store was older, so that neither this member nor another shows that again. */
     void restored(Runs told, long incarnation) {
         long latest = told.getSeenList().stream().reduce(Math.max(run, told.getSeenUnconverted()), Math::max);
         save(saved.toBuilder().setFloor(latest).setRestored(incarnation));
-        tail = -1;
+        trustsStore = false;
     }
 
     /** Returns {@link Page#getRestored}. */

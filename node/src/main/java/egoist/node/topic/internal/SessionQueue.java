@@ -49,6 +49,9 @@ final class SessionQueue {
     /** The items up to this id are from an earlier run. */
     private long restoredId;
 
+    /** The items up to this id may have reached a subscriber, although it has not acknowledged them. */
+    private volatile long sentId;
+
     private boolean loading;
 
     /** The id of the last retained message that was read, or 0 once it is released. Releasing needs no lock. */
@@ -73,6 +76,7 @@ final class SessionQueue {
         lastId = id;
         writtenId = id;
         restoredId = id;
+        sentId = id;
     }
 
     void countAsRestored() {
@@ -175,7 +179,7 @@ final class SessionQueue {
                     for (Delivery item : session.isDiscarded() ? List.<Delivery>of() : items) {
                         // Stored items may lie between them, so they cannot share a row.
                         QueueTable.Stored row = owner.encode(
-                                database, item.storedAs(item.placedAfter()), owner.clock.steadyMillis(), payloads);
+                                database, item.storedAs(item.placedAfter()), owner.clock.stamp(), payloads);
                         new QueueTable(database, session.id).insert(List.of(row).iterator());
                     }
                 },
@@ -188,6 +192,7 @@ final class SessionQueue {
     private void saved(List<Delivery> items, boolean success) {
         saving = false;
         if (success) {
+            sentId = Math.max(sentId, unsaved.sentId());
             Set<Delivery> gone = new HashSet<>(items);
             unsaved.remove(gone);
             gone.forEach(item -> session.release(item.placedAfter()));
@@ -223,6 +228,7 @@ final class SessionQueue {
     void remove() {
         Delivery item = cache.remove();
         readId = item.storedId();
+        sentId = Math.max(sentId, readId);
         if (item.publishedRetained()) {
             unreleasedValueId.set(readId);
         }
@@ -268,8 +274,7 @@ final class SessionQueue {
         QueueTable table = new QueueTable(database, session.id);
         table.scan(after, stored -> {
             Item item = owner.decode(table, stored);
-            Delivery delivery =
-                    Items.delivery(item, Items.origin(item), owner.clock).storedAs(stored.id());
+            Delivery delivery = Items.delivery(item, Items.origin(item)).storedAs(stored.id());
             items.add(delivery);
             bytes[0] += delivery.bytes();
             return bytes[0] < CACHE_BYTES;
@@ -313,7 +318,7 @@ final class SessionQueue {
                 return false;
             }
             Item item = owner.decode(table, stored);
-            ids.put(counts.add(item, Item.Gap.SLOW_SUBSCRIBER), stored.id());
+            ids.put(counts.add(item, Item.Gap.SLOW_SUBSCRIBER, stored.id() > sentId), stored.id());
             freed[0] += stored.millis() != null ? item.getSerializedSize() : 0;
             return true;
         });

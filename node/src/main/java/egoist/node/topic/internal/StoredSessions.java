@@ -195,13 +195,12 @@ final class StoredSessions {
         return sessions.isEmpty();
     }
 
-    /** Returns when the oldest session of an earlier run began. */
-    long oldestMillis() {
+    /** Returns the earliest of a time and the beginnings of the earlier runs' sessions. */
+    long oldestMillis(long millis) {
         return sessions.values().stream()
                 .filter(session -> session.restored)
-                .mapToLong(session -> clock.earlierMillis(session.saved().getCreatedMillis(), session.id))
-                .min()
-                .orElse(Long.MAX_VALUE);
+                .mapToLong(session -> clock.earlier(session.saved().getCreatedMillis()))
+                .reduce(millis, Math::min);
     }
 
     void discarded(StoredSession session) {
@@ -267,7 +266,7 @@ final class StoredSessions {
 
     /** Runs on the store's thread, without the lock. */
     void write(Database database, List<Row> taken) throws SQLException, IOException {
-        long now = clock.steadyMillis();
+        long now = clock.stamp();
         IdentityHashMap<ByteString, Long> payloads = new IdentityHashMap<>();
         for (Map.Entry<StoredSession, List<Delivery>> queue : bySession(taken).entrySet()) {
             if (!queue.getKey().isDiscarded()) {
@@ -294,7 +293,7 @@ final class StoredSessions {
     /** Encodes an item, and stores its payload if that is large. The map has the ids of those that the transaction has stored. */
     QueueTable.Stored encode(Database database, Delivery item, long millis, IdentityHashMap<ByteString, Long> payloads)
             throws SQLException {
-        Item encoded = Items.of(item, clock);
+        Item encoded = Items.of(item);
         if (item.payload().size() <= QueueTable.SHARED_BYTES) {
             return new QueueTable.Stored(item.storedId(), item.gap() == null ? millis : null, encoded.toByteString());
         }
@@ -315,11 +314,11 @@ final class StoredSessions {
     Item decode(QueueTable table, QueueTable.Stored stored) throws SQLException {
         try {
             Item item = table.decode(stored);
-            var unused = Items.delivery(item, Items.origin(item), clock);
+            var unused = Items.delivery(item, Items.origin(item));
             return item;
         } catch (IOException | IllegalArgumentException e) {
             surroundings.warn("store", "a row of a session's queue in messages.db is damaged; the session gets a gap");
-            return Items.of(unknownGap(), clock);
+            return Items.of(unknownGap());
         }
     }
 
@@ -346,7 +345,7 @@ final class StoredSessions {
         untrimmedBytes = 0;
         Map<Long, StoredSession> byId = new LinkedHashMap<>();
         subscriptions.run(() -> sessions.values().forEach(session -> byId.put(session.id, session)));
-        long oldest = clock.steadyMillis() - bounds.age().toMillis();
+        long oldest = clock.olderThan(bounds.age().toMillis());
         for (StoredSession session : byId.values()) {
             if (new QueueTable(database, session.id).hasOlder(oldest)) {
                 session.queue.trim(database, 0, oldest);

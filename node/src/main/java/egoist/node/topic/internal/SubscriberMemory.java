@@ -34,7 +34,7 @@ final class SubscriberMemory {
     private long keptItems;
 
     /** An item with the time of its arrival, and the {@link Subscriptions#version} at that time. */
-    record Recent(Delivery item, long nanos, long version) {}
+    record Recent(Delivery item, long millis, long version) {}
 
     SubscriberMemory(long maxBytes, Collection<Reader> readers) {
         this.maxBytes = maxBytes;
@@ -102,8 +102,8 @@ final class SubscriberMemory {
         count(one.item, change);
     }
 
-    void forgetBefore(long nanos) {
-        while (!recent.isEmpty() && recent.element().nanos - nanos < 0) {
+    void forgetBefore(long millis) {
+        while (!recent.isEmpty() && recent.element().millis < millis) {
             countRecent(recent.remove(), -1);
         }
     }

@@ -4,6 +4,7 @@ import egoist.node.internal.FilterIndex;
 import egoist.node.internal.Filters;
 import egoist.node.topic.CatchUp;
 import egoist.node.topic.TopicGap;
+import egoist.node.topic.internal.message.MessageClock;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -13,7 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -34,8 +34,8 @@ final class Subscriptions {
     private final FilterIndex<Binding> index = new FilterIndex<>();
     private final SubscriberMemory memory;
     private final long maxFilterBytes;
-    private final long retentionNanos;
-    private final LongSupplier nanoClock;
+    private final Duration retention;
+    final MessageClock clock;
     private volatile RuleIndex rules = RuleIndex.NONE;
     private volatile long version;
     /** The filters up to this version are those of an earlier run's sessions. */
@@ -52,11 +52,11 @@ final class Subscriptions {
      */
     record Binding(Reader reader, String filter, boolean wantsRetained, long since) {}
 
-    Subscriptions(long maxBytes, Duration retention, LongSupplier nanoClock) {
+    Subscriptions(long maxBytes, Duration retention, MessageClock clock) {
         this.memory = new SubscriberMemory(maxBytes, readers);
         this.maxFilterBytes = maxBytes;
-        this.retentionNanos = retention.toNanos();
-        this.nanoClock = nanoClock;
+        this.retention = retention;
+        this.clock = clock;
     }
 
     void run(Runnable action) {
@@ -103,10 +103,6 @@ final class Subscriptions {
 
     void endRestoring() {
         run(() -> restoredVersion = version);
-    }
-
-    boolean isExpired(Delivery item) {
-        return item.entry.mark().hasLifetimeMillis() && item.isExpired(nanoClock.getAsLong());
     }
 
     /** Returns whether the unread items leave little room for a backlog. */
@@ -165,7 +161,7 @@ final class Subscriptions {
         if (items.isEmpty()) {
             return;
         }
-        long now = nanoClock.getAsLong();
+        long now = clock.millis();
         run(() -> {
             for (Delivery item : items) {
                 matches++;
@@ -257,8 +253,7 @@ final class Subscriptions {
             }
             for (RuleIndex.Rule rule : rules.all()) {
                 if (affects.test(rule.filter())) {
-                    memory.remember(
-                            new SubscriberMemory.Recent(gap.apply(rule.filter()), nanoClock.getAsLong(), version));
+                    memory.remember(new SubscriberMemory.Recent(gap.apply(rule.filter()), clock.millis(), version));
                 }
             }
             memory.trim();
@@ -267,7 +262,7 @@ final class Subscriptions {
 
     /** Releases the recent items that are older than the retention time. */
     void expire() {
-        run(() -> memory.forgetBefore(nanoClock.getAsLong() - retentionNanos));
+        run(() -> memory.forgetBefore(clock.olderThan(retention.toMillis())));
     }
 
     List<SubscriberMemory.Recent> recent() {

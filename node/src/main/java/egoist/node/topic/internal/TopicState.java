@@ -63,7 +63,7 @@ final class TopicState {
         this.log = new DurableLog(settings.store(), clock);
         OwnTopics own = new OwnTopics(settings.retainedBytes(), settings.sourceBytesPerSecond(), clock);
         this.queue = new PublishQueue(own, counters, clock);
-        this.subscriptions = new Subscriptions(settings.subscriberBytes(), settings.retention(), clock::nanos);
+        this.subscriptions = new Subscriptions(settings.subscriberBytes(), settings.retention(), clock);
         this.sessions = new StoredSessions(store, subscriptions, settings.store(), clock, surroundings);
         RetainedStore retained = new RetainedStore(settings.retainedBytes(), () -> counters.dropped("retained-memory"));
         this.deliveries = new Deliveries(

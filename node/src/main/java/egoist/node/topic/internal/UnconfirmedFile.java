@@ -47,15 +47,6 @@ final class UnconfirmedFile {
         this.problems = problems;
     }
 
-    /** Returns Linux's boot id, or an empty string on other systems. */
-    static String bootId() {
-        try {
-            return Files.readString(Path.of("/proc/sys/kernel/random/boot_id"));
-        } catch (IOException e) {
-            return "";
-        }
-    }
-
     /** Returns whether the previous run may have ended with unconfirmed messages. Call it before the other methods. */
     synchronized boolean open() {
         created = Files.exists(file);

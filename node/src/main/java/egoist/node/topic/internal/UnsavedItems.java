@@ -36,6 +36,10 @@ final class UnsavedItems {
         return readId;
     }
 
+    long sentId() {
+        return sentId;
+    }
+
     /** Returns the items that are unread or kept. */
     List<Delivery> all() {
         return Stream.concat(keeps ? queue.kept() : Stream.empty(), queue.unread())

@@ -18,7 +18,7 @@ public final class FuzzedMqtt {
     /** A client that has logged in may announce a packet of this size, for which the server reserves memory at once. */
     public static final int RESERVED_BYTES = ClientSocket.MAX_PUBLISH_BYTES;
 
-    private static final ServerContext CONTEXT = new ServerContext("", null, null, event -> {}, () -> 0, 0);
+    private static final ServerContext CONTEXT = new ServerContext("", null, null, event -> {}, () -> 0, () -> 0, 0);
 
     private FuzzedMqtt() {}
 

@@ -35,6 +35,7 @@ final class MqttRig implements AutoCloseable {
     final MqttServer server;
     final List<String> log = new CopyOnWriteArrayList<>();
     private final AtomicLong nanos = new AtomicLong(System.nanoTime());
+    private final AtomicLong advancedMillis = new AtomicLong();
     private final List<RawClient> clients = new ArrayList<>();
 
     /** Starts a server with memory for two packets of the largest size. */
@@ -47,6 +48,7 @@ final class MqttRig implements AutoCloseable {
                 (NodeTopics) node.topics(),
                 event -> log.add(event.detail()),
                 nanos::get,
+                () -> System.currentTimeMillis() + advancedMillis.get(),
                 0);
         server = MqttServer.start(
                 settings.listen().resolve(),
@@ -116,6 +118,7 @@ final class MqttRig implements AutoCloseable {
 
     void advance(Duration time) {
         nanos.addAndGet(time.toNanos());
+        advancedMillis.addAndGet(time.toMillis());
         server.poll();
     }
 

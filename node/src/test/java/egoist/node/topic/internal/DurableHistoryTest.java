@@ -59,6 +59,10 @@ class DurableHistoryTest {
         final List<Integer> acknowledgedInBursts = new ArrayList<>();
         final Map<String, List<Integer>> got = new HashMap<>();
         final Map<String, Long> missed = new HashMap<>();
+
+        /** The topics whose queued messages were discarded when they might have been sent. */
+        final Set<String> uncounted = new HashSet<>();
+
         final Map<String, String> lastValues = new TreeMap<>();
         StoredSession session;
         Feed watcher;
@@ -136,6 +140,9 @@ class DurableHistoryTest {
                         .add(Integer.parseInt(item.payload().toStringUtf8()));
             } else if (gap.missed() == TopicGap.UNKNOWN) {
                 hadUnknownGap = true;
+                if (gap.reason() == TopicGap.Reason.SLOW_SUBSCRIBER) {
+                    uncounted.add(item.topic());
+                }
             } else {
                 missed.merge(item.topic(), gap.missed(), Long::sum);
             }
@@ -260,7 +267,6 @@ class DurableHistoryTest {
             } else {
                 long jumpMillis = random.nextInt(100_000);
                 one.node.wallMillis += jumpMillis;
-                one.node.sleptNanos += jumpMillis * 1_000_000;
             }
         }
 
@@ -291,7 +297,8 @@ class DurableHistoryTest {
             } else if (discards) {
                 assertEquals(got.stream().sorted().distinct().toList(), got, what);
                 long missed = subscriber.missed.getOrDefault(topic, 0L);
-                assertEquals(acknowledged.size(), got.size() + missed, what);
+                long unexplained = acknowledged.size() - got.size() - missed;
+                assertTrue(subscriber.uncounted.contains(topic) ? unexplained >= 0 : unexplained == 0, what);
             } else {
                 assertEquals(acknowledged, got, what);
                 assertFalse(subscriber.missed.containsKey(topic), what);

@@ -90,6 +90,26 @@ final class Fleet implements AutoCloseable {
             start();
         }
 
+        /** Loses power, and starts again after a time with a clock that is off by so much more. */
+        void reboot(Duration off, Duration clockError) {
+            if (up) {
+                crash();
+            }
+            skip(off);
+            switchOff();
+            wallMillis += clockError.toMillis();
+            start();
+        }
+
+        /** Does nothing and is out of reach while the others act. */
+        void sleep(Runnable meanwhile) {
+            long began = nanos;
+            up = false;
+            meanwhile.run();
+            sleptNanos += nanos - began;
+            up = true;
+        }
+
         /** Returns the files of the store as they are now. */
         Map<String, byte[]> backUp() throws IOException {
             Map<String, byte[]> files = new HashMap<>();
@@ -136,7 +156,7 @@ final class Fleet implements AutoCloseable {
 
         @Override
         public long recordMicros(GlobalId member) {
-            return node((int) member.low()).state.clock.millis() * 1000;
+            return node((int) member.low()).state.clock.wallMillis() * 1000;
         }
 
         @Override

@@ -7,6 +7,7 @@ import egoist.node.topic.CatchUp;
 import egoist.node.topic.MessageSettings;
 import egoist.node.topic.StoreLimits;
 import egoist.node.topic.TopicGap;
+import egoist.node.topic.internal.message.Boot;
 import egoist.node.topic.internal.message.MessageClock;
 import egoist.node.topic.internal.message.MessageCounters;
 import egoist.node.topic.internal.store.Store;
@@ -26,8 +27,18 @@ class Machine implements Surroundings, Store.Host {
     final Set<GlobalId> removed = new HashSet<>();
     final Map<GlobalId, UntoldRun> untoldRuns = new HashMap<>();
     TopicState state;
+
+    /** The true time. */
     long nanos;
+
+    /** The time that the monotonic clock has missed. */
     long sleptNanos;
+
+    /** Whether the system reports its boot and its uptime. */
+    boolean linux = true;
+
+    private int boots;
+    private long bootNanos;
 
     /** The machine's clock when {@link #nanos} is 0. */
     long wallMillis = 1_800_000_000_000L;
@@ -51,14 +62,14 @@ class Machine implements Surroundings, Store.Host {
         long startMillis = Math.max(endedMillis + 1, stampMillis());
         incarnation = startMillis * 1000;
         run = 0;
-        sleptNanos = 0;
+        Boot boot = linux ? new Boot(id.low() + "/" + boots, () -> (nanos - bootNanos) / 1_000_000) : Boot.UNKNOWN;
         diskFails = false;
         diskStalls = false;
         problem = "";
         state = new TopicState(
                 new TopicState.Limits(memory, memory, MessageSettings.DEFAULT.retention(), 1 << 30, 16, limits),
                 this,
-                new MessageClock(startMillis, () -> nanos, () -> sleptNanos),
+                new MessageClock(startMillis, this::stampMillis, () -> nanos - sleptNanos, boot),
                 new Store(directory, limits.bytes() > 0, id + " in " + overlay, this),
                 new MessageCounters());
         state.load();
@@ -72,6 +83,12 @@ class Machine implements Surroundings, Store.Host {
         endedMillis = state.clock.steadyMillis();
         diskFails = true;
         state.store.close();
+    }
+
+    /** Lets the next run begin in another boot. */
+    void switchOff() {
+        boots++;
+        bootNanos = nanos;
     }
 
     void runStore() {

@@ -322,7 +322,6 @@ class OperatorHistoryTest {
                 default -> {
                     long jumpMillis = random.nextInt(100_000);
                     node.wallMillis += jumpMillis;
-                    node.sleptNanos += jumpMillis * 1_000_000;
                 }
             }
         }

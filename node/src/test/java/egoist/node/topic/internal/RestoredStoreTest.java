@@ -137,7 +137,7 @@ class RestoredStoreTest extends StoreFixture {
         fleet.run(5);
         sensor.restore(newer);
         fleet.run(5);
-        assertEquals("a=1, a=2, # LOST -1, # LOST -1, a LOST 1", read(feed));
+        assertEquals("a=1, a=2, # LOST -1, # LOST -1, a LOST -1", read(feed));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import egoist.node.stream.rule.TopicRules;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,14 +48,17 @@ class RuleStartTest extends StoreFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, a=1", "0, a LOST 1"})
-    void aClockThatIsBehindSkipsNothingSilently(int secondsTogether, String expected) {
+    @CsvSource({"1, true, a=1", "0, false, a=1", "0, true, a LOST -1"})
+    void aClockThatIsBehindSkipsNothingSilently(int secondsTogether, boolean reboots, String expected) {
         session(hub);
         fleet.run(secondsTogether);
         hub.crash();
         sensor.publish(durable("a", "1"));
         fleet.run(40);
         hub.wallMillis -= 120_000;
+        if (reboots) {
+            hub.switchOff();
+        }
         hub.start();
         fleet.run(5);
         assertEquals(expected, drain(session(hub)));
@@ -72,8 +76,7 @@ class RuleStartTest extends StoreFixture {
         hub.crash(); // before it has had a page
         sensor.publish(durable("a", "2"));
         fleet.run(40);
-        hub.wallMillis -= 120_000;
-        hub.start();
+        hub.reboot(Duration.ZERO, Duration.ofMinutes(-2));
         fleet.run(5);
         assertEquals("a=1, a=2", drain(session(hub)));
     }
@@ -89,15 +92,15 @@ class RuleStartTest extends StoreFixture {
         fleet.run(1);
         sensor.publish(durable("a", "2"));
         fleet.run(1);
-        sensor.wallMillis += 60_000;
-        sensor.restart();
+        sensor.reboot(Duration.ZERO, Duration.ofMinutes(1));
         sensor.cut = false;
         fleet.run(5);
         assertEquals("a=2", read(feed));
     }
 
-    @Test
-    void aSubscriberOfThisRunGetsAGapIfASourcesCorrectedClockHidesWhichCameFirst() {
+    @ParameterizedTest
+    @CsvSource({"false, a=2", "true, a LOST -1"})
+    void onlyARebootLetsASourcesCorrectedClockHideWhichCameFirst(boolean reboots, String expected) {
         session(hub);
         sensor.publish(durable("a", "1"));
         fleet.run(3);
@@ -108,11 +111,15 @@ class RuleStartTest extends StoreFixture {
         fleet.run(1);
         sensor.publish(durable("a", "2"));
         fleet.run(1);
+        sensor.stop();
+        if (reboots) {
+            sensor.switchOff();
+        }
         sensor.wallMillis += 60_000;
-        sensor.restart();
+        sensor.start();
         sensor.cut = false;
         fleet.run(5);
-        assertEquals("a LOST 1", read(feed));
+        assertEquals(expected, read(feed));
         assertEquals("a=1, a=2", drain(session(hub)));
     }
 
@@ -137,8 +144,7 @@ class RuleStartTest extends StoreFixture {
         hub.runStore();
         hub.crash();
         fleet.run(40);
-        hub.wallMillis -= 120_000;
-        hub.start();
+        hub.reboot(Duration.ZERO, Duration.ofMinutes(-2));
         fleet.run(5);
         assertEquals("a=1, a=2", drain(session(hub)));
     }
@@ -154,8 +160,7 @@ class RuleStartTest extends StoreFixture {
         hub.restart();
         hub.members.put(sensor.id, new Surroundings.Standing(0, false, true)); // as while it reads its store
         hub.state.poll();
-        sensor.wallMillis += 60_000;
-        sensor.restart();
+        sensor.reboot(Duration.ZERO, Duration.ofMinutes(1));
         sensor.cut = false;
         fleet.run(5);
         assertEquals("a=1", drain(session(hub)));
@@ -172,36 +177,47 @@ class RuleStartTest extends StoreFixture {
         sensor.send();
         hub.receive(sensor);
         sensor.publish(durable("a", "2"));
-        sensor.wallMillis += 60_000;
-        sensor.restart();
+        sensor.runStore();
+        sensor.reboot(Duration.ZERO, Duration.ofMinutes(1));
         fleet.run(5);
         assertEquals("a=1, a=2", read(feed));
     }
 
-    @Test
-    void aSourceWhoseClockHasJumpedSinceItsFirstMessageCausesAGap() {
+    /** Without the uptime, the step may be sleep, and the message older than the rule. */
+    @ParameterizedTest
+    @CsvSource({"true, a=1", "false, a LOST -1"})
+    void aStepOfTheSourcesClockKeepsItsFirstMessage(boolean linux, String expected) {
+        sensor.linux = linux;
+        sensor.restart();
         Feed feed = hub.subscribe("#");
         sensor.cut = true;
         sensor.publish(durable("a", "1"));
         fleet.run(70);
-        sensor.sleptNanos = Duration.ofDays(3).toNanos();
+        List.of(sensor, hub)
+                .forEach(node -> node.wallMillis += Duration.ofDays(3).toMillis());
         sensor.cut = false;
         fleet.run(5);
-        assertEquals("a LOST 1", read(feed));
+        assertEquals(expected, read(feed));
     }
 
-    @Test
-    void aMessageFromBeforeItsRuleIsNotDeliveredBecauseTheSourcesClockWasAhead() {
-        sensor.sleptNanos = Duration.ofSeconds(50).toNanos();
+    /** After a reboot, the node cannot know that the clock was ahead, and decides for the message. */
+    @ParameterizedTest
+    @CsvSource({"false, ''", "true, a=1"})
+    void onlyARebootLetsAClockThatWasAheadAdmitAMessageFromBeforeItsRule(boolean reboots, String expected) {
+        sensor.wallMillis += Duration.ofSeconds(50).toMillis();
         sensor.publish(durable("a", "1"));
         fleet.run(20);
         sensor.crash();
         hub.restart();
         Feed feed = hub.subscribe("#");
         fleet.run(60);
+        if (reboots) {
+            sensor.switchOff();
+        }
+        sensor.wallMillis -= 50_000;
         sensor.start();
         fleet.run(5);
-        assertEquals("a LOST 1", read(feed));
+        assertEquals(expected, read(feed));
     }
 
     @Test
@@ -220,7 +236,7 @@ class RuleStartTest extends StoreFixture {
 
     @Test
     void aRuleAndASessionFromWhenTheClockWasADayAheadSkipNothing() {
-        hub.sleptNanos = Duration.ofDays(1).toNanos();
+        hub.wallMillis += Duration.ofDays(1).toMillis();
         hub.rules = "a from all";
         hub.state.deliveries.follow(TopicRules.parse(hub.rules));
         session(hub);
@@ -263,10 +279,11 @@ class RuleStartTest extends StoreFixture {
         fleet.run(3);
         hub.state.deliveries.follow(TopicRules.parse("+/# from all"));
         Feed feed = hub.subscribe("a");
-        hub.sleptNanos = Duration.ofSeconds(60).toNanos();
+        fleet.run(1);
+        hub.wallMillis += 60_000;
         hub.cut = false;
         fleet.run(5);
-        assertEquals("a LOST 1", read(feed));
+        assertEquals("a LOST -1", read(feed));
     }
 
     @Test
@@ -288,7 +305,7 @@ class RuleStartTest extends StoreFixture {
         hub.restart();
         hub.cut = false;
         fleet.run(5);
-        assertEquals("b=1, a LOST 1", drain(session(hub)));
+        assertEquals("b=1, a LOST -1", drain(session(hub)));
     }
 
     @Test
@@ -301,8 +318,9 @@ class RuleStartTest extends StoreFixture {
         hub.members.put(sensor.id, new Surroundings.Standing(0, false, true));
         hub.state.poll();
         fleet.run(5);
+        sensor.switchOff();
         sensor.start();
         fleet.run(5);
-        assertEquals("a LOST 1", read(feed));
+        assertEquals("a LOST -1", read(feed));
     }
 }

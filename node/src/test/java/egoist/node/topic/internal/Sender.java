@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
 import egoist.node.topic.internal.forwarding.BatchPace;
 import egoist.node.topic.internal.message.Body;
+import egoist.node.topic.internal.message.Boot;
 import egoist.node.topic.internal.message.MessageClock;
 import egoist.node.topic.internal.message.MessageCounters;
 import java.io.IOException;
@@ -19,7 +20,7 @@ final class Sender {
     Sender(int number, long incarnation, long memory) {
         this.id = new GlobalId(0, number);
         this.incarnation = incarnation;
-        MessageClock clock = new MessageClock(0, () -> 0, () -> 0);
+        MessageClock clock = new MessageClock(0, () -> 0, () -> 0, Boot.UNKNOWN);
         this.queue = new PublishQueue(new OwnTopics(memory, 1 << 30, clock), new MessageCounters(), clock);
     }
 

@@ -48,7 +48,7 @@ class StoreSamplesTest extends StoreFixture {
         sensor.crash();
         fleet.run(40);
         assertEquals("plug=offline", drain(session));
-        assertEquals("own-will=gone, own=1*", read(remote));
+        assertEquals("own=1, " + bundle + "own-will=gone", read(remote));
         assertEquals(version == 1 ? List.of("own", "own-will") : List.of("own", "a", "b", "own-will"), loggedTopics());
     }
 

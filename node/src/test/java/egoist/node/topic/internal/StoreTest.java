@@ -121,7 +121,8 @@ class StoreTest extends StoreFixture {
         fleet.run(1);
         StoredSession back = session(hub);
         back.resumeAfter(ids.get(2));
-        assertEquals("c SLOW_SUBSCRIBER 1, b SLOW_SUBSCRIBER 2", drain(back));
+        assertEquals(
+                "c SLOW_SUBSCRIBER -1, b SLOW_SUBSCRIBER -1", drain(back), "they were sent, so a count might be false");
     }
 
     @Test
@@ -131,7 +132,7 @@ class StoreTest extends StoreFixture {
         sensor.cut = true;
         sensor.publish(durable("a", "1"));
         fleet.run(70);
-        sensor.sleptNanos = Duration.ofDays(3).toNanos();
+        sensor.wallMillis += Duration.ofDays(3).toMillis();
         sensor.cut = false;
         fleet.run(5);
         assertEquals("a=1", read(feed));

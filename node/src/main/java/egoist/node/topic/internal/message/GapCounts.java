@@ -15,9 +15,13 @@ public final class GapCounts {
     /** The keys are gaps without a count. */
     private final Map<Item, Long> counts = new LinkedHashMap<>();
 
-    /** Adds a message or an earlier gap, and returns the gap that now covers it, without its count. */
+    /**
+     * Adds a message or an earlier gap, and returns the gap that now covers it, without its count.
+     *
+     * @param undelivered false if a subscriber may have had the item, so that no count would be true
+     */
     @CanIgnoreReturnValue
-    public Item add(Item item, Item.Gap reason) {
+    public Item add(Item item, Item.Gap reason, boolean undelivered) {
         boolean isGap = item.getGap() != Item.Gap.NONE;
         Item key = Item.newBuilder()
                 .setSource(item.getSource())
@@ -28,9 +32,10 @@ public final class GapCounts {
         if (counts.size() >= MAX_GAPS && !counts.containsKey(key)) {
             key = key.toBuilder().setTopic("#").build();
         }
+        long count = isGap ? item.getNumber() : 1;
         counts.merge(
                 key,
-                isGap ? item.getNumber() : 1,
+                undelivered ? count : TopicGap.UNKNOWN,
                 (one, other) -> one == TopicGap.UNKNOWN || other == TopicGap.UNKNOWN ? TopicGap.UNKNOWN : one + other);
         return key;
     }

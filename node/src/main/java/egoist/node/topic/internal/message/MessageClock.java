@@ -1,72 +1,215 @@
 package egoist.node.topic.internal.message;
 
+import egoist.node.topic.internal.message.DurableWire.SavedClock;
+import egoist.node.topic.internal.message.DurableWire.SavedClock.Run;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The time by which messages age. It starts near the machine's clock, so that stored times keep their meaning after a
- * restart, and never goes back. Nodes exchange only differences of it.
+ * Answers how old something is. Callers keep its {@link #millis}, also on the disk, and later ask for its {@link #age}. Thread-safe.
+ *
+ * <p>Ages rest on <em>certain time</em>, which advances with the machine's uptime and stands still between boots. Each run's
+ * {@code millis} is certain time plus a lead that makes it start near the machine's clock, as version 0.7 expects of stored times.
  */
 public final class MessageClock {
+    /** A smaller difference between the readings of two clocks is noise. */
+    private static final long MIN_STEP_MILLIS = 500;
+
+    /** After a power cut, up to this much of a busy run is not certain time. */
+    private static final long SAVE_MILLIS = 600_000;
+
+    /** What is older than the remembered runs counts as stored when the first of them began. */
+    private static final int MAX_RUNS = 64;
+
     private final long startMillis;
     private final long startNanos;
+    private final long startUptimeMillis;
+    private final LongSupplier wallClock;
     private final LongSupplier nanoClock;
-    private final LongSupplier sleptNanos;
+    private final Boot boot;
+    private final List<Run> runs = new ArrayList<>();
 
-    public MessageClock(long startMillis, LongSupplier nanoClock, LongSupplier sleptNanos) {
+    /** All that is saved but the runs. */
+    private final SavedClock.Builder state = SavedClock.newBuilder();
+
+    private long sleptMillis;
+    private boolean jumped;
+    private boolean stamped;
+
+    /** @param startMillis near the machine's clock, but later than the {@link #steadyMillis} of earlier runs */
+    public MessageClock(long startMillis, LongSupplier wallClock, LongSupplier nanoClock, Boot boot) {
         this.startMillis = startMillis;
         this.startNanos = nanoClock.getAsLong();
+        this.startUptimeMillis = boot.uptimeMillis().getAsLong();
+        this.wallClock = wallClock;
         this.nanoClock = nanoClock;
-        this.sleptNanos = sleptNanos;
+        this.boot = boot;
+        begin(startMillis, 0);
     }
 
-    /** Returns the time on the scale of {@link System#nanoTime} plus the time asleep. */
-    public long nanos() {
-        return nanoClock.getAsLong() + sleptNanos.getAsLong();
+    private void begin(long millis, long certainMillis) {
+        runs.add(Run.newBuilder()
+                .setStartMillis(millis)
+                .setLeadMillis(millis - certainMillis)
+                .build());
+        state.setBootId(boot.id()).setBootMillis(certainMillis - startUptimeMillis);
+        state.setWallOffsetMillis(wallMillis() - certainMillis - uptimeMillis());
+    }
+
+    /**
+     * Continues the time of the earlier runs, and returns how far that moves this run's times.
+     *
+     * @param storedMillis the latest time in the store's rows
+     */
+    public synchronized long load(SavedClock saved, long storedMillis) {
+        long byUptime = saved.getBootMillis() + startUptimeMillis;
+        boolean sameBoot = !boot.id().isEmpty()
+                && boot.id().equals(saved.getBootId())
+                && byUptime > saved.getEndMillis() - MIN_STEP_MILLIS; // a snapshot of a machine takes its uptime back
+        long certainMillis = sameBoot ? Math.max(byUptime, saved.getEndMillis()) : saved.getEndMillis();
+        long latestMillis = storedMillis;
+        runs.clear();
+        for (Run run :
+                saved.getRunsList().subList(Math.max(0, saved.getRunsCount() + 1 - MAX_RUNS), saved.getRunsCount())) {
+            boolean ended = !sameBoot && !run.hasWallOffsetMillis();
+            runs.add(
+                    ended
+                            ? run.toBuilder()
+                                    .setWallOffsetMillis(saved.getWallOffsetMillis())
+                                    .build()
+                            : run);
+            latestMillis = Math.max(latestMillis, certainMillis + run.getLeadMillis());
+        }
+        begin(Math.max(startMillis, latestMillis + 1), certainMillis);
+        if (sameBoot) { // the next reading finds a step that came while the node was stopped
+            state.setWallOffsetMillis(saved.getWallOffsetMillis())
+                    .setStepsMillis(saved.getStepsMillis())
+                    .setLastStepMillis(saved.getLastStepMillis());
+        }
+        return run().getStartMillis() - startMillis;
+    }
+
+    /** Returns whether {@link #save} is due. It never is on an idle node whose clock runs evenly. */
+    public synchronized boolean isUnsaved() {
+        return (certainMillis() - state.getEndMillis() >= SAVE_MILLIS && stamped) || jumped;
+    }
+
+    /** Returns what the next run must {@link #load}. */
+    public synchronized SavedClock save() {
+        state.setEndMillis(certainMillis());
+        jumped = false;
+        stamped = false;
+        return state.clone().addAllRuns(runs).build();
+    }
+
+    private Run run() {
+        return runs.get(runs.size() - 1);
+    }
+
+    private static long certainStart(Run run) {
+        return run.getStartMillis() - run.getLeadMillis();
+    }
+
+    /** Returns how long this run has lasted. */
+    public synchronized long uptimeMillis() {
+        return steadyMillis() - startMillis + sleptMillis;
+    }
+
+    /** A jump of the machine's clock is sleep as far as the uptime confirms it. The rest is a step, or sleep that the system hides. */
+    private long certainMillis() {
+        if (Math.abs(stepMillis()) >= MIN_STEP_MILLIS) {
+            long passedMillis = boot.uptimeMillis().getAsLong() - startUptimeMillis;
+            sleptMillis += Math.max(0, passedMillis - uptimeMillis());
+            long step = stepMillis();
+            state.setWallOffsetMillis(state.getWallOffsetMillis() + step);
+            if (step >= MIN_STEP_MILLIS) {
+                state.setStepsMillis(state.getStepsMillis() + step);
+                state.setLastStepMillis(run().getStartMillis() + uptimeMillis());
+            }
+            jumped = true;
+        }
+        return certainStart(run()) + uptimeMillis();
+    }
+
+    private long stepMillis() {
+        return wallMillis() - certainStart(run()) - uptimeMillis() - state.getWallOffsetMillis();
+    }
+
+    /** Returns the present. It never goes back, not even between runs, and no step of the machine's clock moves it. */
+    public synchronized long millis() {
+        return certainMillis() + run().getLeadMillis();
+    }
+
+    /** Returns {@link #millis} for a row of the store. */
+    public synchronized long stamp() {
+        stamped = true;
+        return millis();
+    }
+
+    /** Returns a time that an earlier run has stored. One of version 0.7 may be ahead of this run's start. */
+    public synchronized long earlier(long storedMillis) {
+        return Math.min(storedMillis, run().getStartMillis() - 1);
+    }
+
+    /** Returns the age of a value of {@link #millis}. */
+    public synchronized Age age(long millis) {
+        long now = certainMillis();
+        long end = now;
+        for (int i = runs.size() - 1; i >= 0; i--) {
+            Run run = runs.get(i);
+            long then = millis - run.getLeadMillis();
+            if (millis >= run.getStartMillis()) {
+                long least = now - Math.min(then, end);
+                return run.hasWallOffsetMillis()
+                        ? ofEarlierBoot(least, then + run.getWallOffsetMillis())
+                        : new Age(
+                                least,
+                                least,
+                                least + (millis < state.getLastStepMillis() ? state.getStepsMillis() : 0));
+            }
+            end = certainStart(run);
+        }
+        return ofEarlierBoot(now - end, millis);
+    }
+
+    private Age ofEarlierBoot(long leastMillis, long wallMillisThen) {
+        return new Age(leastMillis, Math.max(leastMillis, wallMillis() - wallMillisThen), Age.UNBOUNDED);
+    }
+
+    /** Returns the value of {@link #millis} below which all are certainly older than an age. */
+    public synchronized long olderThan(long ageMillis) {
+        long then = certainMillis() - ageMillis;
+        for (int i = runs.size() - 1; i >= 0; i--) {
+            if (certainStart(runs.get(i)) < then) {
+                return then + runs.get(i).getLeadMillis();
+            }
+        }
+        return Long.MIN_VALUE;
+    }
+
+    /** Returns whether sleep is certain time. Otherwise it looks like a step of the machine's clock. */
+    public boolean countsSleep() {
+        return !boot.id().isEmpty();
+    }
+
+    /** Returns the machine's clock. Only an expiry goes by it, because a late command is worse than a missing one. */
+    public long wallMillis() {
+        return wallClock.getAsLong();
     }
 
     public long steadyNanos() {
         return nanoClock.getAsLong();
     }
 
-    public long millis() {
-        return toMillis(nanos());
-    }
-
-    /** Returns the time without sleep. Setting the clock forward looks like sleep, and must not discard a backlog. */
+    /** Returns the time without sleep, for timers that wait for others. They cannot reach a node that sleeps. */
     public long steadyMillis() {
-        return toMillis(nanoClock.getAsLong());
-    }
-
-    public long startMillis() {
-        return startMillis;
-    }
-
-    /** Returns how long the machine has slept in this run, or how far its clock was set forward. */
-    public long sleptMillis() {
-        return TimeUnit.NANOSECONDS.toMillis(sleptNanos.getAsLong());
+        return startMillis + Math.floorDiv(steadyNanos() - startNanos, 1_000_000);
     }
 
     /** Returns the number at which counters start, so that they are above those of all earlier runs. */
     public long firstNumber() {
         return TimeUnit.MILLISECONDS.toMicros(startMillis);
-    }
-
-    /**
-     * Returns a time that an earlier run has stored. If it is later than this run's start, that run's clock had jumped ahead, and
-     * the result is the time of a number that was counted from its {@link #firstNumber}.
-     */
-    public long earlierMillis(long storedMillis, long number) {
-        return storedMillis < startMillis
-                ? storedMillis
-                : Math.min(startMillis - 1, TimeUnit.MICROSECONDS.toMillis(number));
-    }
-
-    public long toMillis(long nanos) {
-        return startMillis + Math.floorDiv(nanos - startNanos, 1_000_000);
-    }
-
-    public long toNanos(long millis) {
-        return startNanos + TimeUnit.MILLISECONDS.toNanos(millis - startMillis);
     }
 }

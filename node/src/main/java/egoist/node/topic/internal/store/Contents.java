@@ -41,6 +41,9 @@ public final class Contents {
     /** The last sequence of the log, or 0. */
     public final long tail;
 
+    /** The time of the last row of the log or of the queues, whichever is later. */
+    public final long lastMillis;
+
     public final long fileBytes;
 
     /** A stored session, with the id of its last item. */
@@ -55,6 +58,9 @@ public final class Contents {
                 "SELECT max(ifnull((SELECT max(id) FROM queue), 0), ifnull((SELECT max(id) FROM session), 0))", 0);
         fileBytes = database.number("SELECT page_count * page_size FROM pragma_page_count, pragma_page_size", 0);
         tail = database.number("SELECT max(sequence) FROM log", 0);
+        lastMillis = Math.max(
+                database.number("SELECT steady_millis FROM log ORDER BY sequence DESC LIMIT 1", 0),
+                database.number("SELECT millis FROM queue WHERE millis IS NOT NULL ORDER BY id DESC LIMIT 1", 0));
         read(database, "key, value", "fact", row -> facts.put(row.getString(1), bytes(row, 2)));
         read(database, "item", "own_retained", row -> ownRetained.add(message(Item.parseFrom(bytes(row, 1)))));
         read(database, "item", "retained", row -> retained.add(message(Item.parseFrom(bytes(row, 1)))));

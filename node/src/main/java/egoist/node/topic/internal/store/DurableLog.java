@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import egoist.node.topic.StoreLimits;
 import egoist.node.topic.TopicGap;
+import egoist.node.topic.internal.message.Age;
 import egoist.node.topic.internal.message.Body;
 import egoist.node.topic.internal.message.DurableWire.Ask;
 import egoist.node.topic.internal.message.DurableWire.Bundle;
@@ -35,9 +36,6 @@ public final class DurableLog {
 
     /** Limits the time for which one page keeps the publishers from the disk. */
     private static final int MAX_SCANNED = 20_000;
-
-    /** A row's time for the bound on age. Only in this run, whose first sequence is ?1, can sleep be left out. */
-    private static final String TIME = "(CASE WHEN sequence >= ?1 THEN steady_millis ELSE millis END)";
 
     /** Separates the topics of a bundle. No topic contains it. */
     private static final String SEPARATOR = "#";
@@ -118,14 +116,7 @@ public final class DurableLog {
         String topics = pending.stream().map(Body.Entry::topic).collect(Collectors.joining(SEPARATOR));
         @Nullable
         Object[] row = {
-            last.getSequence(),
-            topics,
-            last.getMillis(),
-            clock.steadyMillis(),
-            bytes,
-            pendingBytes,
-            attempt,
-            pending.size()
+            last.getSequence(), topics, last.getMillis(), clock.stamp(), bytes, pendingBytes, attempt, pending.size()
         };
         boolean fresh = database.update("INSERT OR IGNORE INTO log VALUES (?, ?, ?, ?, ?, ?, ?, ?)", row) > 0;
         if (fresh) {
@@ -172,11 +163,10 @@ public final class DurableLog {
         boolean fills = !filled
                 && bytes > bounds.bytes()
                 && database.number(
-                                "SELECT " + TIME + " FROM log WHERE sequence < ?2 ORDER BY sequence DESC LIMIT 1",
+                                "SELECT steady_millis FROM log WHERE sequence < ? ORDER BY sequence DESC LIMIT 1",
                                 Long.MIN_VALUE,
-                                firstOfRun,
                                 kept)
-                        >= clock.steadyMillis() - bounds.age().toMillis();
+                        >= clock.olderThan(bounds.age().toMillis());
         filled |= fills;
         untilForgetting -= database.update("DELETE FROM content WHERE sequence < ?", kept);
         if (untilForgetting < 0) {
@@ -194,18 +184,17 @@ public final class DurableLog {
     /** Returns the sequence from which messages are within the bounds. An idle node does not delete the others. */
     private long firstKept(Database database) throws SQLException {
         return database.number(
-                "SELECT sequence - items + 1 FROM log WHERE sequence >= (SELECT min(sequence) FROM content) AND " + TIME
-                        + " >= ?2 AND bytes_before >= ?3 ORDER BY sequence LIMIT 1",
+                "SELECT sequence - items + 1 FROM log WHERE sequence >= (SELECT min(sequence) FROM content)"
+                        + " AND steady_millis >= ? AND bytes_before >= ? ORDER BY sequence LIMIT 1",
                 tail + 1,
-                firstOfRun,
-                clock.steadyMillis() - bounds.age().toMillis(),
+                clock.olderThan(bounds.age().toMillis()),
                 bytes - bounds.bytes());
     }
 
     /**
      * Fills in the answer to a request. A page has either gaps or messages.
      *
-     * @param startMillis the {@linkplain MessageClock#steadyMillis time} at which the page starts if the asker has no position
+     * @param startMillis the {@linkplain MessageClock#millis time} at which the page starts if the asker has no position
      */
     public void read(Database database, Ask ask, long startMillis, int maxBytes, Page.Builder page)
             throws SQLException, IOException {
@@ -213,13 +202,12 @@ public final class DurableLog {
         long after = ask.hasAfter()
                 ? ask.getAfter()
                 : database.number(
-                        "SELECT sequence FROM log WHERE " + TIME + " < ?2 ORDER BY sequence DESC LIMIT 1",
+                        "SELECT sequence FROM log WHERE steady_millis < ? ORDER BY sequence DESC LIMIT 1",
                         0,
-                        firstOfRun,
                         startMillis);
         if (!ask.hasAfter() && after > 0) {
-            page.setSkippedAgeMillis(clock.steadyMillis()
-                    - database.number("SELECT " + TIME + " FROM log WHERE sequence = ?2", 0, firstOfRun, after));
+            long millis = database.number("SELECT steady_millis FROM log WHERE sequence = ?", 0, after);
+            page.setSkippedAgeMillis(clock.age(millis).leastMillis());
         }
         boolean known = after == 0
                 ? database.number("SELECT bytes_before FROM log ORDER BY sequence LIMIT 1", 0) == 0
@@ -254,13 +242,18 @@ public final class DurableLog {
         GapCounts counts = new GapCounts();
         long end = after;
         try (ResultSet row = database.query(
-                "SELECT sequence, topic FROM log WHERE sequence > ? AND sequence < ? ORDER BY sequence", after, kept)) {
+                "SELECT sequence, topic, steady_millis FROM log WHERE sequence > ? AND sequence < ? ORDER BY sequence",
+                after,
+                kept)) {
             while (row.next()) {
+                if (end == after) {
+                    page.setDiscardedAgeMillis(age(row, 3).mostMillis());
+                }
                 end = row.getLong(1);
                 topics(row, after).stream()
                         .filter(interest::wants)
                         .forEach(topic ->
-                                counts.add(Item.newBuilder().setTopic(topic).build(), Item.Gap.LOST));
+                                counts.add(Item.newBuilder().setTopic(topic).build(), Item.Gap.LOST, true));
             }
         }
         page.addAllGaps(counts.gaps());
@@ -281,9 +274,7 @@ public final class DurableLog {
         long end = after;
         long size = 0;
         try (ResultSet row = database.query(
-                "SELECT sequence, topic, items, " + TIME
-                        + ", item, max(0, millis - steady_millis) FROM log JOIN content USING (sequence) WHERE sequence > ?2 ORDER BY sequence",
-                firstOfRun,
+                "SELECT sequence, topic, items, steady_millis, item FROM log JOIN content USING (sequence) WHERE sequence > ? ORDER BY sequence",
                 after)) {
             for (int scanned = 0; scanned < MAX_SCANNED && row.next(); scanned += row.getInt(3)) {
                 List<String> wanted =
@@ -294,20 +285,35 @@ public final class DurableLog {
                             ? end
                             : countDiscarded(database, end, row.getLong(1) + 1, interest, page);
                 }
-                long ageMillis = clock.steadyMillis() - row.getLong(4);
+                Age age = age(row, 4);
                 for (Item item : items) {
                     if (item.getMark().getSequence() > after && interest.wants(item.getTopic())) {
                         size += size(item.getTopic(), item.getSerializedSize());
                         if (size > maxBytes && page.getItemsCount() > 0) {
                             return item.getMark().getPrevious();
                         }
-                        page.addItems(item.toBuilder().setAgeMillis(ageMillis).setAheadMillis(row.getLong(6)));
+                        page.addItems(aged(item, age));
                     }
                 }
                 end = row.getLong(1);
             }
         }
         return end;
+    }
+
+    /** Returns the age of a row that starts with its sequence. */
+    private Age age(ResultSet row, int timeColumn) throws SQLException {
+        long millis = row.getLong(timeColumn);
+        return clock.age(row.getLong(1) < firstOfRun ? clock.earlier(millis) : millis);
+    }
+
+    /** Where sleep looks like a step of the clock, it is the likelier of the two. */
+    private Item.Builder aged(Item item, Age age) {
+        long byClock =
+                clock.countsSleep() ? 0 : clock.wallMillis() - item.getMark().getMillis();
+        return item.toBuilder()
+                .setLeastAgeMillis(age.leastMillis())
+                .setAgeMillis(Math.max(age.likelyMillis(), byClock));
     }
 
     /** Returns the messages of a row, or none if it is damaged. */

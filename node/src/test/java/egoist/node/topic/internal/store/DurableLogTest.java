@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import egoist.node.topic.StoreLimits;
 import egoist.node.topic.TopicGap;
 import egoist.node.topic.internal.message.Body;
+import egoist.node.topic.internal.message.Boot;
 import egoist.node.topic.internal.message.DurableWire.Ask;
 import egoist.node.topic.internal.message.DurableWire.Item;
 import egoist.node.topic.internal.message.DurableWire.Mark;
@@ -31,7 +32,8 @@ class DurableLogTest {
     private final SplittableRandom random = new SplittableRandom(1);
     private final List<Body.Entry> model = new ArrayList<>();
     private long nanos;
-    private final MessageClock clock = new MessageClock(1_800_000_000_000L, () -> nanos, () -> 0);
+    private final MessageClock clock =
+            new MessageClock(1_800_000_000_000L, () -> nanos / 1_000_000, () -> nanos, Boot.UNKNOWN);
     private final DurableLog log = new DurableLog(LIMITS, clock);
     private Database database;
 

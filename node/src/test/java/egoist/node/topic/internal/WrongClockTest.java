@@ -1,0 +1,158 @@
+package egoist.node.topic.internal;
+
+import static egoist.node.topic.internal.Machine.read;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What ends a message, and what does not. The store keeps messages for a day. */
+class WrongClockTest extends StoreFixture {
+    private static final Duration TWO_DAYS = Duration.ofDays(2);
+
+    /** Leaves one message in a session of the hub, and in the sensor's log for the other hub. */
+    private Feed queueOne() {
+        StoredSession session = session(hub);
+        session.keepFor(Duration.ofDays(100));
+        session.detach();
+        Feed feed = other.subscribe("#");
+        fleet.run(1);
+        other.cut = true;
+        fleet.run(1);
+        sensor.publish(durable("a", "1"));
+        fleet.run(70);
+        return feed;
+    }
+
+    private String atBoth(Feed feed) {
+        other.cut = false;
+        fleet.run(65);
+        return drain(session(hub)) + " | " + read(feed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theReadingsOfABootWithAnOldClockArrive(boolean linux) {
+        sensor.publish(durable("a", "0"));
+        fleet.run(1);
+        sensor.linux = linux;
+        sensor.cut = true;
+        sensor.reboot(TWO_DAYS, TWO_DAYS.negated());
+        hub.restart();
+        Feed feed = hub.subscribe("#");
+        fleet.run(1);
+        sensor.publish(durable("a", "1"));
+        fleet.run(1);
+        sensor.wallMillis += TWO_DAYS.toMillis();
+        sensor.restart();
+        sensor.cut = false;
+        fleet.run(5);
+        assertEquals(linux ? "a LOST -1, a=1" : "a LOST -1", read(feed), "the gap is for the earlier boot");
+    }
+
+    @Test
+    void aStepBeforeARestartDiscardsNothing() {
+        hub.wallMillis += TWO_DAYS.toMillis();
+        sensor.wallMillis += TWO_DAYS.toMillis();
+        Feed feed = queueOne();
+        hub.restart();
+        sensor.restart();
+        assertEquals("a=1 | a=1", atBoth(feed));
+    }
+
+    @Test
+    void aBootWithAClockThatIsAheadDiscardsNothing() {
+        Feed feed = queueOne();
+        hub.reboot(Duration.ZERO, TWO_DAYS);
+        sensor.reboot(Duration.ZERO, TWO_DAYS);
+        assertEquals("a=1 | a=1", atBoth(feed));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, a SLOW_SUBSCRIBER 1 | a LOST 1", "false, a=1 | a=1"})
+    void sleepCountsWhereTheUptimeShowsIt(boolean linux, String expected) {
+        hub.linux = linux;
+        sensor.linux = linux;
+        hub.restart();
+        sensor.restart();
+        Feed feed = queueOne();
+        hub.sleep(() -> sensor.sleep(() -> fleet.skip(TWO_DAYS)));
+        assertEquals(expected, atBoth(feed));
+    }
+
+    @Test
+    void theRunsOfSeveralBootsAddUpDespitePowerCuts() {
+        Feed feed = queueOne();
+        for (int boot = 0; boot < 3; boot++) {
+            fleet.skip(Duration.ofHours(9));
+            sensor.publish(durable("b", "" + boot));
+            fleet.run(1);
+            hub.reboot(Duration.ZERO, Duration.ofHours(-9));
+            sensor.reboot(Duration.ZERO, Duration.ofHours(-9));
+        }
+        assertEquals("a SLOW_SUBSCRIBER -1, b=0, b=1, b=2 | a LOST -1, b=0, b=1, b=2", atBoth(feed));
+    }
+
+    @Test
+    void theMessagesOfVersion07AgeFromTheUpgrade() throws SQLException {
+        Feed feed = queueOne();
+        for (Fleet.Member node : List.of(hub, sensor)) {
+            node.stop();
+            execute(node, "DELETE FROM fact WHERE key = 'clock'");
+            node.wallMillis += TWO_DAYS.toMillis();
+            node.start();
+        }
+        assertEquals("a=1 | a=1", atBoth(feed));
+    }
+
+    /** A crash may make a run's own time start a minute ahead, which must not shorten an expiry. */
+    @ParameterizedTest
+    @CsvSource({"0, a=1", "30, ''"})
+    void anExpiryGoesByTheMachinesClockAsInMosquitto(int stepSeconds, String expected) {
+        session(hub);
+        hub.publish(durable("a", "1").lifetime(Duration.ofSeconds(30)));
+        fleet.run(1);
+        hub.crash();
+        hub.endedMillis += 60_000;
+        hub.wallMillis += 1000L * stepSeconds;
+        hub.start();
+        fleet.run(1);
+        assertEquals(expected, drain(session(hub)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, a LOST -1", "48, ''"})
+    void aPowerCutCountsNoDeliveredMessageAsLost(int hoursBetween, String expected) {
+        sensor.publish(durable("a", "1"));
+        fleet.run(1);
+        fleet.skip(Duration.ofHours(hoursBetween));
+        sensor.stop();
+        hub.reboot(Duration.ofMinutes(1), Duration.ZERO);
+        Feed feed = hub.subscribe("#");
+        sensor.reboot(Duration.ofMinutes(1), Duration.ZERO);
+        fleet.run(5);
+        assertEquals(expected, read(feed));
+    }
+
+    @Test
+    void aDiscardedMessageThatAnEarlierRunMayHaveDeliveredIsCountedOnlyForSessions() {
+        session(hub).keepFor(Duration.ofDays(100));
+        fleet.run(1);
+        sensor.publish(durable("a", "1"));
+        fleet.run(1);
+        hub.crash();
+        sensor.publish(durable("b", "2"));
+        fleet.run(1);
+        fleet.skip(TWO_DAYS);
+        hub.switchOff();
+        hub.start();
+        Feed feed = hub.subscribe("#");
+        fleet.run(5);
+        assertEquals("a=1, b LOST 1 | b LOST -1", drain(session(hub)) + " | " + read(feed));
+    }
+}
