@@ -53,7 +53,7 @@ final class Exchange implements Publisher {
     public void request(List<GlobalId> sources) {
         if (sources.contains(self)) {
             synchronized (queue) {
-                state.deliveries.restateOwn(queue.own.retained());
+                state.deliveries.streams.restateOwn(queue.own.retained());
             }
         }
         List<ByteString> others = sources.stream()
@@ -172,7 +172,7 @@ final class Exchange implements Publisher {
         state.deliveries.addRuns(asker, page);
         synchronized (queue) {
             if (asker.equals(self)) {
-                state.deliveries.deliverOwn(page.build());
+                state.deliveries.streams.deliverOwn(page.build());
                 return;
             }
             if (page.getItemsList().stream().mapToLong(Item::getSerializedSize).sum() > Positions.MAX_PAGE_BYTES) {

@@ -92,7 +92,7 @@ public final class NodeTopics implements Topics, AutoCloseable {
                 counters);
         this.subscriptions = state.subscriptions;
         this.deliveries = state.deliveries;
-        this.outcomes = new Outcomes(links, deliveries, counters, observers);
+        this.outcomes = new Outcomes(links, deliveries.streams, counters, observers);
         this.engine = new Engine(
                 settings,
                 fitted,

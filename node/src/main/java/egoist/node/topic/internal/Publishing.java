@@ -150,7 +150,7 @@ final class Publishing {
         boolean streamed = admission == PublishQueue.Admission.STREAM;
         if (held.isEmpty() && !draft.durable) {
             queue.add(entry, streamed);
-            deliveries.deliverOwn(List.of(entry));
+            deliveries.streams.deliverOwn(List.of(entry));
             return new Accepted(entry.number(), RELEASED);
         }
         Held one = new Held(draft, entry, streamed);
@@ -228,7 +228,7 @@ final class Publishing {
                 }
                 done.add(one);
             }
-            deliveries.deliverOwn(released);
+            deliveries.streams.deliverOwn(released);
         }
         for (Held one : done) {
             if (one.failure == null) {

@@ -45,12 +45,12 @@ final class Recovery {
     final Intake intake;
     final Positions positions;
     final Subscriptions subscriptions;
+    final Consumer<Consumer<Publisher>> publisher;
     private final HeldWills wills;
     private final LostLogs lostLogs;
     private final StoredSessions sessions;
 
     private final Surroundings surroundings;
-    private final Consumer<Consumer<Publisher>> publisher;
 
     private int heldSeconds;
     private long unreadBytes;

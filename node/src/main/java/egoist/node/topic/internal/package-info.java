@@ -6,11 +6,12 @@
  *   <li>{@code TopicState} joins the next three groups. It has no thread and no connection, so tests run it on virtual time.
  *   <li>Publishing: {@code Publishing} stamps and stores a {@code Draft}, and {@code PublishQueue} collects messages into a
  *       {@code Body}. {@code OwnTopics}, {@code OwnWills} and {@code DurableLog} hold what {@code Exchange} answers with.
- *   <li>Subscribing: {@code Deliveries} follows each source's stream, {@code StreamLosses} finds its gaps,
- *       {@code Recovery} fetches what it lacks, {@code Intake}
+ *   <li>Subscribing: {@code Deliveries} opens subscriptions, {@code SourceStreams} follows each source's stream,
+ *       {@code StreamLosses} finds its gaps, {@code Recovery} fetches what it lacks (see {@code SourceState}), {@code Intake}
  *       applies the rules, and {@code Subscriptions} and {@code StoredSessions} queue for readers.
  *   <li>Storing: {@code Checkpoints} writes what was received. {@code RunHistory} and {@code LostLogs} notice stores from the past.
  *       {@code Replay} compares messages with the {@code RuleHistory}. The package {@code store} has the file, and all SQL.
+ *   <li>Time: {@code MessageClock} alone decides how old something is.
  * </ul>
  *
  * <p>The package {@code forwarding} has the connections. A durable message between the MQTT clients of two linked nodes passes

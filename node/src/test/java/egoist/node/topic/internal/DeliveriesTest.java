@@ -31,7 +31,7 @@ class DeliveriesTest {
     private final Subscription logs = node.subscribe("logs");
 
     private void deliver(GlobalId source, long first, String topic, long number) {
-        deliveries.deliver(source, 1, first, body(topic, number), 0);
+        deliveries.streams.deliver(source, 1, first, body(topic, number), 0);
     }
 
     private static Body body(String topic, long number) {
@@ -54,7 +54,7 @@ class DeliveriesTest {
         deliver(N2, 0, "logs", 1);
         deliver(N1, 0, "logs", 1);
         deliver(N1, 0, "logs", 1);
-        deliveries.deliver(N1, 2, 0, body("logs", 1), 0);
+        deliveries.streams.deliver(N1, 2, 0, body("logs", 1), 0);
         deliver(N1, 1, "logs", 2);
         assertEquals("n1 1, n1 1", read(logs));
     }
@@ -62,12 +62,12 @@ class DeliveriesTest {
     @Test
     void aGapIsCountedOnItsTopicIfTheNextBatchShowsThat() throws Exception {
         deliver(N1, 0, "news", 1);
-        deliveries.missed(N1, 1, 1, 4);
+        deliveries.streams.missed(N1, 1, 1, 4);
         deliver(N1, 4, "news", 5);
         assertEquals("n1 1, n1 LOST 3, n1 5", read(news));
         assertEquals("", read(logs));
 
-        deliveries.missed(N1, 1, 5, 7);
+        deliveries.streams.missed(N1, 1, 5, 7);
         deliver(N1, 7, "news", 7);
         assertEquals("n1 LOST 1, n1 7", read(news));
         assertEquals("n1 LOST -1", read(logs));
@@ -75,11 +75,11 @@ class DeliveriesTest {
 
     @Test
     void skippedMessagesAreNoGapAndDoNotChangeTheCountOfOne() throws Exception {
-        deliveries.skipped(N1, 1, 0, 10);
+        deliveries.streams.skipped(N1, 1, 0, 10);
         deliver(N1, 10, "news", 1);
-        deliveries.skipped(N1, 1, 11, 20);
-        deliveries.missed(N1, 1, 20, 22);
-        deliveries.skipped(N1, 1, 22, 30);
+        deliveries.streams.skipped(N1, 1, 11, 20);
+        deliveries.streams.missed(N1, 1, 20, 22);
+        deliveries.streams.skipped(N1, 1, 22, 30);
         deliver(N1, 30, "news", 4);
         assertEquals("n1 1, n1 LOST 2, n1 4", read(news));
         assertEquals("", read(logs));
@@ -87,8 +87,8 @@ class DeliveriesTest {
 
     @Test
     void aGapThatNothingFollowsIsReportedOnce() throws Exception {
-        deliveries.missed(N2, 1, 0, 2);
-        deliveries.settle();
+        deliveries.streams.missed(N2, 1, 0, 2);
+        deliveries.streams.settle();
         assertEquals("n2 LOST -1", read(news));
         assertEquals("", read(logs));
         deliver(N2, 2, "news", 3);

@@ -193,20 +193,20 @@ final class Fleet implements AutoCloseable {
             received.put(source, index + 1);
             long end = batch.first + batch.body.count();
             if (!wants(batch.body)) {
-                state.deliveries.skipped(source.id, source.incarnation, batch.first, end);
+                state.deliveries.streams.skipped(source.id, source.incarnation, batch.first, end);
             } else if (nanos - batch.nanos > RETENTION) {
-                state.deliveries.missed(source.id, source.incarnation, batch.first, end);
+                state.deliveries.streams.missed(source.id, source.incarnation, batch.first, end);
             } else {
                 try {
                     Body body = Body.decode(batch.encoded, batch.body.count());
                     long ageMillis = (nanos - batch.nanos) / 1_000_000;
-                    state.deliveries.deliver(source.id, source.incarnation, batch.first, body, ageMillis);
+                    state.deliveries.streams.deliver(source.id, source.incarnation, batch.first, body, ageMillis);
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }
             }
             if (index + 1 == source.sent.size()) {
-                state.deliveries.settle();
+                state.deliveries.streams.settle();
             }
             return true;
         }

@@ -49,7 +49,7 @@ final class Sender {
         Body body = queue.poll(BatchPace.maxBytes(0));
         if (body != null) {
             for (Receiver node : nodes) {
-                node.deliveries.deliver(id, incarnation, next, Body.decode(body.encode(), body.count()), 0);
+                node.deliveries.streams.deliver(id, incarnation, next, Body.decode(body.encode(), body.count()), 0);
             }
             next += body.count();
         }

@@ -1,0 +1,248 @@
+package egoist.node.topic.internal;
+
+import egoist.node.identity.GlobalId;
+import egoist.node.topic.internal.forwarding.Inbox;
+import egoist.node.topic.internal.message.Body;
+import egoist.node.topic.internal.message.DurableWire.Page;
+import egoist.node.topic.internal.message.MessageClock;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Follows each source's stream: the batches that the core has put in order, and this node's own messages. Thread-safe, except
+ * where a method needs the lock of {@link Deliveries}.
+ */
+final class SourceStreams implements Inbox {
+    private final Recovery recovery;
+    private final Intake intake;
+    private final Positions positions;
+    private final Subscriptions subscriptions;
+    private final MessageClock clock;
+    private final Surroundings surroundings;
+    private final StreamLosses losses;
+    private final Consumer<Runnable> change;
+    private final BooleanSupplier isAnnounced;
+    private final int maxSources;
+    private final Map<GlobalId, SourceRun> sources = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** @param change runs an action under the lock, and stores its effects */
+    SourceStreams(
+            Recovery recovery,
+            Surroundings surroundings,
+            Consumer<Runnable> change,
+            BooleanSupplier isAnnounced,
+            int maxSources) {
+        this.recovery = recovery;
+        this.intake = recovery.intake;
+        this.positions = recovery.positions;
+        this.subscriptions = recovery.subscriptions;
+        this.clock = recovery.clock;
+        this.surroundings = surroundings;
+        this.losses = new StreamLosses(intake, recovery, positions, surroundings);
+        this.change = change;
+        this.isAnnounced = isAnnounced;
+        this.maxSources = maxSources;
+    }
+
+    @Override
+    public boolean isIdle() {
+        return intake.rules().all().isEmpty() && !isAnnounced.getAsBoolean();
+    }
+
+    /** Returns the state of a source's latest incarnation, which is at least the given one. */
+    private SourceRun source(GlobalId id, long incarnation) {
+        SourceRun source = sources.get(id);
+        if (source == null || source.origin.incarnation() < incarnation) {
+            boolean own = id.equals(surroundings.self());
+            losses.report();
+            if (source != null) {
+                losses.endDoubt(source, true);
+            }
+            if (!own) {
+                recovery.missed(id);
+            }
+            source = new SourceRun(new Origin(id, id.toString(), id.toString(), incarnation), surroundings);
+            sources.put(id, source);
+            if (sources.size() > maxSources) {
+                sources.remove(sources.keySet().iterator().next());
+            }
+        }
+        if (!intake.rules().all().isEmpty()) {
+            source.resolve(clock.steadyNanos());
+        }
+        return source;
+    }
+
+    private SourceRun ownRun() {
+        return source(surroundings.self(), surroundings.incarnation());
+    }
+
+    private Delivery message(SourceRun source, Body.Entry entry, long publishedMillis) {
+        return Delivery.ofMessage(
+                source.origin, entry, entry.isMarked() ? entry.mark().getMillis() : publishedMillis);
+    }
+
+    /** Delivers messages that this node has just published. They share a checkpoint. */
+    void deliverOwn(List<Body.Entry> entries) {
+        if (!entries.isEmpty() && !intake.rules().all().isEmpty()) {
+            change.accept(() -> {
+                SourceRun own = ownRun();
+                long now = clock.wallMillis();
+                List<Delivery> live = new ArrayList<>(entries.size());
+                for (Body.Entry entry : entries) {
+                    published(own, entry, now, live);
+                }
+                subscriptions.add(live);
+            });
+        }
+    }
+
+    void deliverOwn(Page page) {
+        change.accept(() -> recovery.receive(ownRun(), page, 0));
+    }
+
+    /** Takes all retained messages of this node. */
+    void restateOwn(Collection<Body.Entry> entries) {
+        change.accept(() -> {
+            SourceRun own = ownRun();
+            intake.retained.begin(surroundings.self(), Set.of());
+            entries.forEach(
+                    entry -> intake.restated(own, message(own, entry.as(Body.Kind.RESTATED), clock.wallMillis())));
+            intake.retained.end(surroundings.self());
+            intake.takeOutdated();
+        });
+    }
+
+    @Override
+    public void deliver(GlobalId id, long incarnation, long first, Body body, long ageMillis) {
+        change.accept(() -> {
+            SourceRun source = source(id, incarnation);
+            if (source.origin.incarnation() == incarnation && first >= source.next) {
+                losses.advance(source, first, first + body.count(), body.entries());
+                deliver(source, body, ageMillis);
+            }
+        });
+    }
+
+    @Override
+    public void deliverIfNext(GlobalId id, long incarnation, long first, Body body, long ageMillis, Runnable before) {
+        change.accept(() -> {
+            SourceRun source = sources.get(id);
+            if (source != null
+                    && source.origin.incarnation() == incarnation
+                    && first >= 0
+                    && first == source.next
+                    && !losses.hasUnreported(source)) {
+                before.run();
+                source.next += body.count();
+                deliver(source(id, incarnation), body, ageMillis);
+            }
+        });
+    }
+
+    private void deliver(SourceRun source, Body body, long ageMillis) {
+        long signedMillis = clock.wallMillis() - ageMillis;
+        GlobalId id = source.origin.member();
+        List<Delivery> live = new ArrayList<>(body.entries().size());
+        for (Body.Entry sent : body.entries()) {
+            Body.Entry entry = sent.shifted(signedMillis);
+            if (source.doubtedFrom >= 0 && (entry.isPlain() || entry.isMarked())) {
+                losses.endDoubt(source, entry.isPlain() || entry.mark().getPlainEnd() > source.doubtedFrom);
+            }
+            if (entry.kind() != Body.Kind.MESSAGE) {
+                subscriptions.add(live);
+                live.clear();
+            }
+            switch (entry.kind()) {
+                case MESSAGE -> published(source, entry, signedMillis, live);
+                case RESTATED, RESTATED_LAST -> {
+                    if (!positions.isBehind(id)) {
+                        intake.restated(source, message(source, entry, signedMillis));
+                    }
+                }
+                case BEGIN -> {
+                    if (!positions.isBehind(id) || !entry.payload().isEmpty()) {
+                        intake.retained.begin(id, intake.rules().audiences(source::isIn));
+                    }
+                }
+                case END -> intake.retained.end(id);
+                case REQUEST -> recovery.publisher.accept(own -> own.requested(entry.payload()));
+                case ASK, PARCEL ->
+                    recovery.receive(source, entry, ageMillis - sent.mark().getMillis());
+            }
+        }
+        subscriptions.add(live);
+        recovery.reportOutdated(id);
+    }
+
+    private void published(SourceRun source, Body.Entry entry, long publishedMillis, List<Delivery> live) {
+        if (intake.rules().all().isEmpty()) {
+            return;
+        }
+        if (!entry.isDurable() || recovery.isNext(source, entry)) {
+            intake.published(source, message(source, entry, publishedMillis), false, live);
+        } else if (entry.isRetained()) { // the page may leave it out, or have a gap in its place
+            intake.retained.missed(source.origin.member());
+        }
+    }
+
+    @Override
+    public void skipped(GlobalId id, long incarnation, long first, long end) {
+        change.accept(() -> {
+            SourceRun source = isIdle() ? null : source(id, incarnation);
+            if (source == null || source.origin.incarnation() != incarnation || end <= source.next) {
+                return;
+            }
+            losses.skip(source, first, end);
+        });
+    }
+
+    @Override
+    public void missed(GlobalId id, long incarnation, long first, long end) {
+        change.accept(() -> {
+            SourceRun source = isIdle() ? null : source(id, incarnation);
+            if (source != null && source.origin.incarnation() != incarnation) {
+                intake.reportUnknown(source, Set.of());
+            } else if (source != null && end > source.next) {
+                losses.add(source, first, end);
+            }
+        });
+    }
+
+    @Override
+    public void lossReported(GlobalId id, long incarnation, long end) {
+        change.accept(() -> {
+            SourceRun source = isIdle() ? null : source(id, incarnation);
+            if (source != null && (source.origin.incarnation() != incarnation || end > source.next)) {
+                source.next = source.origin.incarnation() == incarnation ? end : source.next;
+                intake.reportUnknown(source, Set.of());
+            }
+        });
+    }
+
+    @Override
+    public void settle() {
+        change.accept(losses::report);
+    }
+
+    /** Takes this node's retained messages from the disk. Needs the lock. */
+    void restoreOwn(Collection<Body.Entry> entries) {
+        entries.forEach(entry -> intake.restore(message(ownRun(), entry, clock.wallMillis())));
+    }
+
+    /** Needs the lock. */
+    void clear() {
+        sources.clear();
+    }
+
+    /** Must be called once a second, with the lock. */
+    void poll() {
+        sources.values().forEach(losses::poll);
+    }
+}
