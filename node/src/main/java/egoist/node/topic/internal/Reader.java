@@ -113,7 +113,8 @@ final class Reader implements Feed {
         }
         Delivery earlier = gaps.get(key);
         long before = earlier == null ? 0 : earlier.entry.number();
-        long added = gap == null ? 1 : gap.missed();
+        boolean sent = session != null && item.isUnsaved() && item.placedAfter() <= session.queue.unsaved.sentId();
+        long added = sent ? TopicGap.UNKNOWN : gap == null ? 1 : gap.missed();
         long missed = before == TopicGap.UNKNOWN || added == TopicGap.UNKNOWN ? TopicGap.UNKNOWN : before + added;
         gaps.put(key, Delivery.ofGap(item.origin, key.topic, missed, key.reason));
         if (gap == null) {

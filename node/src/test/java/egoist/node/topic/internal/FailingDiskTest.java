@@ -90,6 +90,24 @@ class FailingDiskTest extends StoreFixture {
     }
 
     @Test
+    void aMessageThatWasReadFromMemoryIsNotCountedAsLost() {
+        StoredSession session = acknowledgingSession();
+        fleet.run(1);
+        hub.diskFails = true;
+        sensor.publish(durable("a", "1"));
+        assertEquals("a=1", drain(session));
+        session.detach();
+        ByteString large = ByteString.copyFrom(new byte[4 << 20]);
+        for (int i = 0; i < 8; i++) {
+            hub.publish(new Draft("b", large));
+            hub.send();
+        }
+        assertEquals(
+                "a SLOW_SUBSCRIBER -1",
+                Machine.text(acknowledgingSession().feed().next()));
+    }
+
+    @Test
     void messagesThatWereReadFromMemoryStayUntilTheyAreAcknowledged() {
         StoredSession session = acknowledgingSession();
         fleet.run(1);
