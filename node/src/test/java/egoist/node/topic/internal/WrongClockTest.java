@@ -2,7 +2,12 @@ package egoist.node.topic.internal;
 
 import static egoist.node.topic.internal.Machine.read;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import egoist.node.topic.internal.message.Boot;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -33,6 +38,14 @@ class WrongClockTest extends StoreFixture {
         other.cut = false;
         fleet.run(65);
         return drain(session(hub)) + " | " + read(feed);
+    }
+
+    @Test
+    void linuxReportsItsBoot() {
+        assumeTrue(Files.exists(Path.of("/proc/uptime")));
+        Boot boot = Boot.current();
+        assertEquals(36, boot.id().strip().length());
+        assertTrue(boot.uptimeMillis().getAsLong() >= 1000);
     }
 
     @ParameterizedTest
@@ -96,6 +109,16 @@ class WrongClockTest extends StoreFixture {
             sensor.reboot(Duration.ZERO, Duration.ofHours(-9));
         }
         assertEquals("a SLOW_SUBSCRIBER -1, b=0, b=1, b=2 | a LOST -1, b=0, b=1, b=2", atBoth(feed));
+    }
+
+    @Test
+    void whatIsOlderThanTheRememberedRunsStillAges() {
+        Feed feed = queueOne();
+        for (int run = 0; run < 70; run++) {
+            sensor.restart();
+        }
+        fleet.skip(TWO_DAYS);
+        assertEquals("a SLOW_SUBSCRIBER 1 | a LOST -1", atBoth(feed));
     }
 
     @Test

@@ -71,17 +71,15 @@ public final class MessageClock {
         long certainMillis = sameBoot ? Math.max(byUptime, saved.getEndMillis()) : saved.getEndMillis();
         long latestMillis = storedMillis;
         runs.clear();
-        for (Run run :
-                saved.getRunsList().subList(Math.max(0, saved.getRunsCount() + 1 - MAX_RUNS), saved.getRunsCount())) {
-            boolean ended = !sameBoot && !run.hasWallOffsetMillis();
-            runs.add(
-                    ended
-                            ? run.toBuilder()
-                                    .setWallOffsetMillis(saved.getWallOffsetMillis())
-                                    .build()
-                            : run);
+        for (Run run : saved.getRunsList()) {
+            Run.Builder kept = run.toBuilder();
+            if (!sameBoot && !run.hasWallOffsetMillis()) {
+                kept.setWallOffsetMillis(saved.getWallOffsetMillis());
+            }
+            runs.add(kept.build());
             latestMillis = Math.max(latestMillis, certainMillis + run.getLeadMillis());
         }
+        runs.subList(0, Math.max(0, runs.size() + 1 - MAX_RUNS)).clear();
         begin(Math.max(startMillis, latestMillis + 1), certainMillis);
         if (sameBoot) { // the next reading finds a step that came while the node was stopped
             state.setWallOffsetMillis(saved.getWallOffsetMillis())
