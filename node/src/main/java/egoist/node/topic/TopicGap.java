@@ -9,7 +9,7 @@ package egoist.node.topic;
  */
 public record TopicGap(String topic, String source, String sourceName, long missed, Reason reason)
         implements TopicItem {
-    /** The count if this node never saw the lost messages' topics. They may all have been on other topics. */
+    /** The count if this node cannot know it. The messages may all have been on other topics, or have been delivered before. */
     public static final long UNKNOWN = -1;
 
     /** Where the messages were lost. */

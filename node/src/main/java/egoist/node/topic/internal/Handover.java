@@ -11,7 +11,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Makes sure that an accepted message reaches a partner, or that its publisher and its subscribers learn otherwise. */
+/**
+ * Tracks whether a partner has confirmed this node's messages. Publishers can wait for that. If a run ends with unconfirmed plain
+ * messages, the {@link UnconfirmedFile} makes the next run send all subscribers a gap.
+ */
 final class Handover {
 
     private final Engine engine;

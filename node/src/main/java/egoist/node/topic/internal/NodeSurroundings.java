@@ -74,24 +74,24 @@ final class NodeSurroundings implements Surroundings {
     }
 
     @Override
-    public Map<GlobalId, UntoldRun> untoldRuns() {
-        return untoldRuns(members.get(), links::issuedMicros, links::version);
+    public Map<GlobalId, LegacyRun> legacyRuns() {
+        return legacyRuns(members.get(), links::issuedMicros, links::version);
     }
 
     /**
      * The list of members may be older than their records. A time therefore counts only if the record still has an earlier version
      * after it was read. Otherwise an upgrade would look like a downgrade.
      */
-    static Map<GlobalId, UntoldRun> untoldRuns(
+    static Map<GlobalId, LegacyRun> legacyRuns(
             List<Member> listed, ToLongFunction<GlobalId> issuedMicros, Function<GlobalId, String> version) {
-        Map<GlobalId, UntoldRun> runs = new HashMap<>();
+        Map<GlobalId, LegacyRun> runs = new HashMap<>();
         for (Member member : listed) {
             if (member.version().startsWith("0.6.")
                     || WITHOUT_STORE.matcher(member.version()).lookingAt()) {
                 GlobalId id = GlobalId.parse(member.id());
                 long micros = issuedMicros.applyAsLong(id);
                 if (version.apply(id).equals(member.version())) {
-                    runs.put(id, new UntoldRun(micros, isLater(member.version())));
+                    runs.put(id, new LegacyRun(micros, isLater(member.version())));
                 }
             }
         }

@@ -27,7 +27,8 @@ import java.util.function.Consumer;
 
 /**
  * Brings this node up to date with each source: first the pages of its log, then its wills, then its retained messages. In
- * the other order, a retained message would overtake the earlier ones of its topic. Guarded by {@link Deliveries}.
+ * the other order, a retained message would overtake the earlier ones of its topic. {@link Positions} decides when to ask,
+ * {@link Replay} sorts each page, and {@link RunHistory} notices a store from the past. Guarded by {@link Deliveries}.
  */
 final class Recovery {
     /** A subscriber that is far behind, but still reading, can hold back the next page for this long. */
@@ -194,7 +195,7 @@ final class Recovery {
 
     /** Must be called once a second, also without rules. */
     void pollRuns() {
-        surroundings.untoldRuns().forEach(runs::sawUntold);
+        surroundings.legacyRuns().forEach(runs::sawLegacy);
         if (sessions.holds() && ++heldSeconds >= HOLD_SECONDS) {
             subscriptions.run(() -> sessions.hold(false));
         }

@@ -40,7 +40,7 @@ final class RunHistory {
     RunHistory(long run, BiConsumer<String, ByteString> facts) {
         this.run = run;
         this.facts = facts;
-        this.saved = SavedRuns.newBuilder().addRuns(run).setFloor(run).build();
+        this.saved = SavedRuns.newBuilder().addRuns(run).setIgnoredUpTo(run).build();
         facts.accept(KEY, saved.toByteString());
     }
 
@@ -51,9 +51,11 @@ final class RunHistory {
         SavedRuns.Builder next = contents.fact(KEY, SavedRuns.parser(), SavedRuns.getDefaultInstance()).toBuilder();
         List<Long> runs = List.copyOf(next.getRunsList());
         if (runs.isEmpty()) { // version 2 lists none, but its ids are the times of its runs
-            next.setFloor(Math.max(contents.lastId, tail));
+            next.setIgnoredUpTo(Math.max(contents.lastId, tail));
         } else if (runs.size() >= MAX_OWN) {
-            next.setFloor(Math.max(next.getFloor(), runs.get(0))).clearRuns().addAllRuns(runs.subList(1, runs.size()));
+            next.setIgnoredUpTo(Math.max(next.getIgnoredUpTo(), runs.get(0)))
+                    .clearRuns()
+                    .addAllRuns(runs.subList(1, runs.size()));
         }
         save(next.addRuns(run));
         List<String> members = contents.facts.keySet().stream()
@@ -82,13 +84,13 @@ final class RunHistory {
         }
     }
 
-    void sawUntold(GlobalId member, Surroundings.UntoldRun untold) {
-        if (!untold.hasStore()) {
-            saw(member, untold.micros());
-        } else if (untold.micros() > seen(member).getSeenUnconverted()) {
+    void sawLegacy(GlobalId member, Surroundings.LegacyRun legacy) {
+        if (!legacy.hasStore()) {
+            saw(member, legacy.micros());
+        } else if (legacy.micros() > seen(member).getSeenUnconverted()) {
             note(
                     member,
-                    seen(member).toBuilder().setSeenUnconverted(untold.micros()).build());
+                    seen(member).toBuilder().setSeenUnconverted(legacy.micros()).build());
         }
     }
 
@@ -144,21 +146,22 @@ final class RunHistory {
     boolean hasMissed(Runs told) {
         // Version 0.6 cannot use the file once the first listed run has converted it, so the store has missed any later
         // run of 0.6.
-        boolean downgraded = told.getSeenUnconverted() > Math.max(saved.getFloor(), saved.getRuns(0));
+        boolean downgraded = told.getSeenUnconverted() > Math.max(saved.getIgnoredUpTo(), saved.getRuns(0));
         boolean unlisted = told.getSeenList().stream()
-                .anyMatch(one -> one > saved.getFloor() && !saved.getRunsList().contains(one));
+                .anyMatch(one ->
+                        one > saved.getIgnoredUpTo() && !saved.getRunsList().contains(one));
         return trustsStore && (downgraded || unlisted);
     }
 
     /** Returns whether a member has had a message of an earlier run that the log lacks. */
     boolean hasMissed(long sequence) {
-        return trustsStore && sequence > Math.max(tail, saved.getFloor()) && sequence < run;
+        return trustsStore && sequence > Math.max(tail, saved.getIgnoredUpTo()) && sequence < run;
     }
 
     /** Notes that the store was older, so that neither this member nor another shows that again. */
     void restored(Runs told, long incarnation) {
         long latest = told.getSeenList().stream().reduce(Math.max(run, told.getSeenUnconverted()), Math::max);
-        save(saved.toBuilder().setFloor(latest).setRestored(incarnation));
+        save(saved.toBuilder().setIgnoredUpTo(latest).setRestored(incarnation));
         trustsStore = false;
     }
 

@@ -20,7 +20,7 @@ interface Surroundings {
      * @param micros a time within it, by the member's clock
      * @param hasStore whether the version has a store, as 0.6 does
      */
-    record UntoldRun(long micros, boolean hasStore) {}
+    record LegacyRun(long micros, boolean hasStore) {}
 
     GlobalId self();
 
@@ -33,7 +33,7 @@ interface Surroundings {
     Map<GlobalId, Standing> members();
 
     /** Returns the latest run of each member whose version is too old to tell of its runs. */
-    Map<GlobalId, UntoldRun> untoldRuns();
+    Map<GlobalId, LegacyRun> legacyRuns();
 
     /** Returns when a member has signed its current record, by its own clock, which never goes back between its runs. */
     long recordMicros(GlobalId id);

@@ -25,7 +25,7 @@ class Machine implements Surroundings, Store.Host {
     GlobalId id;
     final Map<GlobalId, Standing> members = new HashMap<>();
     final Set<GlobalId> removed = new HashSet<>();
-    final Map<GlobalId, UntoldRun> untoldRuns = new HashMap<>();
+    final Map<GlobalId, LegacyRun> legacyRuns = new HashMap<>();
     TopicState state;
 
     /** The true time. */
@@ -148,8 +148,8 @@ class Machine implements Surroundings, Store.Host {
     }
 
     @Override
-    public Map<GlobalId, UntoldRun> untoldRuns() {
-        return untoldRuns;
+    public Map<GlobalId, LegacyRun> legacyRuns() {
+        return legacyRuns;
     }
 
     @Override

@@ -28,8 +28,8 @@ class NodeSurroundingsTest {
                 Member.Reach.DIRECT,
                 version));
         assertEquals(
-                Map.of(id, new Surroundings.UntoldRun(7, hasStore)),
-                NodeSurroundings.untoldRuns(listed, unused -> 7, unused -> version));
-        assertEquals(Map.of(), NodeSurroundings.untoldRuns(listed, unused -> 8, unused -> "0.7.0"));
+                Map.of(id, new Surroundings.LegacyRun(7, hasStore)),
+                NodeSurroundings.legacyRuns(listed, unused -> 7, unused -> version));
+        assertEquals(Map.of(), NodeSurroundings.legacyRuns(listed, unused -> 8, unused -> "0.7.0"));
     }
 }

@@ -89,7 +89,7 @@ class RestoredStoreTest extends StoreFixture {
         fleet.run(3);
         hub.crash();
         fleet.run(3);
-        sensor.untoldRuns.put(hub.id, new Surroundings.UntoldRun(hub.stampMillis() * 1000, hasStore));
+        sensor.legacyRuns.put(hub.id, new Surroundings.LegacyRun(hub.stampMillis() * 1000, hasStore));
         sensor.publish(durable("a", "2"));
         fleet.run(3);
         hub.start();
@@ -106,7 +106,7 @@ class RestoredStoreTest extends StoreFixture {
         hub.crash();
         execute(hub, "DELETE FROM fact WHERE key LIKE 'runs%'"); // as in a store of version 2
         fleet.run(3);
-        sensor.untoldRuns.put(hub.id, new Surroundings.UntoldRun(hub.stampMillis() * 1000, true));
+        sensor.legacyRuns.put(hub.id, new Surroundings.LegacyRun(hub.stampMillis() * 1000, true));
         fleet.run(3);
         hub.start();
         fleet.run(3);
