@@ -250,7 +250,7 @@ class ClockHistoryTest {
                 case 8 -> node.crash();
                 case 9 -> node.stop();
                 case 10 -> node.cut = !node.cut;
-                case 11 -> host.step(anyTime().toMillis() * (random.nextBoolean() ? 1 : -1));
+                case 11 -> host.step(anyTime().toMillis() * random.nextInt(-30, 31));
                 case 12 -> host.step(host.rightMillis - node.wallMillis);
                 case 13 -> sleep(host);
                 case 14 -> reboot(host);
@@ -271,6 +271,7 @@ class ClockHistoryTest {
                     .publish(message.expires() ? draft.lifetime(lifetime) : draft)
                     .thenRun(() -> sent.put(number, message));
             host.node.runStore();
+            host.node.send(); // a node may get what is signed just after its start
         }
 
         private void sleep(Host host) {

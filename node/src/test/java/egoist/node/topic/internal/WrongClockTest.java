@@ -5,13 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import egoist.node.topic.internal.message.Age;
 import egoist.node.topic.internal.message.Boot;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -119,6 +122,37 @@ class WrongClockTest extends StoreFixture {
         }
         fleet.skip(TWO_DAYS);
         assertEquals("a SLOW_SUBSCRIBER 1 | a LOST -1", atBoth(feed));
+    }
+
+    @Test
+    void aStoreThatIsReadLateDoesNotMoveTheStartOfTheSubscribers(@TempDir Path disk) throws IOException {
+        hub.publish(durable("own", "1"));
+        sensor.publish(durable("a", "1"));
+        fleet.run(1);
+        sensor.cut = true;
+        hub.sleep(() -> fleet.skip(Duration.ofHours(1)));
+        hub.stop();
+        hub.wallMillis -= Duration.ofHours(2).toMillis();
+        Files.move(file(hub), disk.resolve("unmounted"));
+        Files.createSymbolicLink(file(hub), disk.resolve("moved.db"));
+        hub.start();
+        Feed feed = hub.subscribe("a");
+        Files.move(disk.resolve("unmounted"), disk.resolve("moved.db"));
+        fleet.run(10);
+        sensor.publish(durable("a", "2"));
+        sensor.cut = false;
+        fleet.run(5);
+        assertEquals("a=2", read(feed));
+    }
+
+    @Test
+    void whatWasStoredJustBeforeAPowerCutAgesFromTheNextStart() {
+        sensor.publish(durable("a", "1"));
+        fleet.run(60);
+        long millis = sensor.state.clock.millis();
+        sensor.reboot(Duration.ofSeconds(20), Duration.ZERO);
+        fleet.run(3);
+        assertEquals(new Age(3000, 23_000, Age.UNBOUNDED), sensor.state.clock.age(millis));
     }
 
     @Test
