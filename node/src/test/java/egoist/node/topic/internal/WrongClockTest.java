@@ -197,6 +197,25 @@ class WrongClockTest extends StoreFixture {
     }
 
     @Test
+    void aQueuedGapKeepsItsCountWhenTheMessagesAroundItAreDiscarded() {
+        session(hub).keepFor(Duration.ofDays(100));
+        sensor.publish(durable("a", "1"));
+        fleet.run(1);
+        hub.cut = true;
+        sensor.publish(durable("b", "2"));
+        fleet.run(1);
+        hub.sleep(() -> fleet.skip(TWO_DAYS));
+        hub.cut = false;
+        fleet.run(65);
+        sensor.publish(durable("c", "3"));
+        fleet.run(1);
+        hub.restart();
+        fleet.skip(TWO_DAYS);
+        fleet.run(5);
+        assertEquals("a SLOW_SUBSCRIBER 1, b LOST 1, c SLOW_SUBSCRIBER -1", drain(session(hub)));
+    }
+
+    @Test
     void aDiscardedMessageThatAnEarlierRunMayHaveDeliveredIsCountedOnlyForSessions() {
         session(hub).keepFor(Duration.ofDays(100));
         fleet.run(1);

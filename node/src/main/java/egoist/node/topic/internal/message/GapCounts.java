@@ -18,7 +18,7 @@ public final class GapCounts {
     /**
      * Adds a message or an earlier gap, and returns the gap that now covers it, without its count.
      *
-     * @param undelivered false if a subscriber may have had the item, so that no count would be true
+     * @param undelivered false if a subscriber may have had the message, so that no count would be true
      */
     @CanIgnoreReturnValue
     public Item add(Item item, Item.Gap reason, boolean undelivered) {
@@ -32,10 +32,10 @@ public final class GapCounts {
         if (counts.size() >= MAX_GAPS && !counts.containsKey(key)) {
             key = key.toBuilder().setTopic("#").build();
         }
-        long count = isGap ? item.getNumber() : 1;
+        long count = isGap ? item.getNumber() : undelivered ? 1 : TopicGap.UNKNOWN;
         counts.merge(
                 key,
-                undelivered ? count : TopicGap.UNKNOWN,
+                count,
                 (one, other) -> one == TopicGap.UNKNOWN || other == TopicGap.UNKNOWN ? TopicGap.UNKNOWN : one + other);
         return key;
     }
