@@ -11,8 +11,8 @@ def measure(history: Any) -> dict[str, Any]:
     """The share of the time online after the warm-up in which a peer can send to nobody, and that share at each sample."""
     online: set[int] = set()
     alone: set[int] = set()
-    targets: dict[int, list[int]] = defaultdict(list)  # over open links, whether or not the target is online
-    senders: dict[int, list[int]] = defaultdict(list)
+    targets: dict[int, dict[tuple[int, int], int]] = defaultdict(dict)  # by open link, whether or not the target is online
+    senders: dict[int, set[int]] = defaultdict(set)  # all that have ever had the peer as a target
     alone_time = online_time = 0.0
     last = history.warmup
     for time, event, peer, other, _ in chain(history.events, [(history.end, "end", 0, None, "")]):
@@ -22,13 +22,16 @@ def measure(history: Any) -> dict[str, Any]:
             last = time
         if event in ("join", "leave"):
             online ^= {peer}
-        elif event in ("open", "close"):
-            change = list.append if event == "open" else list.remove
+            targets[peer].clear()  # a restarted peer has forgotten its in-links
+        elif event == "open":
             for sender, target in [(peer, other), (other, peer)][: 1 + history.peers[peer].both_ways]:
-                change(targets[sender], target)
-                change(senders[target], sender)
+                targets[sender][peer, other] = target
+                senders[target].add(sender)
+        elif event == "close":
+            for sender in (peer, other):
+                targets[sender].pop((peer, other), None)
         for each in [peer, *senders[peer]] if other is None else [peer, other]:
-            (alone.add if each in online and online.isdisjoint(targets[each]) else alone.discard)(each)
+            (alone.add if each in online and online.isdisjoint(targets[each].values()) else alone.discard)(each)
     return {
         "isolated": 100 * alone_time / online_time if online_time else None,
         "isolated-now": {time: share_alone(history.neighbours(time)) for time in history.times},

@@ -1,4 +1,5 @@
 # The CSV files beside this one were written by commit 8e34d90, before large games had code of their own.
+# One value is corrected: in the first epoch of k-closest, links_changed also counts the links of the ring.
 name: small-games
 peers: 40
 k: 5

@@ -206,7 +206,10 @@ public final class CheckedPolicy implements ForwardingPolicy, AutoCloseable {
      * links (k).
      */
     public static String where(WiringProblem problem) {
-        return "peer " + problem.self() + ", n = " + problem.members().length + ", k = " + problem.degree();
+        // With partial views every peer has the id 0, and its number as the seed of ties. A node's seed is a random
+        // key.
+        long number = problem.self() == 0 && problem.ties() == (int) problem.ties() ? problem.ties() : problem.self();
+        return "peer " + number + ", n = " + problem.members().length + ", k = " + problem.degree();
     }
 
     /** Returns the line of the user's file at which the failure occurred, or an empty string. */

@@ -4,6 +4,7 @@ import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.forwarding.internal.Packet;
 import egoist.protocol.forwarding.internal.Profiles;
 import egoist.protocol.forwarding.internal.SpreadLimits;
+import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.Arrivals;
@@ -53,6 +54,9 @@ final class MessageSpreading {
     /** The peers whose policies score real deliveries. */
     private final BitSet scoring = new BitSet();
 
+    /** The peers that get no imaginary messages before the first is published. */
+    private final BitSet hearsSilence = new BitSet();
+
     private final long fromMicros;
     private final int bytes;
     private final long seed;
@@ -80,6 +84,8 @@ final class MessageSpreading {
         WiringPolicy policy = setting.config().policy();
         for (int id = 0; index == 0 && policy.observesDeliveries() && id < setting.peers(); id++) {
             scoring.set(id, Arrivals.areScoredBy(policy, id, setting.config().degree()));
+            hearsSilence.set(
+                    id, policy.forPeer(id).reads(setting.config().degree()).has(Reads.Input.SILENCE));
         }
         this.rule = plan.load().rule();
         this.limits = plan.load().limits();
@@ -127,7 +133,8 @@ final class MessageSpreading {
 
     /** Returns the problem with real deliveries, if its peer's policy scores them and publishing has started. */
     WiringProblem withDeliveries(WiringProblem problem) {
-        boolean real = scoring.get(problem.self()) && queue.nowMicros() >= fromMicros;
+        boolean real =
+                scoring.get(problem.self()) && (queue.nowMicros() >= fromMicros || hearsSilence.get(problem.self()));
         return real ? online(problem.self()).withDeliveries(problem) : problem;
     }
 

@@ -72,7 +72,7 @@ final class TerminalTable {
 
     private void addChanges() {
         table.add("rewired", row -> Table.text(row.figure(ResultColumn.REWIRED), 1));
-        legend.add("rewired: peers that change a link in an epoch, after the warm-up");
+        legend.add("rewired: peers that open a link in an epoch, after the warm-up");
         if (has(ResultColumn.UNCONVERGED)) {
             table.add("at rest", TerminalTable::atRest);
             legend.add("at rest: games in which peers stopped changing links");

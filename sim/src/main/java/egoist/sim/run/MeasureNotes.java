@@ -80,7 +80,7 @@ final class MeasureNotes {
         return counts.isEmpty()
                 ? List.of()
                 : List.of(
-                        "some links found no room, because the peers that they could lead to were at their link limit: "
+                        "some links found no room, because the peers that they could lead to were at their link limit or refused them: "
                                 + String.join(", ", counts) + " (mean of the affected seeds in the worst setting; "
                                 + Measured.WITHOUT_ROOM + " in measures.csv)");
     }

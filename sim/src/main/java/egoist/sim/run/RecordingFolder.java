@@ -106,15 +106,12 @@ final class RecordingFolder {
         OwnResults own = new OwnResults();
         CellRecord record = own.addTo(stored, measures);
         if (own.failures().isEmpty()) {
-            Manifest manifest = manifest(
-                    directory,
-                    spec,
-                    sweep,
-                    before.manifest()
-                            .path("notes")
-                            .valueStream()
-                            .map(note -> note.asString(""))
-                            .toList());
+            List<String> notes = before.manifest()
+                    .path("notes")
+                    .valueStream()
+                    .map(note -> note.asString(""))
+                    .toList();
+            Manifest manifest = manifest(directory, spec, sweep, notes);
             manifest.ranBy(before);
             manifest.programs(programs.opened());
             own.describeIn(manifest);
@@ -125,6 +122,7 @@ final class RecordingFolder {
                     before.manifest().path("status").asString(""),
                     sweep);
             out.accept(MeasureTable.of(MeasureSummary.of(List.of(record.figures()), "")));
+            notes.forEach(note -> out.accept("note: " + note + "\n"));
         }
         return own.failures();
     }

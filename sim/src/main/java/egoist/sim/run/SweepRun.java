@@ -180,5 +180,11 @@ public final class SweepRun {
             folder.note(wide + " of " + answer.entries().count() + " means have a wider interval than requested after "
                     + spec.mostSeeds() + " seeds (--max-seeds)");
         }
+        long incomplete =
+                answer.entries().filter(entry -> entry.mean().count() == 0).count();
+        if (incomplete > 0) {
+            folder.note("--until-ci added no seeds for " + incomplete + " of "
+                    + answer.entries().count() + " means, because some of their seeds have no value");
+        }
     }
 }

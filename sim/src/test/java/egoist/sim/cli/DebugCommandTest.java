@@ -79,6 +79,28 @@ class DebugCommandTest {
                 "policies=[{policy: " + folder.resolve("p.py") + ", limit: 100}]");
 
         assertTrue(output.contains("p.py line 5: AssertionError") && output.contains("('late', True)"), output);
+        assertEquals(
+                output.replaceAll("(?s).*\\(peer (\\d+),.*", "$1"),
+                output.replaceAll("(?s).* of peer (\\d+):.*", "$1"),
+                output);
+    }
+
+    @Test
+    void itStopsInAReviewThatFailsAlthoughOnlyChooseHasABreakpoint() throws Exception {
+        runs.write("p.py", """
+    reads = ["review"]
+    def choose(problem):
+        breakpoint()
+        return problem.candidates[:problem.k]
+    def review(problem):
+        assert problem.self != 3
+        return []
+    """);
+        runs.write("s.yaml", "{peers: 6, k: 2, seeds: 1, policies: [p.py]}");
+
+        String output = debug("p ('at', problem.self)\ncontinue\n");
+
+        assertTrue(output.contains("review()") && output.contains("('at', 3)"), output);
     }
 
     /** The program is the example of the manual, so that stays true. */

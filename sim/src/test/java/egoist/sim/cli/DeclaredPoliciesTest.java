@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,7 +55,7 @@ class DeclaredPoliciesTest {
             ring = False
             def choose(problem):
                 now = problem.time
-                assert all((problem.groups[p] == "low") == (problem.keys[p] < 8) for p in problem.members)
+                assert len({problem.keys[p] for p in problem.members}) == len(problem.members)
                 assert set(problem.in_links) <= set(problem.link_ages)
                 assert all(0 <= age <= now for age in [*problem.link_ages.values(), *problem.known_for.values()])
                 assert all(cost > 0 for cost in problem.partner_costs.values())
@@ -150,11 +152,12 @@ class DeclaredPoliciesTest {
     @ParameterizedTest
     @EnumSource
     void aPolicyRefusesPeers(Kind kind) throws IOException {
-        runs.write("p.py", "reads = ['keys']\n" + RANDOM + """
+        runs.write("p.py", "reads = ['groups']\n" + RANDOM + """
             def accept(problem, peer):
-                return (problem.keys[problem.self] + problem.keys[peer]) % 2 == 1
+                return problem.groups[problem.self] != problem.groups[peer]
             """);
-        runs.run(kind, "p.py").expect(0);
+        runs.run(kind, "p.py", "groups={odd: {names: [1, 3, 5, 7, 9, 11, 13, 15, 17, 19, 21, 23]}}")
+                .expect(0);
         List<List<Integer>> links = runs.links("p.py");
         assertTrue(
                 links.size() > 42 && links.stream().allMatch(link -> (link.get(0) + link.get(1)) % 2 == 1),
@@ -166,16 +169,21 @@ class DeclaredPoliciesTest {
     @EnumSource(names = {"GAME", "FULL_VIEWS", "PARTIAL_VIEWS"})
     void aFullPeerClosesInLinksToMakeRoom(Kind kind) throws IOException {
         runs.write("p.py", """
-            reads = ["keys", "in_links"]
+            reads = ["groups", "in_links"]
             both_ways = True
             ring = False
+            def number(problem, peer):
+                return int(problem.groups[peer][1:])
             def choose(problem):
-                me = problem.keys[problem.self]
-                return sorted(problem.candidates, key=lambda p: (problem.keys[p] != 0, (problem.keys[p] - me) % 24))[:problem.k]
+                me = number(problem, problem.self)
+                return sorted(problem.candidates, key=lambda p: (number(problem, p) != 0, (number(problem, p) - me) % 24))[:problem.k]
             def accept(problem, peer):
-                return problem.room > 0 or [min([peer, *problem.in_links], key=problem.keys.get)]
+                return problem.room > 0 or [min([peer, *problem.in_links], key=lambda p: number(problem, p))]
             """);
-        runs.run(kind, "{policy: p.py, most-links: 5}", "peers=12").expect(0);
+        String groups = IntStream.range(0, 12)
+                .mapToObj(peer -> "g" + peer + ": {names: [" + peer + "]}")
+                .collect(Collectors.joining(", ", "groups={", "}"));
+        runs.run(kind, "{policy: p.py, most-links: 5}", "peers=12", groups).expect(0);
         assertEquals(
                 List.of(9, 10, 11),
                 runs.links("p.py").stream()
@@ -189,9 +197,9 @@ class DeclaredPoliciesTest {
     @Test
     void aRefusedLinkOfTheRingDoesNotBecomeThePolicysOwn() throws IOException {
         runs.write("p.py", """
-            reads = ["keys"]
+            reads = []
             def choose(problem):
-                return sorted(problem.candidates, key=lambda p: (problem.keys[p] - problem.keys[problem.self]) % 24)[:1]
+                return sorted(problem.candidates, key=lambda p: (p - problem.self) % 24)[:1]
             def accept(problem, peer):
                 return False
             """);

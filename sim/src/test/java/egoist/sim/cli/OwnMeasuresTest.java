@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -227,6 +228,65 @@ class OwnMeasuresTest {
                 values("bad").stream().sorted(Comparator.reverseOrder()).toList());
         assertHas(run(2, "measures: [bad.py]\ncompare: {by: bed}"), "did you mean 'bad'?");
         assertEquals(times, Files.readString(folder.resolve("out/cells/times.txt")));
+    }
+
+    @Test
+    void negativeValuesAreDrawnAndLateFilesAreReadAgain() throws IOException {
+        runs.write("late.py", "def measure(history): return {'late': int(open('value').read()), 'none': None}");
+        runs.write("value", "5");
+        String output = run(0, "measures: [late.py]\ncompare: {by: none}", "--until-ci", "5%");
+        assertHas(output, "--until-ci added no seeds for 2 of 2 means");
+
+        runs.write("value", "-50");
+        run(0, "measures: [late.py]\ncompare: {by: late}");
+        assertEquals(Collections.nCopies(6, "=-50"), values("late"));
+        assertHas(
+                Files.readString(folder.resolve("out/report.html")), "\"ruler\":[-50,0,10]", "\"zero\":100,\"bar\":0");
+    }
+
+    /** With quick restarts, a link may lead to a peer that no longer knows it. */
+    @Test
+    void neighboursReachThePairsThatTheSimulatorReaches() throws IOException {
+        runs.write("apart.py", """
+    def apart(neighbours, source):
+        reached = [source]
+        for peer in reached:
+            reached += [other for other in neighbours[peer] if other not in reached]
+        return len(neighbours) - len(reached)
+    def measure(history):
+        graphs = {time: history.neighbours(time) for time in reversed(history.times)}
+        return {"apart": {time: sum(apart(graph, peer) for peer in graph) for time, graph in graphs.items()},
+                "sends": {time: sum(map(len, graph.values())) for time, graph in graphs.items()}}
+    """);
+        runs.write("Sends.java", """
+    import egoist.sim.history.*;
+    import java.util.*;
+    public record Sends() implements Measure {
+        public List<Result> measure(History history) {
+            Map<Double, Double> sends = new HashMap<>();
+            for (double time : history.times()) sends.put(time, history.neighbours(time).values().stream().mapToDouble(List::size).sum());
+            return List.of(Result.of("in-java", sends));
+        }
+    }
+    """);
+        runs.run(
+                        PolicyRuns.Kind.FULL_VIEWS,
+                        "bitcoin",
+                        "peers=10",
+                        "sample=1s",
+                        "churn={model: exponential, session: 1m, absence: 3s}",
+                        "measures=[" + path("apart.py") + ", " + path("Sends.java") + "]")
+                .expect(0);
+
+        // The far end of a link knows of a change up to one delay before or after the history.
+        List<HistoryRows.Row> events = HistoryRows.in(folder.resolve("out")).rows();
+        List<String> calm = runs.rows("timeseries.csv").stream()
+                .filter(row -> events.stream()
+                        .noneMatch(event -> Math.abs(event.time() - Double.parseDouble(row.get("time_s"))) < 0.15))
+                .map(row -> row.get("time_s") + "=" + row.get("unreachable_pairs"))
+                .toList();
+        assertTrue(calm.size() > 150 && values("apart").containsAll(calm), calm::toString);
+        assertEquals(values("sends"), values("in-java"));
     }
 
     @Test

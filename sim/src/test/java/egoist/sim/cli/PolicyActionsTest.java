@@ -107,6 +107,30 @@ class PolicyActionsTest {
         assertEquals(12, runs.summary("p.py", "links_changed_per_epoch"), 3);
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"FULL_VIEWS", "PARTIAL_VIEWS"})
+    void silenceLastsUntilTheFirstMessageAndDelaysNoReview(PolicyRuns.Kind kind) throws IOException {
+        runs.write("p.py", RANDOM + """
+    def reads(listens):
+        return ["firsts", "time", "in_links", "review", "silence"][:4 + listens]
+    def choose(problem, listens=True):
+        assert not listens or problem.silence or problem.time > 200
+        return fill(problem, problem.current, problem.k)
+    def review(problem):
+        return problem.in_links[:1] if 100 < problem.time < 200 else []
+    """);
+        runs.run(
+                        kind,
+                        "{policy: p.py, as: a}, {policy: p.py, listens: false, as: b}",
+                        "peers=8",
+                        "history=true",
+                        "messages={rate: 1, from: 200s, deadline: 5s, forwarding: flood}")
+                .expect(0);
+
+        assertTrue(history().of("a,").kinds().contains("close:eviction")
+                && history().of("b,").kinds().contains("close:eviction"));
+    }
+
     @Test
     void keysDifferBetweenSeedsAndSpanTheRangeOfNodes() throws IOException {
         runs.write("p.py", """

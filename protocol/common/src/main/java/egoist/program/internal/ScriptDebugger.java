@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -31,8 +32,13 @@ public final class ScriptDebugger {
 
     /** A policy that is a script. */
     public interface Target {
-        /** Lets the user step through a decision. For a program that is not in Python, prints the lines that it would get. */
-        void debug(WiringProblem problem, PrintWriter out) throws IOException, InterruptedException;
+        /**
+         * Lets the user step through a decision. For a program that is not in Python, prints the lines that it would get.
+         *
+         * @param requester null for a choice of links, and otherwise the argument of the rule for in-links
+         */
+        void debug(WiringProblem problem, @Nullable Integer requester, PrintWriter out)
+                throws IOException, InterruptedException;
     }
 
     ScriptDebugger(String file, String greeting, List<String> command, Path folder) {
@@ -64,7 +70,9 @@ public final class ScriptDebugger {
                 out.println(
                         answer.has("links")
                                 ? "it chose " + answer.path("links")
-                                : answer.path("error").asString("it ended without a choice"));
+                                : answer.has("close")
+                                        ? "it closed " + answer.path("close")
+                                        : answer.path("error").asString("it ended without a choice"));
             } finally {
                 process.destroy();
             }

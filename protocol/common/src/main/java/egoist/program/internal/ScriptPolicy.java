@@ -9,9 +9,9 @@ import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.DeclaredPolicy;
+import egoist.protocol.policy.internal.Observations.Access;
 import java.io.IOException;
 import java.io.PrintWriter;
-import egoist.protocol.policy.internal.Observations.Access;
 import java.util.Deque;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -172,13 +172,14 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable, ScriptDebugger.
     }
 
     @Override
-    public void debug(WiringProblem problem, PrintWriter out) throws IOException, InterruptedException {
+    public void debug(WiringProblem problem, @Nullable Integer requester, PrintWriter out)
+            throws IOException, InterruptedException {
         ProblemLine line = new ProblemLine();
         line.begin(given);
         String memory = problem.memory() instanceof ScriptMemory kept ? kept.json() : null;
         pool.debugger()
                 .run(
-                        line.of(1, problem, memory, ProblemLine.CHOOSE),
+                        line.of(1, problem, memory, requester == null ? ProblemLine.CHOOSE : requester),
                         query -> EngineAnswers.of(query, problem, traits.use),
                         out);
     }
@@ -196,8 +197,9 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable, ScriptDebugger.
         String where = CheckedPolicy.where(problem);
         JsonNode answer = ask(process, problem, ProblemLine.CHOOSE);
         int[] links = ScriptProcess.peers(answer.path("links"));
-        String fault =
-                links == null ? "answered without a list of peers in 'links'" : CheckedPolicy.fault(problem, links);
+        String fault = links == null
+                ? "answered without a list of peers in 'links', which must be JSON numbers"
+                : CheckedPolicy.fault(problem, links);
         if (links == null || !fault.isEmpty()) {
             throw process.fault(fault + " (" + where + ")");
         }

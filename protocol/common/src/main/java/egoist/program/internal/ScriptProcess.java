@@ -162,7 +162,9 @@ final class ScriptProcess {
         String text = exchanges == null ? exchange(request) : exchangeOn(exchanges, request);
         if (hasTimedOut()) {
             throw fault("gave no answer within " + ticks / (1000 / ScriptPool.TICK_MILLIS) + " s (" + where
-                    + "); raise its 'decision-timeout' to allow more");
+                    + (turn == 0
+                            ? "); this limit is fixed, and a program must flush each line"
+                            : "); raise its 'decision-timeout' to allow more"));
         }
         if (text == null) {
             throw unexpectedExit(where);

@@ -271,6 +271,8 @@ def fail(turn: int, error: BaseException) -> None:
         line = next((frame.lineno or 0 for frame in reversed(frames) if frame.filename == path), 0)
         kind = "the script called exit" if isinstance(error, SystemExit) else type(error).__name__
         text = f"{kind}: {error}".rstrip(": ")
+        if kind == "BdbQuit" and not debug_port:
+            text += "; a debugger has no terminal here, so write breakpoint() and use 'egoist sim debug'"
     say({"turn": turn, "error": text, "line": line, "trace": "".join(traceback.format_list(frames))})
 
 
@@ -356,6 +358,9 @@ class Reads:
                 self.watched.add(file)
         elif file not in self.watched and file not in self.told and not self.on_node:
             self.told.add(file)
+            if self.during == "measure":
+                print(f"egoist: the results get no copy of {file}; to have one, read or import it outside of measure", file=sys.stderr)
+                return
             print(
                 f"egoist: a change of {file} does not re-run finished cells; keep it beside the script"
                 f" and read or import it outside of {'choose' if self.during == 'load' else self.during}, or run with --force",
@@ -367,12 +372,14 @@ reads = Reads()
 
 
 def with_breakpoint(source: bytes) -> bytes | ast.Module:
-    """The script as it is, except under the debugger, where choose begins with a breakpoint unless the script has its own."""
-    if not debug_port or "breakpoint" in syntax()[1]:
+    """The script as it is, except under the debugger, where a decision begins with a breakpoint unless it may reach its own."""
+    if not debug_port:
         return source
     tree = ast.parse(source, path)
-    for function in ast.walk(tree):
-        if isinstance(function, ast.FunctionDef) and function.name == "choose":
+    entries = [each for each in tree.body if isinstance(each, ast.FunctionDef) and each.name in ("choose", "accept", "review")]
+    stopping = [each for each in tree.body if any(getattr(node, "id", "") == "breakpoint" for node in ast.walk(each))]
+    for function in entries:
+        if all(each in entries and each is not function for each in stopping):
             function.body.insert(0, ast.Expr(ast.Call(ast.Name("breakpoint", ast.Load()), [], [])))
     return ast.fix_missing_locations(tree)
 
@@ -670,7 +677,8 @@ def measure(asked: dict[str, Any]) -> dict[str, Any]:
     reads.during = "measure"
     try:
         returned = module.measure(past, **asked["given"])
-        return {"turn": asked["turn"], "results": history.results(returned, module, os.path.basename(path).removesuffix(".py"))}
+        results = history.results(returned, module, os.path.basename(path).removesuffix(".py"))
+        return {"turn": asked["turn"], "results": results, "again": bool(reads.told)}
     finally:
         reads.during = ""
 

@@ -81,8 +81,10 @@ class History:
         self.events = self._events = Events(described["file"])
         self._ask = ask
         self._rows: dict[int, array[float]] = {}
-        self._online: set[int] = set()
-        self._links: set[tuple[int, int]] = set()
+        # Each online peer and open link has the number of the event that began it. An event that ends one keeps that number.
+        self._online: dict[int, int] = {}
+        self._links: dict[tuple[int, int], int] = {}
+        self._began = array("i", range(len(self._events)))
         self._applied = 0
 
     def __getattr__(self, name: str) -> Any:
@@ -102,12 +104,12 @@ class History:
         return sorted(self._links)
 
     def neighbours(self, time: float) -> dict[int, list[int]]:
-        """For each online peer, the online peers to which it can send."""
+        """For each online peer, the online peers to which it can send. A restarted peer has forgotten its earlier in-links."""
         found: dict[int, set[int]] = {peer: set() for peer in self.online(time)}
-        for peer, other in self._links:
+        for (peer, other), opened in self._links.items():
             if other in found:
                 found[peer].add(other)
-                if self.peers[peer].both_ways:
+                if self.peers[peer].both_ways and opened > self._online[other]:
                     found[other].add(peer)
         return {peer: sorted(others) for peer, others in found.items()}
 
@@ -140,9 +142,15 @@ class History:
         """Joins alternate with departures, and openings with closings, so an event is its own inverse."""
         events = self._events
         if events.kinds[at] in (JOIN, LEAVE):
-            self._online ^= {events.peers[at]}
+            self._toggle_in(self._online, events.peers[at], at)
         elif events.kinds[at] in (OPEN, CLOSE):
-            self._links ^= {(events.peers[at], events.others[at])}
+            self._toggle_in(self._links, (events.peers[at], events.others[at]), at)
+
+    def _toggle_in(self, state: dict[Any, int], key: object, at: int) -> None:
+        if key in state:
+            self._began[at] = state.pop(key)
+        else:
+            state[key] = self._began[at]
 
 
 def check_declarations(module: types.ModuleType) -> None:

@@ -106,6 +106,10 @@ final class Decisions {
             self.budget.nextEpoch();
         }
         decideIfDue();
+        if (needs.deliveries() && isIdle() && epochDue && !isReady()) {
+            // The decision waits for a message, but the review must not.
+            Arrays.stream(problems.review()).forEach(linker::evict);
+        }
     }
 
     /** Called with every keep-alive. */

@@ -134,7 +134,8 @@ final class LocalProblems {
                 Wiring.of(Arrays.stream(table.peers(PartnerTable.OPEN)).map(id).toArray());
         WiringProblem problem = Objects.requireNonNull(facts)
                 .of(peers, requester)
-                .request(0, self.config.degree(), PathAlgebra.ADDITIVE, current, memory, self.random.nextLong());
+                .request(0, self.config.degree(), PathAlgebra.ADDITIVE, current, memory, self.random.nextLong())
+                .withTies(self.id);
         return Arrays.stream(rule.close(problem, requester < 0 ? requester : id.applyAsInt(requester)))
                 .map(at -> peers[at])
                 .toArray();

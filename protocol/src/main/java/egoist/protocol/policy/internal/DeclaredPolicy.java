@@ -56,6 +56,12 @@ public record DeclaredPolicy(WiringPolicy policy, boolean weighted, RunFacts run
                 : policy;
     }
 
+    /** Returns the declaration to which a policy is held, or {@link Reads#UNDECLARED}. */
+    public static Reads declaration(WiringPolicy policy, int degree) {
+        DeclaredPolicy declared = ForwardingPolicy.find(policy, DeclaredPolicy.class);
+        return declared == null ? Reads.UNDECLARED : declared.policy.reads(degree);
+    }
+
     /** Returns whether a policy is held to a declaration that lets it read the numbers of others' links. */
     public static boolean readsLinkCounts(WiringPolicy policy, int degree) {
         return ForwardingPolicy.find(policy, DeclaredPolicy.class) != null

@@ -18,9 +18,11 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -44,6 +46,12 @@ public final class StoredHistory implements History, AutoCloseable {
     private final BitSet online = new BitSet();
     private final TreeSet<Link> links =
             new TreeSet<>(Comparator.comparingInt(Link::peer).thenComparingInt(Link::other));
+    /** The open links whose far end has restarted since, and so no longer knows them. */
+    private final Set<Link> forgotten = new HashSet<>();
+
+    /** For each peer, the open links that lead to it. */
+    private final Map<Integer, Set<Link>> inLinks = new HashMap<>();
+
     private @Nullable Events replay;
 
     /** The time of the latest event that {@link #online} and {@link #links} include. */
@@ -124,7 +132,9 @@ public final class StoredHistory implements History, AutoCloseable {
             List<Integer> back = neighbours.get(link.other());
             if (forth != null && back != null) {
                 forth.add(link.other());
-                if (peers.get(link.peer()).bothWays() && !links.contains(new Link(link.other(), link.peer()))) {
+                if (peers.get(link.peer()).bothWays()
+                        && !forgotten.contains(link)
+                        && !links.contains(new Link(link.other(), link.peer()))) {
                     back.add(link.peer());
                 }
             }
@@ -170,18 +180,35 @@ public final class StoredHistory implements History, AutoCloseable {
             replayed = Double.NEGATIVE_INFINITY;
             online.clear();
             links.clear();
+            forgotten.clear();
+            inLinks.clear();
         }
         while (replay.next != null && replay.next.seconds() <= time) {
             OverlayEvent event = replay.next();
             replayed = event.seconds();
+            Link link = new Link(event.peer(), event.other());
             switch (event.kind()) {
-                case JOIN -> online.set(event.peer());
+                case JOIN -> {
+                    online.set(event.peer());
+                    forgotten.addAll(inLinks(event.peer()));
+                }
                 case LEAVE -> online.clear(event.peer());
-                case OPEN -> links.add(new Link(event.peer(), event.other()));
-                case CLOSE -> links.remove(new Link(event.peer(), event.other()));
+                case OPEN -> {
+                    links.add(link);
+                    inLinks(link.other()).add(link);
+                }
+                case CLOSE -> {
+                    links.remove(link);
+                    inLinks(link.other()).remove(link);
+                    forgotten.remove(link);
+                }
                 case REFUSE -> {}
             }
         }
+    }
+
+    private Set<Link> inLinks(int peer) {
+        return inLinks.computeIfAbsent(peer, absent -> new HashSet<>());
     }
 
     /** Closes the files of the iterations that a measure has not finished. */

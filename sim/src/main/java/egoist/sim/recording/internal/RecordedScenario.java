@@ -191,7 +191,8 @@ final class RecordedScenario {
         }
         if (usesLinksBothWays()) {
             notes.add(
-                    "links are used both ways, and announcements do not say which end chose one, so the rewirings per epoch are not reported");
+                    "links are used both ways, and announcements do not say which end chose one, so the rewirings per epoch are not reported"
+                            + " and the history has each link twice");
         } else if (policy.isPresent()) {
             int most = policy.get().degree(setup.degree(), names.size(), 1);
             List<String> more = recording.last().links().entrySet().stream()

@@ -4,7 +4,7 @@ import egoist.protocol.annotation.Internal;
 
 /**
  * The range and tick spacing of a chart's y axis, shared by the HTML report and the image files. The axis starts at
- * zero unless all values lie in a narrow range far above zero; it is then <em>broken</em>, and the chart must show
+ * zero, or below the lowest negative value, unless all values lie in a narrow range far above zero; it is then <em>broken</em>, and the chart must show
  * that.
  *
  * @param step distance between ticks; {@code from} and {@code to} are multiples of it
@@ -48,6 +48,7 @@ public record Ruler(double from, double to, double step) {
         }
         int first = startsWithOutlier(figure) ? 1 : 0;
         double min = Double.POSITIVE_INFINITY;
+        double lowest = 0;
         double max = 0;
         double reach = 0;
         for (Figure.Series series : figure.series()) {
@@ -56,10 +57,14 @@ public record Ruler(double from, double to, double step) {
                 double half = Double.isNaN(series.half()[i]) ? 0 : series.half()[i];
                 if (!Double.isNaN(y)) {
                     min = Math.min(min, y - half);
+                    lowest = Math.min(lowest, y);
                     max = Math.max(max, y);
                     reach = Math.max(reach, y + half);
                 }
             }
+        }
+        if (lowest < 0) {
+            return between(min, reach);
         }
         double end = Math.min(reach, MAX_END_FACTOR * max);
         return between(
@@ -82,7 +87,7 @@ public record Ruler(double from, double to, double step) {
     public static Ruler between(double min, double max) {
         if (!(max > min)) {
             double margin = max == 0 ? 1 : Math.abs(max) / 10;
-            return between(Math.max(0, max - margin), max + margin);
+            return between(max == 0 ? 0 : max - margin, max + margin);
         }
         double rough = (max - min) / TICKS;
         double power = Math.pow(10, Math.floor(Math.log10(rough)));

@@ -43,7 +43,7 @@ final class AnswerData {
                                 ReachCurves.of(setting).map(ReportData::figure).orElse(Map.of()),
                                 "rows",
                                 setting.entries().stream()
-                                        .map(entry -> row(entry, table, setting.axisEnd()))
+                                        .map(entry -> row(entry, table, setting))
                                         .toList())))
                         .toList());
         Map<String, Object> styles = new LinkedHashMap<>();
@@ -91,17 +91,20 @@ final class AnswerData {
                         new double[] {point.x().halfWidth(), point.y().halfWidth()})));
     }
 
-    /** The lengths of the bar and of half its interval are in per cent of the axis. */
-    private static Map<String, Object> row(Answer.Entry entry, AnswerTable table, double axisEnd) {
+    /** The positions of zero and of the mean, and half the interval, are in per cent of the axis. */
+    private static Map<String, Object> row(Answer.Entry entry, AnswerTable table, Answer.Setting setting) {
+        double start = setting.axisStart();
+        double length = setting.axisEnd() - start;
         Map<String, Object> row = new LinkedHashMap<>();
         row.put("cells", table.table(List.of(), List.of()).cells(entry));
         row.put("style", entry.verdict() == Verdict.BEST ? "best" : entry.competes() ? "" : "unranked");
-        row.put("bar", ReportData.number(100 * entry.mean().mean() / axisEnd));
+        row.put("zero", start < 0 ? ReportData.number(-100 * start / length) : 0);
+        row.put("bar", ReportData.number(100 * (entry.mean().mean() - start) / length));
         row.put(
                 "half",
                 entry.candidate().cutOff()
                         ? null
-                        : ReportData.number(100 * entry.mean().halfWidth() / axisEnd));
+                        : ReportData.number(100 * entry.mean().halfWidth() / length));
         return row;
     }
 }

@@ -4,7 +4,6 @@ import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.DeclaredPolicy;
-import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.protocol.policy.internal.InLinkLimit;
 import egoist.sim.group.internal.Group;
 import egoist.sim.group.internal.GroupShare;
@@ -180,12 +179,11 @@ public final class PolicyNotes {
     /** Adds notes on the inputs that a policy has declared, but that have no value in this kind of run. */
     private static void addInputs(
             Scenario scenario, Scenario.Chosen<WiringPolicy> policy, int degree, List<String> notes) {
-        DeclaredPolicy declared = ForwardingPolicy.find(policy.made(), DeclaredPolicy.class);
-        Reads reads = declared == null ? Reads.UNDECLARED : declared.policy().reads(degree);
+        Reads reads = DeclaredPolicy.declaration(policy.made(), degree);
         if (reads.scoresDeliveries() && policy.made().linkUse() == WiringPolicy.LinkUse.ONE_WAY) {
-            notes.add(
-                    policy.label()
-                            + " scores deliveries but has one-way links, so a neighbour forwards nothing to it unless  that neighbour also links back; it can use its links both ways.");
+            notes.add(policy.label()
+                    + " scores deliveries but has one-way links, so a neighbour forwards nothing to it unless"
+                    + " that neighbour also links back; it can use its links both ways.");
         }
         if (reads.has(Reads.Input.PARTNER_COSTS)
                 && scenario.partialViews()

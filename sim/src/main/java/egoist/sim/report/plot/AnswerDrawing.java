@@ -77,6 +77,9 @@ record AnswerDrawing(Answer answer, Answer.Setting setting, boolean change) impl
     @Override
     public Scale scale() {
         Scale scale = Scale.NONE.with(Double.NaN, origin()).with(Double.NaN, change ? 0 : setting.axisEnd());
+        if (!change && setting.axisStart() < 0) {
+            scale = scale.with(Double.NaN, setting.axisStart());
+        }
         for (Answer.Entry entry : change || origin() > 0 ? setting.entries() : List.<Answer.Entry>of()) {
             Interval bar = bar(entry);
             double half = Double.isNaN(bar.halfWidth()) ? 0 : bar.halfWidth();

@@ -197,11 +197,12 @@ record CurveDrawing(Figure figure, Map<String, PolicyStyle> styles, String focus
      */
     private void paintIntervals(Graphics2D graphics, Axes axes, Figure.Series series, boolean bars) {
         List<double[]> edges = new ArrayList<>();
+        double floor = Math.min(0, figure.ruler().from());
         for (int i = 0; i < series.x().length; i++) {
             if (!Double.isNaN(series.half()[i]) && (!bars || isMarked(series, i))) {
                 edges.add(new double[] {
                     axes.x(series.x()[i]) + offset(axes, series, bars),
-                    axes.y(Math.max(0, series.y()[i] - series.half()[i])),
+                    axes.y(Math.max(floor, series.y()[i] - series.half()[i])),
                     axes.y(series.y()[i] + series.half()[i])
                 });
             }

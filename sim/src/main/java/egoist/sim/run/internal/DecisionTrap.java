@@ -4,6 +4,7 @@ import egoist.cli.UserError;
 import egoist.config.InvalidProgramException;
 import egoist.program.internal.ScriptDebugger;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.ForwardingPolicy;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -103,25 +105,40 @@ public final class DecisionTrap {
             long number = problem.ties();
             boolean repeated = Objects.equals(seeds.put(number, problem.seed()), problem.seed());
             int count = counts.merge(number, repeated ? 0 : 1, Integer::sum);
+            String what = "decision " + count + " of peer " + number + ":";
             if (peer != null && peer == number && count == decision) {
-                throw spring(problem, count);
+                throw spring(problem, null, what);
             }
+            return springOnFailure(problem, null, what, () -> policy.choose(problem));
+        }
+
+        @Override
+        public @Nullable InLinkRule inLinkRule() {
+            InLinkRule rule = policy.inLinkRule();
+            return rule == null
+                    ? null
+                    : (problem, requester) -> springOnFailure(
+                            problem, requester, "its decision about in-links:", () -> rule.close(problem, requester));
+        }
+
+        private <T> T springOnFailure(
+                WiringProblem problem, @Nullable Integer requester, String what, Supplier<T> work) {
             try {
-                return policy.choose(problem);
+                return work.get();
             } catch (InvalidProgramException e) {
                 if (peer != null) {
                     throw e;
                 }
                 notes.accept(String.valueOf(e.getMessage()));
-                throw spring(problem, count);
+                throw spring(problem, requester, what);
             }
         }
 
         /** Runs the debugger, and returns an exception that ends the cell. */
-        private InvalidProgramException spring(WiringProblem problem, int count) {
-            notes.accept("decision " + count + " of peer " + problem.ties() + ":");
+        private InvalidProgramException spring(WiringProblem problem, @Nullable Integer requester, String what) {
+            notes.accept(what);
             try {
-                ((ScriptDebugger.Target) policy).debug(problem, out);
+                ((ScriptDebugger.Target) policy).debug(problem, requester, out);
                 out.flush();
             } catch (IOException e) {
                 return new InvalidProgramException("the debugger cannot be started: " + e.getMessage());

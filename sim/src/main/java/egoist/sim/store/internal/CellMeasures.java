@@ -7,6 +7,7 @@ import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Experiment;
 import egoist.sim.experiment.Grid;
 import egoist.sim.history.Measure;
+import egoist.sim.history.internal.ScriptedMeasure;
 import egoist.sim.measure.Measured;
 import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.report.Numbers;
@@ -48,6 +49,7 @@ public record CellMeasures(Grid grid, Cell cell, Path folder) {
     private static final int MAX_VALUES = 10_000;
     private static final String RESULTS = "results";
     private static final String ERROR = "error";
+    private static final String AGAIN = "again";
 
     /** Answers put further columns beside the measures of these families. */
     private static final Pattern RESERVED = Pattern.compile("(messages|propagation|reception)-.*|ratio");
@@ -64,7 +66,8 @@ public record CellMeasures(Grid grid, Cell cell, Path folder) {
     public boolean compute(BooleanSupplier stopped) throws IOException {
         Experiment experiment = new Experiment(grid, List.of(cell));
         for (Selection selection : grid.scenario(cell).measures()) {
-            if (read(selection).has(RESULTS)) {
+            JsonNode stored = read(selection);
+            if (stored.has(RESULTS) && !stored.path(AGAIN).asBoolean(false)) {
                 continue;
             }
             ObjectNode document = JsonMapper.shared().createObjectNode();
@@ -75,6 +78,10 @@ public record CellMeasures(Grid grid, Cell cell, Path folder) {
                     return false;
                 }
                 document.set(RESULTS, encoded(results));
+                document.put(
+                        AGAIN,
+                        measure instanceof ScriptedMeasure scripted
+                                && scripted.script().hasReadUnwatchedFiles());
             } catch (RuntimeException | AssertionError | StackOverflowError | LinkageError | OutOfMemoryError e) {
                 document.put(
                         ERROR,

@@ -7,9 +7,9 @@ const OPEN_SETTINGS = 6;
 
 const typeset = words => words.replace(/\+- ?/, '±\u00a0').replace(/(\d) (%|ms\b)/g, '$1\u00a0$2');
 
-function barCell({ bar, half }) {
+function barCell({ zero, bar, half }) {
   const span = (name, from, to) => make('span', { class: name, style: `left: ${from}%; width: ${to - from}%` });
-  return make('td', { class: 'bars' }, make('div', {}, span('bar', 0, bar ?? 0),
+  return make('td', { class: 'bars' }, make('div', {}, span('bar', Math.min(zero, bar ?? zero), Math.max(zero, bar ?? zero)),
     ...(half ? [span('interval', Math.max(0, bar - half), Math.min(100, bar + half))] : [])));
 }
 

@@ -1,11 +1,11 @@
 /* One figure as a picture and as a table. */
 
-/** The lower and upper edge of the interval at a point, null where there is none; nothing that is drawn can be negative. */
-const edges = (series, i) => series.half[i] === null ? null : [Math.max(0, series.y[i] - series.half[i]), series.y[i] + series.half[i]];
+/** The lower and upper edge of the interval at a point, null where there is none. It ends at zero unless the axis goes lower. */
+const edges = (series, i, floor) => series.half[i] === null ? null : [Math.max(floor, series.y[i] - series.half[i]), series.y[i] + series.half[i]];
 
 /** All of a curve's band as one polygon; error bars at the marked points if `apart`, or if there is only one point. */
-function band(series, style, x, apart, marked) {
-  const points = x.map((x, i) => ({ x, edge: edges(series, i) })).filter((point, i) => point.edge && (!apart || marked(i)));
+function band(series, style, x, apart, marked, floor) {
+  const points = x.map((x, i) => ({ x, edge: edges(series, i, floor) })).filter((point, i) => point.edge && (!apart || marked(i)));
   return {
     name: series.name, type: 'custom', silent: true, clip: true, z: 1, itemStyle: { color: style.color },
     encode: { x: 0, y: [1, 2] }, data: points.map(point => [point.x, ...point.edge]), tooltip: { show: false },
@@ -146,7 +146,7 @@ function linesOption(figure, width, height) {
         name: series.name, type: 'line', z: 1 + style.width, markArea: i === 0 ? warmup : undefined, data: x.map((x, i) => [x, series.y[i]]), symbol: symbolOf(style), showSymbol: true, showAllSymbol: true,
         symbolSize: (value, point) => marked(point.dataIndex) ? 4.5 * style.width : 0, itemStyle: { color: style.color },
         lineStyle: { color: style.color, width: style.width, type: style.dash.length ? style.dash : 'solid' }, emphasis: { focus: 'series' }
-      }, band(series, style, x, figure.errorBars, marked)];
+      }, band(series, style, x, figure.errorBars, marked, Math.min(0, min))];
     })
   };
 }

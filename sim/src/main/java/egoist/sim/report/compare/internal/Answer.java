@@ -58,11 +58,20 @@ public record Answer(
 
         /** Returns where the axis of a chart ends. Very wide intervals are cut off, so that they do not flatten the bars. */
         public double axisEnd() {
+            return reach(1);
+        }
+
+        /** Returns where that axis starts, which is 0 unless a mean is negative. */
+        public double axisStart() {
+            return 0 - reach(-1);
+        }
+
+        private double reach(int sign) {
             return entries.stream()
                     .map(Entry::mean)
-                    .filter(value -> value.count() > 0)
-                    .mapToDouble(
-                            value -> value.mean() + (value.count() > 1 ? Math.min(value.halfWidth(), value.mean()) : 0))
+                    .filter(value -> value.count() > 0 && sign * value.mean() > 0)
+                    .mapToDouble(value -> sign * value.mean()
+                            + (value.count() > 1 ? Math.min(value.halfWidth(), sign * value.mean()) : 0))
                     .max()
                     .orElse(0);
         }
