@@ -159,7 +159,7 @@ class Reader:
             if mark.startswith("file: "):
                 (self.home / "server" / mark[6:]).write_text(self.localized("server", content))
             elif mark.startswith("edit: "):
-                self.edit(mark[6:], content, "replace" in text[: block.start()].rstrip().rpartition("\n\n")[2])
+                self.edit(mark[6:], content, "replace" in text[: block.start()].rstrip().rpartition("\n\n")[2].lower())
             elif language == "sh":
                 for command in content.splitlines():
                     self.run("server", command)
