@@ -156,6 +156,22 @@ class WrongClockTest extends StoreFixture {
     }
 
     @Test
+    void aStepBackDoesNotHideASleepThatOnlyTheMachinesClockShows() {
+        hub.linux = false;
+        hub.cut = true;
+        hub.restart();
+        Feed feed = hub.subscribe("#");
+        hub.sleep(() -> {
+            sensor.publish(durable("a", "1"));
+            fleet.run(70);
+        });
+        hub.wallMillis -= 100_000;
+        hub.cut = false;
+        fleet.run(5);
+        assertEquals("a LOST -1", read(feed));
+    }
+
+    @Test
     void theMessagesOfVersion07AgeFromTheUpgrade() throws SQLException {
         Feed feed = queueOne();
         for (Fleet.Member node : List.of(hub, sensor)) {

@@ -122,8 +122,10 @@ public final class MessageClock {
             sleptMillis += Math.max(0, passedMillis - uptimeMillis());
             long step = stepMillis();
             state.setWallOffsetMillis(state.getWallOffsetMillis() + step);
-            if (step >= MIN_STEP_MILLIS) {
-                state.setStepsMillis(state.getStepsMillis() + step);
+            // Without the uptime, a step back may hide a sleep of any length.
+            long hiddenMillis = countsSleep() ? step : Age.UNBOUNDED;
+            if (hiddenMillis >= MIN_STEP_MILLIS) {
+                state.setStepsMillis(Math.min(Age.UNBOUNDED, state.getStepsMillis() + hiddenMillis));
                 state.setLastStepMillis(run().getStartMillis() + uptimeMillis());
             }
             jumped = true;
