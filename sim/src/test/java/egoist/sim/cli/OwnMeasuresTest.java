@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -278,14 +279,20 @@ class OwnMeasuresTest {
                         "measures=[" + path("apart.py") + ", " + path("Sends.java") + "]")
                 .expect(0);
 
-        // The far end of a link knows of a change up to one delay before or after the history.
-        List<HistoryRows.Row> events = HistoryRows.in(folder.resolve("out")).rows();
-        List<String> calm = runs.rows("timeseries.csv").stream()
-                .filter(row -> events.stream()
-                        .noneMatch(event -> Math.abs(event.time() - Double.parseDouble(row.get("time_s"))) < 0.15))
-                .map(row -> row.get("time_s") + "=" + row.get("unreachable_pairs"))
-                .toList();
-        assertTrue(calm.size() > 150 && values("apart").containsAll(calm), calm::toString);
+        // The simulator also counts a link that only its far end believes in, so it may reach more pairs, but never
+        // fewer.
+        List<Map<String, String>> samples = runs.rows("timeseries.csv");
+        List<String> apart = values("apart");
+        int[] excess = IntStream.range(0, samples.size())
+                .map(at -> Integer.parseInt(apart.get(at).split("=", -1)[1])
+                        - Integer.parseInt(samples.get(at).get("unreachable_pairs")))
+                .filter(pairs -> pairs != 0)
+                .toArray();
+        assertTrue(
+                samples.size() == 240
+                        && excess.length < 5
+                        && IntStream.of(excess).allMatch(pairs -> pairs > 0),
+                Arrays.toString(excess));
         assertEquals(values("sends"), values("in-java"));
     }
 
