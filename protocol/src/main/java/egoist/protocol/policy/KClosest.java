@@ -4,6 +4,7 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Reads.Input;
+import egoist.protocol.policy.internal.UnenforcedReads;
 import java.util.Arrays;
 
 /**
@@ -14,6 +15,7 @@ import java.util.Arrays;
  * the load metric, candidates are ranked by their best outgoing link. All peers then choose the least loaded
  * neighbours, as in the paper's figure.
  */
+@UnenforcedReads
 public final class KClosest implements WiringPolicy {
     @Override
     public Wiring choose(WiringProblem problem) {

@@ -2,6 +2,7 @@ package egoist.protocol.policy;
 
 import egoist.protocol.overlay.RandomSample;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.internal.UnenforcedReads;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 
@@ -9,6 +10,7 @@ import java.util.Arrays;
  * k-Random: k random neighbours, chosen once. Only neighbours that left are replaced (EGOIST, CoNEXT 2008, sections 3.2 and 4.2:
  * "no re-wiring without churn").
  */
+@UnenforcedReads
 public final class KRandom implements WiringPolicy {
     @Override
     public Wiring choose(WiringProblem problem) {

@@ -13,6 +13,7 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -35,14 +36,29 @@ class StoredFilesTest {
     private Path folder;
 
     static String egoist(String... arguments) {
+        return egoist(0, arguments);
+    }
+
+    private static String egoist(int expected, String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int code = Run.parserFor(arguments)
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err))
                 .execute(arguments);
-        assertEquals(0, code, out + "" + err);
+        assertEquals(expected, code, out + "" + err);
         return out.toString();
+    }
+
+    /** Asserts that {@code verify} reproduces everything but the counts of changed links, which 0.8 has corrected. */
+    static void assertReproducedButForCounts(Path results, String... options) {
+        List<String> arguments = new ArrayList<>(List.of("verify", results.toString(), "--quiet"));
+        arguments.addAll(List.of(options));
+        String output = egoist(3, arguments.toArray(String[]::new));
+        assertTrue(
+                output.matches(
+                        "(.* was found by its digest at .*\\R)*the counts of changed links differ in .*\\Rthe results were made with .*\\R"),
+                output);
     }
 
     private Path copy(String sample) throws IOException {

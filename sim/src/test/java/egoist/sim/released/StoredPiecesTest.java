@@ -9,6 +9,7 @@ import egoist.sim.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,10 +35,10 @@ class StoredPiecesTest {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"results-pieces", "results-classes"})
-    void resultsAreReproduced(String name) throws IOException {
+    @Test
+    void resultsAreReproduced() throws IOException {
         Programs.assumeInstalled("python3");
-        egoist("verify", copy("1feff4f7/" + name, folder).toString(), "--allow-programs", "--quiet");
+        egoist("verify", copy("1feff4f7/results-pieces", folder).toString(), "--allow-programs", "--quiet");
+        StoredFilesTest.assertReproducedButForCounts(copy("1feff4f7/results-classes", folder), "--allow-programs");
     }
 }

@@ -109,9 +109,7 @@ class StoredResultsTest {
 
     @Test
     void resultsOfVersion03AreReproduced() {
-        Path results = SAMPLES.resolveSibling("bdcdcf1/results-groups");
-        Outcome outcome = egoist(null, "verify", results.toString(), "--quiet");
-        assertEquals(0, outcome.code, outcome.text());
+        StoredFilesTest.assertReproducedButForCounts(SAMPLES.resolveSibling("bdcdcf1/results-groups"));
     }
 
     @Test

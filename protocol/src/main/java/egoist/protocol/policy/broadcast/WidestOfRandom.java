@@ -8,6 +8,7 @@ import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.UnenforcedReads;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -16,6 +17,7 @@ import java.util.stream.IntStream;
  * Rand k-Widest (INFOCOM 2008): the k widest links to a random subset of 2k peers. The subset is chosen once. Only peers that
  * left are replaced.
  */
+@UnenforcedReads
 public final class WidestOfRandom implements WiringPolicy {
     /** The random subset of peers from which the links are chosen, kept between decisions in the order drawn. */
     private record Subset(int[] peers) implements Memory {}

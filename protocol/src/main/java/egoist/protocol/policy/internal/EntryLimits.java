@@ -28,34 +28,13 @@ public final class EntryLimits {
                     Budgeted.with(LimitedLinks.with()).stream(), Stream.of(RING))
             .toList();
 
-    /**
-     * The released entries that declare their inputs. They are not held to that, because it would change their first links, and so
-     * their results. Never add to this list.
-     */
-    private static final Set<String> NOT_ENFORCED = Set.of(
-            "k-random",
-            "k-closest",
-            "bounded-best-response",
-            "close-random",
-            "x-bot",
-            "t-man",
-            "perigee-vanilla",
-            "perigee-subset",
-            "perigee-ucb",
-            "scramble",
-            "gossipsub",
-            "gossipsub-unscored",
-            "bitcoin",
-            "cardano",
-            "widest-of-random");
-
     private EntryLimits() {}
 
     /** Returns a registry whose entries all accept the limits, and are held to their declarations as a user's policy is. */
     public static Registry<WiringPolicy> addTo(Registry<WiringPolicy> policies) {
         Registry<WiringPolicy> limited = new Registry<>(policies.kind());
         policies.entries().stream()
-                .map(entry -> addTo(NOT_ENFORCED.contains(entry.name()) ? entry : enforced(entry), PARAMETERS))
+                .map(entry -> addTo(enforced(entry), PARAMETERS))
                 .forEach(entry -> limited.add(entry.name(), entry.description(), entry.parameters(), entry.factory()));
         return limited;
     }
@@ -65,7 +44,11 @@ public final class EntryLimits {
                 entry.name(),
                 entry.description(),
                 entry.parameters(),
-                entry.factory().andThen(DeclaredPolicy::of));
+                entry.factory()
+                        .andThen(policy ->
+                                ForwardingPolicy.unwrap(policy).getClass().isAnnotationPresent(UnenforcedReads.class)
+                                        ? policy
+                                        : DeclaredPolicy.of(policy)));
     }
 
     /** Returns the entry of a user's policy with the limits, and with the validation time that the rivals can count. */

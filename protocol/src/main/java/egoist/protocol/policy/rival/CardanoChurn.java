@@ -11,6 +11,7 @@ import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.BlockScoring;
+import egoist.protocol.policy.internal.UnenforcedReads;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Optional;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 @Internal
+@UnenforcedReads
 public record CardanoChurn(double churn, int blocks, int validationMicros, boolean weighted)
         implements WiringPolicy, BlockScoring {
     /** Keeps a product such as 0.29 * 100 from being rounded down to 28. */

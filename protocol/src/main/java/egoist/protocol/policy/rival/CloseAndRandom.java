@@ -7,6 +7,7 @@ import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.UnenforcedReads;
 import java.util.Optional;
 
 /**
@@ -16,6 +17,7 @@ import java.util.Optional;
  * a peer's number of links, counting both directions, is not in the paper: without it, peers that are closest to many
  * would get any number of in-links.
  */
+@UnenforcedReads
 public final class CloseAndRandom implements WiringPolicy {
     private final double close;
     private final int mostLinks;

@@ -8,6 +8,7 @@ import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.UnenforcedReads;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -28,6 +29,7 @@ import java.util.Optional;
  * 125 is in ms, and the history holds the last {@value #HISTORY} blocks. The limit of 20 incoming links is a setting of the
  * protocol.
  */
+@UnenforcedReads
 public final class Perigee implements WiringPolicy {
     /** How neighbours are scored. */
     public enum Score {

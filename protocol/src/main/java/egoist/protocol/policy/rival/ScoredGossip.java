@@ -7,6 +7,7 @@ import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.UnenforcedReads;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -21,6 +22,7 @@ import java.util.Optional;
  * nothing and have no score. The other scores (time in the mesh, invalid messages, shared addresses) are left out,
  * because they are equal for all peers here.
  */
+@UnenforcedReads
 public final class ScoredGossip implements WiringPolicy {
     /**
      * The policy's memory: the scores that neighbours have earned by delivering messages first. Peers that are not

@@ -7,6 +7,7 @@ import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.UnenforcedReads;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -19,6 +20,7 @@ import java.util.Optional;
  * <p>This follows descriptions of the paper. Here a round is an epoch, R / 2 is rounded up, and a neighbour earns
  * nothing if there is no second one.
  */
+@UnenforcedReads
 public final class Scramble implements WiringPolicy {
     private final double close;
     private final double random;

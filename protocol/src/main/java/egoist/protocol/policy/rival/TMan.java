@@ -8,6 +8,7 @@ import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.UnenforcedReads;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -21,6 +22,7 @@ import java.util.stream.IntStream;
  * <p>Here a cycle is an epoch. The other peer's view is represented by its announced links, and it merges this peer's
  * view in its own cycle. Links carry traffic one way, as views do.
  */
+@UnenforcedReads
 public final class TMan implements WiringPolicy {
     /** The policy's memory: the best peers that the deciding peer knows, which T-Man calls its view. */
     private record View(int[] peers) implements Memory {}

@@ -9,6 +9,7 @@ import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.UnenforcedReads;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import java.util.stream.IntStream;
  * epoch. The links never optimised are the costliest ones. A shuffle brings uniformly random peers, and each epoch has one
  * exchange.
  */
+@UnenforcedReads
 public final class XBot implements WiringPolicy {
     /** The policy's memory: the passive view, a changing set of random peers that are candidates for new links. */
     private record Passive(int[] peers) implements Memory {}

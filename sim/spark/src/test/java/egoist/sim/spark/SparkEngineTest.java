@@ -23,8 +23,8 @@ class SparkEngineTest {
             seeds: 3
             sweep: {game.epochs: [3, 6]}
             network: {latency: euclidean}
-        history: true
-        measures: Opened.java
+            history: true
+            measures: Opened.java
             """;
 
     @TempDir

@@ -19,6 +19,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.Spliterators;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -32,10 +34,14 @@ import java.util.zip.GZIPInputStream;
  * @param extended the names of the files that have new columns or measures
  */
 public record CsvComparison(List<String> differences, List<String> extended) {
+    /** The columns that count changed links. A difference in them must not hide one in the others. */
+    private static final Pattern COUNTS = Pattern.compile("rewired_.*|links_changed.*|links_ci95");
+
     /** Compares two results folders. */
     public static CsvComparison of(Path stored, Path repeated, boolean sameBuild) throws IOException {
         List<String> differences = new ArrayList<>();
         List<String> extended = new ArrayList<>();
+        Set<String> recounted = new TreeSet<>();
         List<Path> files;
         try (Stream<Path> list = Files.list(repeated)) {
             files = list.filter(path -> path.toString().endsWith(".csv"))
@@ -56,13 +62,17 @@ public record CsvComparison(List<String> differences, List<String> extended) {
             if (offset >= 0 && sameBuild) {
                 differences.add(name + " differs from byte " + offset + " on");
             } else if (offset >= 0) {
-                String difference = firstDifference(then, now);
+                String difference = firstDifference(then, now, () -> recounted.add(name));
                 if (difference.isEmpty()) {
                     extended.add(name);
                 } else {
                     differences.add(name + " " + difference);
                 }
             }
+        }
+        if (!recounted.isEmpty()) {
+            differences.add("the counts of changed links differ in " + String.join(", ", recounted)
+                    + "; versions up to 0.7 counted them in other ways");
         }
         Path history = repeated.resolve(HistoryWriter.FILE);
         if (Files.exists(history)
@@ -87,8 +97,10 @@ public record CsvComparison(List<String> differences, List<String> extended) {
     /**
      * Describes the first field of the stored file that has a different text in the repeated run. Returns an empty
      * text if there is no such field.
+     *
+     * @param recounted is called instead for a count of changed links
      */
-    private static String firstDifference(Path stored, Path repeated) throws IOException {
+    private static String firstDifference(Path stored, Path repeated, Runnable recounted) throws IOException {
         try (CsvReader<CsvRecord> first = CsvReader.builder().ofCsvRecord(stored);
                 CsvReader<CsvRecord> second = CsvReader.builder().ofCsvRecord(repeated)) {
             Iterator<CsvRecord> then = first.iterator();
@@ -108,7 +120,12 @@ public record CsvComparison(List<String> differences, List<String> extended) {
                 CsvRecord after = now.next();
                 for (int i = 0; i < columns.size(); i++) {
                     String field = after.getField(columns.get(i));
-                    if (!before.getField(i).equals(field)) {
+                    if (before.getField(i).equals(field)) {
+                        continue;
+                    }
+                    if (COUNTS.matcher(header.get(i)).matches()) {
+                        recounted.run();
+                    } else {
                         return "differs from line " + before.getStartingLineNumber() + " on: " + header.get(i) + " '"
                                 + before.getField(i) + "' then, '" + field + "' now";
                     }

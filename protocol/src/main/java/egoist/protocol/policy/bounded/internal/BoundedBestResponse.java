@@ -10,6 +10,7 @@ import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.LandmarkRule;
+import egoist.protocol.policy.internal.UnenforcedReads;
 import java.util.List;
 
 /**
@@ -26,6 +27,7 @@ import java.util.List;
  * @param redundancy the share of its cost that a peer gives up to be another peer's only in-link. Selfish peers leave
  *     half of all peers without in-links, and those are the ones that crashes cut off
  */
+@UnenforcedReads
 public record BoundedBestResponse(int landmarks, int probes, int limit, double epsilon, double redundancy)
         implements WiringPolicy, LandmarkRule {
     /** The limit that lets a peer accept 2.5 links for each link that it opens. */
