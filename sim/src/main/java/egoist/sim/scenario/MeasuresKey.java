@@ -14,6 +14,7 @@ import egoist.sim.measure.Measured;
 import egoist.sim.program.OwnPrograms;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 /**
@@ -50,7 +51,8 @@ record MeasuresKey(List<Selection> measures) implements Application {
         List<Selection> measures = new ArrayList<>();
         for (Selection each : listed) {
             boolean labelled = section.item(NAME, measures.size()).has("as");
-            measures.add(new Selection(each.name(), labelled ? each.label() : "", each.values(), each.program()));
+            measures.add(new Selection(
+                    each.name(), labelled ? each.label() : "", each.values(), Objects.requireNonNull(each.program())));
         }
         return measures.isEmpty() ? List.of() : List.of(new MeasuresKey(measures));
     }

@@ -39,6 +39,7 @@ class StoredPiecesTest {
     void resultsAreReproduced() throws IOException {
         Programs.assumeInstalled("python3");
         egoist("verify", copy("1feff4f7/results-pieces", folder).toString(), "--allow-programs", "--quiet");
-        StoredFilesTest.assertReproducedButForCounts(copy("1feff4f7/results-classes", folder), "--allow-programs");
+        StoredFilesTest.assertReproducedButForCounts(
+                copy("1feff4f7/results-classes", Files.createDirectory(folder.resolve("classes"))), "--allow-programs");
     }
 }

@@ -36,7 +36,7 @@ public final class HistoryLog {
         return (long) peer << Integer.SIZE | other;
     }
 
-    private static SortedMap<Long, Long> linksOf(int peer, TreeMap<Long, Long> links) {
+    private static SortedMap<Long, Long> linksOf(int peer, SortedMap<Long, Long> links) {
         return links.subMap(link(peer, 0), link(peer + 1, 0));
     }
 

@@ -134,7 +134,7 @@ public final class StoredHistory implements History, AutoCloseable {
                 forth.add(link.other());
                 if (peers.get(link.peer()).bothWays()
                         && !forgotten.contains(link)
-                        && !links.contains(new Link(link.other(), link.peer()))) {
+                        && !links.contains(new Link(/* peer= */ link.other(), /* other= */ link.peer()))) {
                     back.add(link.peer());
                 }
             }

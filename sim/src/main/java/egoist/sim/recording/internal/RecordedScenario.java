@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import tools.jackson.databind.json.JsonMapper;
@@ -165,6 +166,11 @@ final class RecordedScenario {
                     + " pairs of members reported no delay, as hidden members do"
                     + " between them; in the scenario, such pairs cannot exchange messages");
         }
+        if (linksHiddenMembers()) {
+            notes.add(
+                    "some hidden members are linked to each other, as in one LAN; the scenario's fault 'hidden' forbids such links,"
+                            + " so remove it if all members can reach each other");
+        }
         if (recording.hasChurn()) {
             notes.add("joins and departures are those that " + setup.name() + " noticed, to the nearest "
                     + Durations.text(recording.sampleMicros)
@@ -182,6 +188,13 @@ final class RecordedScenario {
         }
         notes.addAll(recording.notes);
         return notes;
+    }
+
+    private boolean linksHiddenMembers() {
+        IntPredicate hidden = member -> recording.members().get(member).hidden();
+        return recording.last().links().entrySet().stream()
+                .anyMatch(links -> hidden.test(links.getKey())
+                        && IntStream.of(links.getValue()).anyMatch(hidden));
     }
 
     private void addPolicyNotes(List<String> notes) {

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.DoubleStream;
@@ -105,7 +106,7 @@ final class OwnFigures {
     }
 
     /** Averages the seeds, whose times may differ. A time at which some seed has no value is left out. */
-    private static Figure.Series curve(String policy, Collection<TreeMap<Double, Double>> seeds) {
+    private static Figure.Series curve(String policy, Collection<? extends NavigableMap<Double, Double>> seeds) {
         double[] all = seeds.stream()
                 .flatMap(seed -> seed.keySet().stream())
                 .mapToDouble(Double::doubleValue)

@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -34,6 +35,7 @@ class RecordedLinksTest {
         private final int members;
         private final int open;
         private long now;
+        private boolean inOneLan;
 
         Overlay(int members, int open) {
             this.members = members;
@@ -86,7 +88,7 @@ class RecordedLinksTest {
         }
 
         private boolean meet(int one, int other) {
-            return Math.min(one, other) < open;
+            return inOneLan || Math.min(one, other) < open;
         }
 
         private List<?> links(int from) {
@@ -137,6 +139,21 @@ class RecordedLinksTest {
                 assertTrue(links(simulated) >= 3 * members && links(simulated) <= links(real), said::toString);
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void linksBetweenHiddenMembersAreNoted(boolean inOneLan) throws IOException {
+        Overlay overlay = new Overlay(3, 1);
+        overlay.inOneLan = inOneLan;
+        Recorder recorder = new Recorder(overlay, SECOND, line -> {});
+        RecordingFiles.prepare(folder);
+        recorder.record(2 * SECOND, overlay);
+        RecordingFiles.write(recorder.recording(), folder, true);
+
+        assertEquals(
+                inOneLan,
+                Files.readString(folder.resolve("manifest.json")).contains("hidden members are linked to each other"));
     }
 
     private static double links(Path results) {
