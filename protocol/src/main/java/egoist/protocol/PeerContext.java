@@ -1,7 +1,6 @@
 package egoist.protocol;
 
 import egoist.protocol.policy.internal.DeclaredPolicy;
-import egoist.protocol.policy.internal.ForwardingPolicy;
 import java.util.random.RandomGenerator;
 
 /**
@@ -13,6 +12,6 @@ import java.util.random.RandomGenerator;
 record PeerContext(int id, PeerConfig config, Environment environment, RandomGenerator random, Counters counters) {
     /** Returns whether the policy may come to read more inputs, as when a node takes a corrected script. */
     boolean inputsMayChange() {
-        return config.ring() != RingOrder.BY_ID && ForwardingPolicy.find(config.policy(), DeclaredPolicy.class) != null;
+        return config.ring() != RingOrder.BY_ID && DeclaredPolicy.wraps(config.policy());
     }
 }

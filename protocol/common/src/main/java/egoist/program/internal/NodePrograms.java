@@ -82,7 +82,7 @@ public final class NodePrograms {
     /** Returns whether a policy is a script that was edited in a way that its running peer cannot follow. */
     public static boolean needsNewPeer(@Nullable WiringPolicy policy) {
         return policy != null
-                && ForwardingPolicy.unwrap(policy) instanceof ScriptPolicy script
+                && ForwardingPolicy.unwrap(policy) instanceof ScriptCorrections.Target script
                 && script.needsNewPeer();
     }
 

@@ -39,6 +39,12 @@ final class ScriptCorrections {
     private final Function<JsonNode, IntFunction<Reads>> declarations;
     private volatile boolean needsNewPeer;
 
+    /** A policy whose script may be corrected. */
+    interface Target {
+        /** Returns whether the script was edited in a way that only a new peer can follow. */
+        boolean needsNewPeer();
+    }
+
     /**
      * @param first the script's description at the node's start
      * @param declarations returns the declaration that belongs to a description

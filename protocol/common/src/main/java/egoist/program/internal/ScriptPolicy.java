@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
  * A policy whose decisions are made by a user's script. Each cell (one policy run in one setting with one seed) has
  * its own instance of this class. A script process reloads the script whenever it starts to serve another instance.
  */
-final class ScriptPolicy implements WiringPolicy, AutoCloseable, ScriptDebugger.Target {
+final class ScriptPolicy implements WiringPolicy, AutoCloseable, ScriptDebugger.Target, ScriptCorrections.Target {
     /** The maximum length, in characters, of the JSON text in which a script stores its state between decisions. */
     private static final int MAX_MEMORY_LENGTH = 1 << 19;
 
@@ -129,8 +129,8 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable, ScriptDebugger.
         }
     }
 
-    /** Returns whether the script was edited in a way that only a new peer can follow. */
-    boolean needsNewPeer() {
+    @Override
+    public boolean needsNewPeer() {
         return corrections != null && corrections.needsNewPeer();
     }
 

@@ -27,7 +27,7 @@ public record DeclaredPolicy(WiringPolicy policy, boolean weighted, RunFacts run
 
     /** Wraps a policy if it has a declaration; otherwise returns it unchanged. */
     public static WiringPolicy of(WiringPolicy policy) {
-        if (ForwardingPolicy.find(policy, DeclaredPolicy.class) != null) {
+        if (wraps(policy)) {
             return policy;
         }
         if (ForwardingPolicy.unwrap(policy).reads(ANY_DEGREE).isDeclared()) {
@@ -51,9 +51,14 @@ public record DeclaredPolicy(WiringPolicy policy, boolean weighted, RunFacts run
         if (policy instanceof DeclaredPolicy declared) {
             return new DeclaredPolicy(declared.policy, declared.weighted, change.apply(declared.run));
         }
-        return policy instanceof ForwardingPolicy wrapper && ForwardingPolicy.find(policy, DeclaredPolicy.class) != null
+        return policy instanceof ForwardingPolicy wrapper && wraps(policy)
                 ? wrapper.around(withRun(wrapper.policy(), change))
                 : policy;
+    }
+
+    /** Returns whether a policy is held to a declaration. */
+    public static boolean wraps(WiringPolicy policy) {
+        return ForwardingPolicy.find(policy, DeclaredPolicy.class) != null;
     }
 
     /** Returns the declaration to which a policy is held, or {@link Reads#UNDECLARED}. */
@@ -64,8 +69,7 @@ public record DeclaredPolicy(WiringPolicy policy, boolean weighted, RunFacts run
 
     /** Returns whether a policy is held to a declaration that lets it read the numbers of others' links. */
     public static boolean readsLinkCounts(WiringPolicy policy, int degree) {
-        return ForwardingPolicy.find(policy, DeclaredPolicy.class) != null
-                && policy.reads(degree).allows(Input.LINK_COUNTS);
+        return wraps(policy) && policy.reads(degree).allows(Input.LINK_COUNTS);
     }
 
     /** Returns whether a user's policy draws the sources of assumed messages by their weights. */
