@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.spark.TaskContext;
@@ -61,7 +62,7 @@ final class CellTask implements FlatMapFunction<CellTask.Order, CellTask.Outcome
     record Outcome(
             int index,
             byte @Nullable [] bytes,
-            HashMap<String, byte[]> history,
+            Map<String, byte[]> history,
             double seconds,
             String failure,
             boolean refused)
@@ -88,8 +89,8 @@ final class CellTask implements FlatMapFunction<CellTask.Order, CellTask.Outcome
 
         /** Runs the user's measures on the latest history, and returns all its files; null if it was stopped. */
         @Nullable
-        HashMap<String, byte[]> measured(Grid grid, Cell cell, BooleanSupplier stopped) throws IOException {
-            HashMap<String, byte[]> files = new HashMap<>();
+        Map<String, byte[]> measured(Grid grid, Cell cell, BooleanSupplier stopped) throws IOException {
+            Map<String, byte[]> files = new HashMap<>();
             Path latest = folder;
             if (latest != null) {
                 if (!new CellMeasures(grid, cell, latest).compute(stopped)) {
@@ -154,7 +155,7 @@ final class CellTask implements FlatMapFunction<CellTask.Order, CellTask.Outcome
         long startNanos = System.nanoTime();
         try (histories) {
             CellRecord record = CellRecord.run(experiment, cell, context::isInterrupted);
-            HashMap<String, byte[]> history =
+            Map<String, byte[]> history =
                     record == null ? null : histories.measured(grid, cell, context::isInterrupted);
             return record == null || history == null
                     ? Outcome.failed(cell, "it was stopped", true)
