@@ -10,19 +10,21 @@ import java.util.function.LongSupplier;
 
 /**
  * Records how early each partner brings published messages, for a policy that scores its neighbours by that. While the
- * overlay carries no messages, such a policy estimates the times from the link state instead. Thread-safe.
+ * overlay carries no messages, such a policy estimates the times from the link state instead, unless it reads silence. Thread-safe.
  */
 final class DeliveryScores implements PacketObserver {
     /** The time after the last message at which the policy returns to its estimates. */
     private static final long QUIET_MICROS = 600_000_000;
 
     private final LongSupplier micros;
+    private final boolean readsSilence;
     private final ArrivalLog arrivals = new ArrivalLog();
     private Wiring neighbours = Wiring.EMPTY;
     private OptionalLong latestMicros = OptionalLong.empty();
 
-    DeliveryScores(LongSupplier micros) {
+    DeliveryScores(LongSupplier micros, boolean readsSilence) {
         this.micros = micros;
+        this.readsSilence = readsSilence;
     }
 
     @Override
@@ -42,10 +44,10 @@ final class DeliveryScores implements PacketObserver {
         neighbours = wiring;
     }
 
-    /** Returns the problem with the arrivals since the last decision, or unchanged if there are no messages. */
+    /** Returns the problem with the arrivals since the last decision, or unchanged if the policy is to estimate them. */
     synchronized WiringProblem addTo(WiringProblem problem, int[] partners) {
         long now = micros.getAsLong();
         boolean quiet = latestMicros.isEmpty() || now - latestMicros.getAsLong() > QUIET_MICROS;
-        return quiet ? problem : arrivals.addTo(problem, partners, now);
+        return quiet && !readsSilence ? problem : arrivals.addTo(problem, partners, now);
     }
 }

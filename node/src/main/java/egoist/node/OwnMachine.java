@@ -10,6 +10,7 @@ import egoist.protocol.Environment;
 import egoist.protocol.Peer;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.StateMachine;
+import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.Arrivals;
 import egoist.protocol.random.SplitMix64;
@@ -54,7 +55,9 @@ final class OwnMachine {
         this.transport = transport;
         this.rules = rules;
         this.scores = Arrivals.areScoredBy(config.policy(), 0, config.degree())
-                ? new DeliveryScores(transport.messageLinks().clock()::micros)
+                ? new DeliveryScores(
+                        transport.messageLinks().clock()::micros,
+                        config.policy().reads(config.degree()).has(Reads.Input.SILENCE))
                 : null;
         this.journal = settings.journal() == null || settings.role() == NodeSettings.Role.BOOTSTRAP
                 ? null

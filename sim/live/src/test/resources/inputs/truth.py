@@ -190,6 +190,9 @@ def deliveries(call: Call, truth: Truth) -> None:
         assert all(min(row) == math.inf or truth.carries(truth.possible, peer, call.me, call.start, call.end) for peer, row in told.items())
         assert all(min(message.values()) in (0, math.inf) for message in messages)
         return
+    if truth.kind == "live":  # nodes write no raw deliveries
+        assert all(lateness >= 0 for message in messages for lateness in message.values())
+        return
     # Each message is told once, in order, with its first sender in the raw data as the earliest, if that is still listed.
     until, last = truth.told_until[call.me]
     raw = iter(sorted(arrival for arrival in truth.arrivals[call.me] if max(until, call.joined) < arrival[0] <= call.now + truth.trip))

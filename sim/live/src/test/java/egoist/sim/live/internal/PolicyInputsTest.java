@@ -168,7 +168,8 @@ class PolicyInputsTest {
     @ValueSource(booleans = {false, true})
     @Tag("live")
     void onRealNodes(boolean bothWays) throws IOException {
-        String settings = "mode: live\npeers: 8\nfaults: {fault: hidden, peers: 7}\n" + TIMING + CHURN + MESSAGES;
+        String settings = "mode: live\npeers: 8\nfaults: {fault: hidden, peers: 7}\n" + TIMING + CHURN
+                + MESSAGES.replace(", deliveries: true", "");
         assertEquals(allInputsBut("groups"), check("live", bothWays, false, 6, true, settings));
     }
 }
