@@ -57,7 +57,7 @@ final class OwnMachine {
         this.scores = Arrivals.areScoredBy(config.policy(), 0, config.degree())
                 ? new DeliveryScores(
                         transport.messageLinks().clock()::micros,
-                        config.policy().reads(config.degree()).has(Reads.Input.SILENCE))
+                        config.policy().forPeer(0).reads(config.degree()).has(Reads.Input.SILENCE))
                 : null;
         this.journal = settings.journal() == null || settings.role() == NodeSettings.Role.BOOTSTRAP
                 ? null
