@@ -211,6 +211,8 @@ class ScriptPolicyTest {
             Node open = overlay.start(overlay.settings(1));
             open.follow(TopicRules.parse("news from all"));
             Subscription news = open.subscribe("news");
+            // Otherwise the open member may dial first, and the journal lacks the input 'reached'.
+            overlay.lans.put(overlay.endpoint(2), "home");
             Node node = overlay.start(scripted(overlay, 2).withHidden(NodeSettings.Hidden.TRUE));
             program = ForwardingPolicy.find(node.settings().peer().own(), CheckedPolicy.class)
                     .program();

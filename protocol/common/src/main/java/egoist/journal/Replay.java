@@ -173,6 +173,9 @@ public final class Replay {
                     biases.put(id, JournalText.bias(parts[2]));
                 }
             } catch (IndexOutOfBoundsException | IllegalArgumentException e) {
+                if (!lines.hasNext()) {
+                    return null;
+                }
                 throw new IllegalArgumentException(
                         "line " + line + ": expected a peer and its place or bias, or arrivals", e);
             }
@@ -345,7 +348,9 @@ public final class Replay {
         written.poll();
         String did = written.poll();
         written.clear();
-        return outputs.equals(did)
+        // A killed node may have written only the start of its last line.
+        boolean cut = !lines.hasNext() && did != null && (did.startsWith(outputs) || !outputs.startsWith(" "));
+        return cut || outputs.equals(did)
                 ? null
                 : "line " + line + ": the journal has '" + outputs + "', but the replay produced '" + did + "'";
     }

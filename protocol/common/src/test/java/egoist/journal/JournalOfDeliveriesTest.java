@@ -87,6 +87,17 @@ class JournalOfDeliveriesTest {
                 .map(line -> line.replace(";900,0;-1,0", ";0,900;0,-1"))
                 .toList();
         assertFalse(Replay.of(reversed.iterator()).identical());
+        int last = lines.stream()
+                .map(line -> line.startsWith("deliveries "))
+                .toList()
+                .lastIndexOf(true);
+        for (int end : new int[] {last, lines.size() - 2, lines.size() - 1}) {
+            for (int length = 1; length < lines.get(end).length(); length++) {
+                List<String> cut = new ArrayList<>(lines.subList(0, end));
+                cut.add(lines.get(end).substring(0, length));
+                assertNull(Replay.of(cut.iterator()).difference(), "cut within its last line");
+            }
+        }
         List<String> damaged =
                 lines.stream().map(line -> line.replace(";900,0", ";900")).toList();
         assertThrows(IllegalArgumentException.class, () -> Replay.of(damaged.iterator()));
