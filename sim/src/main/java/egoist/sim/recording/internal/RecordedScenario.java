@@ -75,7 +75,8 @@ final class RecordedScenario {
             lines.add("churn: {model: trace, file: " + sessionFile + ", assign: by-name, begin: "
                     + Durations.text(warmup) + ", crashes: " + Numbers.text(recording.crashShare()) + "}");
         }
-        if (!hidden().isEmpty()) {
+        // The fault would also part hidden members in one LAN. Without it, the missing delays keep the others apart.
+        if (!hidden().isEmpty() && !hiddenMembersMeet()) {
             lines.add("faults: {fault: hidden, peers: " + quoted(String.join(",", hidden())) + "}");
         }
         return String.join("\n", lines) + "\n";
@@ -166,11 +167,7 @@ final class RecordedScenario {
                     + " pairs of members reported no delay, as hidden members do"
                     + " between them; in the scenario, such pairs cannot exchange messages");
         }
-        if (linksHiddenMembers()) {
-            notes.add(
-                    "some hidden members are linked to each other, as in one LAN; the scenario's fault 'hidden' forbids such links,"
-                            + " so remove it if all members can reach each other");
-        }
+
         if (recording.hasChurn()) {
             notes.add("joins and departures are those that " + setup.name() + " noticed, to the nearest "
                     + Durations.text(recording.sampleMicros)
@@ -190,11 +187,12 @@ final class RecordedScenario {
         return notes;
     }
 
-    private boolean linksHiddenMembers() {
+    private boolean hiddenMembersMeet() {
         IntPredicate hidden = member -> recording.members().get(member).hidden();
-        return recording.last().links().entrySet().stream()
-                .anyMatch(links -> hidden.test(links.getKey())
-                        && IntStream.of(links.getValue()).anyMatch(hidden));
+        return IntStream.range(0, names.size())
+                .filter(hidden)
+                .anyMatch(a ->
+                        IntStream.range(0, a).filter(hidden).anyMatch(b -> delays[a][b] != MeasuredDelays.UNKNOWN));
     }
 
     private void addPolicyNotes(List<String> notes) {

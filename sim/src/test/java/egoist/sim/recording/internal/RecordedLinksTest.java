@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -35,7 +35,7 @@ class RecordedLinksTest {
         private final int members;
         private final int open;
         private long now;
-        private boolean inOneLan;
+        private int lastInLan;
 
         Overlay(int members, int open) {
             this.members = members;
@@ -88,7 +88,7 @@ class RecordedLinksTest {
         }
 
         private boolean meet(int one, int other) {
-            return inOneLan || Math.min(one, other) < open;
+            return Math.max(one, other) <= lastInLan || Math.min(one, other) < open;
         }
 
         private List<?> links(int from) {
@@ -119,41 +119,39 @@ class RecordedLinksTest {
             Path real = folder.resolve("real" + open);
             Path simulated = folder.resolve("simulated" + open);
             Overlay overlay = new Overlay(members, open);
-            Recorder recorder = new Recorder(overlay, SECOND, line -> {});
-            RecordingFiles.prepare(real);
-            assertEquals(Recorder.End.COMPLETE, recorder.record(2 * SECOND, overlay));
-            RecordingFiles.write(recorder.recording(), real, true);
-
-            StringWriter said = new StringWriter();
-            int code = SimCli.commandLine()
-                    .setOut(new PrintWriter(said))
-                    .setErr(new PrintWriter(said))
-                    .execute("run", real + "/scenario.yaml", "--set", "seeds=1", "--out", simulated.toString());
-            assertEquals(0, code, said::toString);
+            recordAndSimulate(overlay, real, simulated);
             assertEquals(open == 1 ? 2 * (members - 1) : members * Math.min(6, members - 1), links(real));
             if (open <= 4) {
                 assertEquals(links(real), links(simulated), open + " open");
             } else {
                 // Two members may each open a link to the other, so the number depends on the order of their decisions.
                 assertTrue(Files.readString(real.resolve("scenario.yaml")).contains("\nk: 6\n"));
-                assertTrue(links(simulated) >= 3 * members && links(simulated) <= links(real), said::toString);
+                assertTrue(links(simulated) >= 3 * members && links(simulated) <= links(real));
             }
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void linksBetweenHiddenMembersAreNoted(boolean inOneLan) throws IOException {
-        Overlay overlay = new Overlay(3, 1);
-        overlay.inOneLan = inOneLan;
-        Recorder recorder = new Recorder(overlay, SECOND, line -> {});
-        RecordingFiles.prepare(folder);
-        recorder.record(2 * SECOND, overlay);
-        RecordingFiles.write(recorder.recording(), folder, true);
+    @Test
+    void hiddenMembersInOneLanKeepTheirLinksAndOthersGetNone() throws IOException {
+        Overlay overlay = new Overlay(4, 1);
+        overlay.lastInLan = 2;
+        recordAndSimulate(overlay, folder.resolve("real"), folder.resolve("simulated"));
+        assertEquals(8, links(folder.resolve("real")));
+        assertEquals(8, links(folder.resolve("simulated")));
+    }
 
-        assertEquals(
-                inOneLan,
-                Files.readString(folder.resolve("manifest.json")).contains("hidden members are linked to each other"));
+    private static void recordAndSimulate(Overlay overlay, Path real, Path simulated) throws IOException {
+        Recorder recorder = new Recorder(overlay, SECOND, line -> {});
+        RecordingFiles.prepare(real);
+        assertEquals(Recorder.End.COMPLETE, recorder.record(2 * SECOND, overlay));
+        RecordingFiles.write(recorder.recording(), real, true);
+
+        StringWriter said = new StringWriter();
+        int code = SimCli.commandLine()
+                .setOut(new PrintWriter(said))
+                .setErr(new PrintWriter(said))
+                .execute("run", real + "/scenario.yaml", "--set", "seeds=1", "--out", simulated.toString());
+        assertEquals(0, code, said::toString);
     }
 
     private static double links(Path results) {
