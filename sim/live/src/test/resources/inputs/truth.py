@@ -15,13 +15,16 @@ from typing import Any
 CRASH_LAG = 30.0
 ANNOUNCEMENT_LAG = 35.0
 UNKNOWN_COST = 2**26 - 1
+# A link's last pings, and the retransmissions per packet if none, or two to all of them are lost.
+LOSS_WINDOW = 8
+RESENT = [0, 0.155, 0.265, 0.414, 0.633, 1, 1.828, 3]
 
 
 class Truth:
     """What really happened in a cell."""
 
-    def __init__(self, history: Any, kind: str, speed_up: float, deliveries: str) -> None:
-        self.history, self.kind, self.speed_up = history, kind, speed_up
+    def __init__(self, history: Any, kind: str, speed_up: float, deliveries: str, link_ping: float) -> None:
+        self.history, self.kind, self.speed_up, self.link_ping = history, kind, speed_up, link_ping
         self.game = kind.endswith("game")
         self.trip = 1e-5 if self.game else 1.0  # both ends of a link learn of a change within this time
         self.numbers = {peer.key: peer.number for peer in history.peers}
@@ -67,9 +70,12 @@ class Truth:
         both = self.history.peers[other].both_ways
         return test(peer, other, start, end) not in (None, False) or (both and test(other, peer, start, end) not in (None, False))
 
-    def has_cost(self, peer: int, other: int, micros: float) -> bool:
+    def has_cost(self, peer: int, other: int, micros: float, start: float, end: float) -> bool:
+        """Whether a cost that was measured in a period is true. Pings to an absent peer are lost, which adds the time to resend."""
         true = self.history.cost(peer, other, 0) * 1000
-        return bool(micros > 0 and abs(micros - true) <= (50_000 if self.kind == "live" else 2))
+        absent = self.link_ping and any(start - LOSS_WINDOW * self.link_ping - self.lag(CRASH_LAG) <= left <= end for _, left in self.sessions[other])
+        allowed = [true + resent * (200_000 + 2 * true) for resent in (RESENT if absent else [0])]
+        return micros > 0 and any(abs(micros - cost) <= (50_000 if self.kind == "live" else 2) for cost in allowed)
 
 
 class Call:
@@ -135,12 +141,12 @@ def known_for(call: Call, truth: Truth) -> None:
 
 
 def partner_costs(call: Call, truth: Truth) -> None:
-    assert all(truth.has_cost(call.me, peer, cost) for peer, cost in call.values("partner_costs").items())
+    assert all(truth.has_cost(call.me, peer, cost, call.start, call.end) for peer, cost in call.values("partner_costs").items())
 
 
 def costs(call: Call, truth: Truth) -> None:
     told = call.values("costs")
-    assert list(told) == call.peers("candidates") and all(truth.has_cost(call.me, peer, cost) for peer, cost in told.items())
+    assert list(told) == call.peers("candidates") and all(truth.has_cost(call.me, peer, cost, call.start, call.end) for peer, cost in told.items())
 
 
 def nearest(call: Call, _: Truth) -> None:
@@ -164,7 +170,7 @@ def links(call: Call, truth: Truth) -> None:
         for other, cost in row:
             if peer in call.number and other in call.number and cost < UNKNOWN_COST:
                 pair = call.number[peer], call.number[other]
-                assert truth.carries(truth.possible, *pair, start, call.end) and truth.has_cost(*pair, cost), pair
+                assert truth.carries(truth.possible, *pair, start, call.end) and (truth.has_cost(*pair, cost, start, call.end) or truth.has_cost(*pair[::-1], cost, start, call.end)), pair
 
 
 def link_counts(call: Call, truth: Truth) -> None:
@@ -242,9 +248,13 @@ def origin_of(log: list[dict[str, Any]], truth: Truth) -> float:
     return float(min(told["time"] for told in log if told.get("accepted")) / truth.speed_up - first_open) if truth.kind == "live" else 0
 
 
-def measure(history: Any, log: str = "", kind: str = "", speed_up: float = 1.0, raw: str = "", timed: bool = True) -> dict[str, int]:
-    """timed: whether to check the rows that rest on the time of a call, which a busy machine distorts in a live cell"""
-    truth = Truth(history, kind, speed_up, raw)
+def measure(history: Any, log: str = "", kind: str = "", speed_up: float = 1.0, raw: str = "", timed: bool = True, link_ping: float = 0.0) -> dict[str, int]:
+    """Checks each logged call.
+
+    timed: whether to check the rows that rest on the time of a call, which a busy machine distorts in a live cell
+    link_ping: the seconds between two pings that measure a link's loss, or 0
+    """
+    truth = Truth(history, kind, speed_up, raw, link_ping)
     with open(log) as file:
         lines = [json.loads(line) for line in file]
     origin = origin_of(lines, truth)

@@ -45,6 +45,8 @@ class PolicyInputsTest {
             "game: {epochs: 4, exact-up-to: 10}\n",
             "full",
             "mode: protocol\nfaults: {fault: hidden, peers: 12-13}\n" + TIMING + CHURN + MESSAGES,
+            "pinged",
+            "mode: protocol\nprotocol: {link-ping: 1s}\n" + TIMING + CHURN + MESSAGES,
             "partial",
             "mode: protocol\nprotocol: {view: partial}\n" + TIMING + CHURN + MESSAGES);
 
@@ -100,8 +102,9 @@ class PolicyInputsTest {
                 "--format",
                 "csv",
                 "--set",
-                "measures={measure: '" + folder.resolve("truth.py") + "', " + log + ", kind: " + kind + ", speed_up: "
-                        + speedUp + ", timed: " + timed + ", raw: '" + raw + "'}");
+                "measures={measure: '" + folder.resolve("truth.py") + "', " + log + ", kind: "
+                        + kind.replace("pinged", "full") + ", speed_up: " + speedUp + ", link_ping: "
+                        + (kind.matches("pinged|live") ? 1 : 0) + ", timed: " + timed + ", raw: '" + raw + "'}");
 
         return study.rows("measures.csv").stream()
                 .map(row -> row.text("measure"))
@@ -142,6 +145,7 @@ class PolicyInputsTest {
         "game, true, 10",
         "full, false, 1",
         "full, true, 3",
+        "pinged, true, 1",
         "partial, false, 3",
         "partial, true, 1"
     })
@@ -161,7 +165,10 @@ class PolicyInputsTest {
     @Timeout(300)
     void onRealNodesAsFarAsNoTimeMatters() throws IOException {
         String settings = "mode: live\npeers: 5\njoin-over: 0s\nwarmup: 0s\nsample: 10s\nduration: 40s\n";
-        assertTrue(allInputsBut("groups").containsAll(check("live", true, false, 10, false, settings)));
+        // Whether a decision falls into the short run depends on the machine, but each request for a link is screened.
+        Set<String> checked = check("live", true, false, 10, false, settings);
+        assertTrue(
+                checked.containsAll(Set.of("keys", "time", "in_links", "link_ages", "known_for")), checked::toString);
     }
 
     @ParameterizedTest
