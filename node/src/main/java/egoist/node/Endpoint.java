@@ -27,7 +27,8 @@ public record Endpoint(String host, int port) {
             throw new IllegalArgumentException("'" + host + "' is not a host name or address");
         }
         if (host.indexOf(':') >= 0 && !isIpv6(host)) {
-            throw new IllegalArgumentException("'" + host + "' is neither a host nor an IPv6 address");
+            throw new IllegalArgumentException(
+                    "'" + host + "' is neither a host nor an IPv6 address; with a port, write [ADDRESS]:PORT");
         }
         if (port < 0 || port > MAX_PORT) {
             throw new IllegalArgumentException("port " + port + " is outside 0 to " + MAX_PORT);

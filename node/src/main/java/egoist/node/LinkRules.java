@@ -143,9 +143,7 @@ public final class LinkRules {
         return rules.stream()
                 .filter(rule -> members.stream().noneMatch(member -> rule.appliesTo(member.id(), member.name())))
                 .map(rule -> "'" + rule.target + "' (" + rule.text + ") is not a member"
-                        + Nearest.of(rule.target, names)
-                                .map(near -> "; did you mean '" + near + "'?")
-                                .orElse(""))
+                        + Nearest.clause(rule.target, names))
                 .toList();
     }
 }

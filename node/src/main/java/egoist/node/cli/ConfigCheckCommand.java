@@ -15,13 +15,12 @@ import egoist.node.doctor.internal.StartChecks;
 import egoist.node.doctor.internal.StreamNotes;
 import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -47,36 +46,42 @@ public final class ConfigCheckCommand implements Callable<Integer> {
     @Mixin(name = ConfigOptions.MIXIN)
     private ConfigOptions options;
 
-    @Option(
-            names = "--format",
-            paramLabel = "table|json",
-            defaultValue = "table",
-            description = "Output format (default: ${DEFAULT-VALUE}).")
-    private Reading.Layout format;
+    @Mixin
+    private FormatOption format;
 
     @Override
     public Integer call() {
-        if (format == Reading.Layout.JSON) {
+        if (format.isJson()) {
             return json();
         }
         NodeConfig config = options.config();
-        StartChecks.pass(config);
-        StartChecks.passDates(config);
-        StartChecks.passDataDirectory(config);
+        check(config);
         List<Endpoint> reached = AddressNotes.announced(config);
-        List<String> notes = new ArrayList<>(options.warnings());
-        notes.addAll(AddressNotes.of(config, reached));
-        notes.addAll(DegreeNotes.of(config.recipe()));
-        notes.addAll(SecurityNotes.of(config));
-        notes.addAll(StreamNotes.of(config));
         PrintWriter out = spec.commandLine().getOut();
         out.println("ok: node " + config.name() + " of overlay " + config.overlay() + ", "
                 + config.recipe().policy() + " on " + config.recipe().metric() + ", k "
                 + config.recipe().degree());
         out.println("announces: " + AddressNotes.text(reached));
         new AccessTable(config.streams(), config.topics()).print(out);
-        notes.forEach(note -> out.println("note: " + note));
+        notes(config, reached).forEach(note -> out.println("note: " + note));
         return ExitCodes.OK;
+    }
+
+    private static void check(NodeConfig config) {
+        StartChecks.pass(config);
+        StartChecks.passDates(config);
+        StartChecks.passDataDirectory(config);
+    }
+
+    private List<String> notes(NodeConfig config, List<Endpoint> reached) {
+        return Stream.of(
+                        options.warnings(),
+                        AddressNotes.of(config, reached),
+                        DegreeNotes.of(config.recipe()),
+                        SecurityNotes.of(config),
+                        StreamNotes.of(config))
+                .flatMap(List::stream)
+                .toList();
     }
 
     /**
@@ -109,12 +114,7 @@ public final class ConfigCheckCommand implements Callable<Integer> {
             ArrayNode announces = document.putArray("announces");
             reached.forEach(endpoint -> announces.add(endpoint.toString()));
             new AccessTable(config.streams(), config.topics()).addTo(document.putArray("access"));
-            ArrayNode notes = document.putArray("notes");
-            options.warnings().forEach(notes::add);
-            AddressNotes.of(config, reached).forEach(notes::add);
-            DegreeNotes.of(config.recipe()).forEach(notes::add);
-            SecurityNotes.of(config).forEach(notes::add);
-            StreamNotes.of(config).forEach(notes::add);
+            notes(config, reached).forEach(document.putArray("notes")::add);
         }
         spec.commandLine().getOut().println(document);
         return ok ? ExitCodes.OK : ExitCodes.USAGE;
@@ -122,9 +122,7 @@ public final class ConfigCheckCommand implements Callable<Integer> {
 
     private static String refusal(NodeConfig config) {
         try {
-            StartChecks.pass(config);
-            StartChecks.passDates(config);
-            StartChecks.passDataDirectory(config);
+            check(config);
             return "";
         } catch (UserError e) {
             return String.valueOf(e.getMessage());

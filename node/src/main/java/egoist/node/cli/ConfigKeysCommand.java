@@ -7,8 +7,8 @@ import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -37,17 +37,13 @@ public final class ConfigKeysCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(
-            names = "--format",
-            paramLabel = "table|json",
-            defaultValue = "table",
-            description = "Output format (default: ${DEFAULT-VALUE}).")
-    private Reading.Layout format;
+    @Mixin
+    private FormatOption format;
 
     @Override
     public Integer call() {
         PrintWriter out = spec.commandLine().getOut();
-        if (format == Reading.Layout.JSON) {
+        if (format.isJson()) {
             out.println(json());
         } else {
             Columns columns = new Columns("key", "default", "on SIGHUP", "description");

@@ -45,18 +45,14 @@ public final class ConfigShowCommand implements Callable<Integer> {
             description = "Also print where each value comes from, and whether a running node reloads it on SIGHUP.")
     private boolean origin;
 
-    @Option(
-            names = "--format",
-            paramLabel = "table|json",
-            defaultValue = "table",
-            description = "Output format (default: ${DEFAULT-VALUE}).")
-    private Reading.Layout format;
+    @Mixin
+    private FormatOption format;
 
     @Override
     public Integer call() {
         NodeConfig config = options.config();
         PrintWriter out = spec.commandLine().getOut();
-        if (format == Reading.Layout.JSON) {
+        if (format.isJson()) {
             out.println(json(config));
         } else {
             Columns columns = origin ? new Columns("key", "value", "origin", "on SIGHUP") : new Columns("key", "value");

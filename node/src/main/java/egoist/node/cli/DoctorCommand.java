@@ -41,12 +41,8 @@ public final class DoctorCommand implements Callable<Integer> {
     @Mixin(name = ConfigOptions.MIXIN)
     private ConfigOptions options;
 
-    @Option(
-            names = "--format",
-            paramLabel = "table|json",
-            defaultValue = "table",
-            description = "Output format (default: ${DEFAULT-VALUE}).")
-    private Reading.Layout format;
+    @Mixin
+    private FormatOption format;
 
     @Option(
             names = "--timeout",
@@ -64,7 +60,7 @@ public final class DoctorCommand implements Callable<Integer> {
     private int examine(NodeConfig config) {
         List<Examination.Finding> findings = new Examination(config, ClientOptions.timeout(timeoutSeconds)).findings();
         PrintWriter out = spec.commandLine().getOut();
-        if (format == Reading.Layout.JSON) {
+        if (format.isJson()) {
             out.println(json(findings));
         } else {
             Columns columns = new Columns("result", "what", "finding");

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -44,12 +43,8 @@ public final class IdentityShowCommand implements Callable<Integer> {
     @Mixin(name = ConfigOptions.MIXIN)
     private ConfigOptions options;
 
-    @Option(
-            names = "--format",
-            paramLabel = "table|json",
-            defaultValue = "table",
-            description = "Output format (default: ${DEFAULT-VALUE}).")
-    private Reading.Layout format;
+    @Mixin
+    private FormatOption format;
 
     @Override
     public Integer call() {
@@ -67,7 +62,7 @@ public final class IdentityShowCommand implements Callable<Integer> {
                 (certified == null ? certificate.getNotAfter().toInstant() : certified.expiry()).toString());
         document.put("issuer", certificate.getIssuerX500Principal().getName());
         PrintWriter out = spec.commandLine().getOut();
-        if (format == Reading.Layout.JSON) {
+        if (format.isJson()) {
             out.println(document);
         } else {
             document.properties().stream()

@@ -7,7 +7,6 @@ import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
@@ -40,12 +39,8 @@ public sealed class Reading implements Callable<Integer>
     @Mixin
     private ClientOptions node;
 
-    @Option(
-            names = "--format",
-            paramLabel = "table|json",
-            defaultValue = "table",
-            description = "Output format (default: ${DEFAULT-VALUE}).")
-    private Layout format;
+    @Mixin
+    private FormatOption format;
 
     private final String path;
 
@@ -85,7 +80,7 @@ public sealed class Reading implements Callable<Integer>
     public Integer call() {
         JsonNode document = fetch();
         PrintWriter out = spec.commandLine().getOut();
-        if (format == Layout.JSON) {
+        if (format.isJson()) {
             out.println(document);
         } else {
             print(document, out);

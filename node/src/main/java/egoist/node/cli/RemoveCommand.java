@@ -178,9 +178,8 @@ final class RemoveCommand implements Callable<Integer> {
             throw new UserError(unknown + "; this command takes a member's name, not its id");
         }
         if (!force) {
-            String hint = Nearest.of(word, known.stream().map(Identity::nameIn).toList())
-                    .map(near -> "; did you mean '" + near + "'?")
-                    .orElse("");
+            String hint =
+                    Nearest.clause(word, known.stream().map(Identity::nameIn).toList());
             String unrecorded = "\nAdd --force if that name was invited by a version before 0.4, by another authority,"
                     + " or after a backup from which this one was restored";
             throw new UserError(unknown + hint + (folder.isComplete() && !hint.isEmpty() ? "" : unrecorded));

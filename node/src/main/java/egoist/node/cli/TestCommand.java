@@ -58,12 +58,8 @@ final class TestCommand implements Callable<Integer> {
                     + "; 0 measures only round trip and loss (default: ${DEFAULT-VALUE}).")
     private int seconds = RouteTestPlan.DEFAULT.seconds();
 
-    @Option(
-            names = "--format",
-            paramLabel = "table|json",
-            defaultValue = "table",
-            description = "Output format (default: ${DEFAULT-VALUE}).")
-    private Reading.Layout format;
+    @Mixin
+    private FormatOption format;
 
     @Override
     public Integer call() throws InterruptedException {
@@ -79,7 +75,7 @@ final class TestCommand implements Callable<Integer> {
             throw new UserError(ExitCodes.ERROR, result.path("failure").asString());
         }
         PrintWriter out = spec.commandLine().getOut();
-        if (format == Reading.Layout.JSON) {
+        if (format.isJson()) {
             out.println(result);
         } else {
             print(result, out);

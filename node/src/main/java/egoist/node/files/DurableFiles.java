@@ -1,13 +1,12 @@
 package egoist.node.files;
 
+import egoist.files.internal.AtomicFiles;
 import egoist.protocol.annotation.Internal;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFileAttributeView;
@@ -58,17 +57,14 @@ public final class DurableFiles {
         try {
             Files.createDirectories(directory);
             Files.deleteIfExists(fresh); // a killed process may have left a temporary file with other permissions
-            try (FileChannel channel = create(fresh, readers)) {
-                ByteBuffer buffer = ByteBuffer.wrap(contents);
-                while (buffer.hasRemaining()) {
-                    channel.write(buffer);
+            AtomicFiles.replace(target, fresh, () -> {
+                try (FileChannel channel = create(fresh, readers)) {
+                    AtomicFiles.writeAndForce(channel, contents, true);
                 }
-                channel.force(true);
-            }
-            if (Files.exists(target)) {
-                inherit(target, fresh, readers);
-            }
-            Files.move(fresh, target, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+                if (Files.exists(target)) {
+                    inherit(target, fresh, readers);
+                }
+            });
         } catch (FileSystemException e) {
             throw e;
         } catch (IOException e) {
@@ -76,8 +72,6 @@ public final class DurableFiles {
             FileSystemException named = new FileSystemException(file.toString(), null, e.getMessage());
             named.initCause(e);
             throw named;
-        } finally {
-            Files.deleteIfExists(fresh);
         }
         force(directory);
     }

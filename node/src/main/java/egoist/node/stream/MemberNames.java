@@ -298,10 +298,7 @@ final class MemberNames {
             return only(byPrefix, word);
         }
         throw unknown(
-                word,
-                Nearest.of(word, present.stream().map(this::name).toList())
-                        .map(near -> "; did you mean '" + near + "'?")
-                        .orElse(""));
+                word, Nearest.clause(word, present.stream().map(this::name).toList()));
     }
 
     /**

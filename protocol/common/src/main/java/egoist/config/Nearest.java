@@ -39,6 +39,22 @@ public final class Nearest {
         return Optional.ofNullable(best);
     }
 
+    /** Returns the question {@code did you mean 'NAME'?}, if a name is near. */
+    public static Optional<String> question(String wrong, Collection<String> names) {
+        return of(wrong, names).map(near -> "did you mean '" + near + "'?");
+    }
+
+    /** Returns that question as the last clause of a message, or an empty string. */
+    public static String clause(String wrong, Collection<String> names) {
+        return question(wrong, names).map(question -> "; " + question).orElse("");
+    }
+
+    /** Returns that question, if there is one, and then all names. */
+    public static String choices(String wrong, Collection<String> names) {
+        return question(wrong, names).map(question -> question + " ").orElse("") + "there are "
+                + String.join(", ", names);
+    }
+
     private static String plain(String name) {
         return name.toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -41,6 +41,9 @@ public record Problem(Code code, Origin origin, String path, String message, Lis
         text.add(origin.text() + ": " + code.id() + (path.isEmpty() ? "" : " " + path) + ": " + message);
         origin.excerpt().forEach(text::add);
         help.forEach(line -> text.add("  = " + line));
+        if (!code.equals(ConfigCodes.SYNTAX) && text.toString().indexOf('\u00A0') >= 0) {
+            text.add("  = this line has a no-break space (U+00A0), which YAML does not take for a space");
+        }
         return text.toString();
     }
 }

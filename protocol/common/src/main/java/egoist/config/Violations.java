@@ -192,7 +192,7 @@ final class Violations {
 
     private static List<String> help(String wrong, Collection<String> allowed, List<String> more, String introduction) {
         List<String> help = new ArrayList<>();
-        Nearest.of(wrong, allowed).ifPresent(name -> help.add("did you mean '" + name + "'?"));
+        Nearest.question(wrong, allowed).ifPresent(help::add);
         help.addAll(more);
         if (!allowed.isEmpty()) {
             help.add(introduction + String.join(", ", allowed));

@@ -9,8 +9,11 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.common.Anchor;
@@ -39,6 +42,10 @@ final class YamlReader {
     private static final int MAX_NUMBER_LENGTH = 40;
     /** The merge key of YAML 1.1, which is still widely used. */
     private static final String MERGE = "<<";
+
+    /** A space that YAML does not know, where it indents a line or follows a colon, a dash or a comma. */
+    private static final Pattern ODD_SPACE =
+            Pattern.compile("(?m)^[^#\"'\\n]*?(?:^|[-:,\\[{]) *[\\u00A0\\u2007\\u202F\\u200B\\u3000]");
 
     private final Source source;
     private final int firstColumn;
@@ -88,7 +95,7 @@ final class YamlReader {
         } catch (Refused e) {
             problems.add(e.problem);
         } catch (MarkedYamlEngineException e) {
-            problems.add(syntax(source, firstColumn, e));
+            problems.add(oddSpace(source, text, firstColumn).orElseGet(() -> syntax(source, firstColumn, e)));
         } catch (YamlEngineException e) {
             problems.add(Problem.of(
                     ConfigCodes.SYNTAX, Origin.whole(source), KeyPath.ROOT, "not valid YAML: " + e.getMessage()));
@@ -192,6 +199,10 @@ final class YamlReader {
             }
             String name = key.getValue();
             KeyPath child = path.child(name);
+            Matcher space = ODD_SPACE.matcher(name);
+            if (key.isPlain() && space.lookingAt()) {
+                throw new Refused(oddSpace(origin(key), path, name.charAt(space.end() - 1)));
+            }
             YamlMap.Entry entry = new YamlMap.Entry(origin(key), value(events.next(), child));
             if (name.equals(MERGE) && key.isPlain()) {
                 merged.add(entry);
@@ -289,6 +300,28 @@ final class YamlReader {
 
     private Refused refused(Code code, Event event, KeyPath path, String message) {
         return new Refused(Problem.of(code, origin(event), path, message));
+    }
+
+    /** The parser takes such a space for text, and fails only later. */
+    private static Optional<Problem> oddSpace(Source source, String text, int firstColumn) {
+        Matcher space = ODD_SPACE.matcher(text);
+        if (!space.find()) {
+            return Optional.empty();
+        }
+        List<String> before = text.substring(0, space.end()).lines().toList();
+        int column = before.get(before.size() - 1).length() + (before.size() == 1 ? firstColumn - 1 : 0);
+        return Optional.of(
+                oddSpace(new Origin(source, before.size(), column, 1), KeyPath.ROOT, text.charAt(space.end() - 1)));
+    }
+
+    private static Problem oddSpace(Origin origin, KeyPath path, char space) {
+        return Problem.of(
+                ConfigCodes.SYNTAX,
+                origin,
+                path,
+                String.format(
+                        Locale.ROOT, "not valid YAML: this is a no-break or invisible space (U+%04X)", (int) space),
+                "replace it with an ordinary space; text that is copied from a web page often has several");
     }
 
     private static Problem syntax(Source source, int firstColumn, MarkedYamlEngineException e) {

@@ -53,12 +53,4 @@ record LinkChoice(int[] fixed, int[] start, int[] enterable, int free) {
         }
         return Arrays.copyOf(left, count);
     }
-
-    /**
-     * Returns a copy with the same candidates and fixed links, but with different links for the local search to start
-     * from.
-     */
-    LinkChoice startingFrom(int[] links) {
-        return new LinkChoice(fixed, links, enterable, free);
-    }
 }

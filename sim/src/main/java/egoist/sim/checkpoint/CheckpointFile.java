@@ -1,5 +1,6 @@
 package egoist.sim.checkpoint;
 
+import egoist.files.internal.AtomicFiles;
 import egoist.program.Sha256;
 import egoist.protocol.annotation.Internal;
 import java.io.BufferedInputStream;
@@ -81,7 +82,7 @@ public final class CheckpointFile {
     public void write(Content<OutputStream, ?> content) throws IOException {
         Path fresh = file.resolveSibling(file.getFileName() + ".tmp");
         Files.createDirectories(file.toAbsolutePath().getParent());
-        try {
+        AtomicFiles.replace(file, fresh, () -> {
             try (FileChannel channel = FileChannel.open(
                     fresh, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
                 DigestOutputStream out = new DigestOutputStream(
@@ -96,10 +97,7 @@ public final class CheckpointFile {
                 out.flush();
                 channel.force(true);
             }
-            Files.move(fresh, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(fresh);
-        }
+        });
     }
 
     /**

@@ -1,5 +1,6 @@
 package egoist.sim.dataset;
 
+import egoist.files.internal.AtomicFiles;
 import egoist.program.Sha256;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.dataset.DataSet.RemoteFile;
@@ -10,7 +11,6 @@ import java.nio.charset.Charset;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -139,12 +139,7 @@ public final class DataSets {
             // share a cache.
             Path partial =
                     File.createTempFile("download", ".part", directory.toFile()).toPath();
-            try {
-                Files.write(partial, content);
-                Files.move(partial, copy, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            } finally {
-                Files.deleteIfExists(partial);
-            }
+            AtomicFiles.replace(copy, partial, () -> Files.write(partial, content));
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "cannot store data set '" + set.name() + "' in " + directory + ": "

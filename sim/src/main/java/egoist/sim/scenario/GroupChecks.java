@@ -108,7 +108,7 @@ final class GroupChecks {
                 .map(Map.Entry::getKey)
                 .toList();
         List<String> help = new ArrayList<>();
-        Nearest.of(parts[1], declared).ifPresent(near -> help.add("did you mean '" + near + "'?"));
+        Nearest.question(parts[1], declared).ifPresent(help::add);
         help.add(declared.isEmpty() ? "declare it under 'groups'" : "there are " + String.join(", ", declared));
         problems.add(Problem.of(
                 ConfigCodes.UNKNOWN_KEY,

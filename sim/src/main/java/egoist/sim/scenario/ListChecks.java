@@ -155,7 +155,7 @@ final class ListChecks {
             allowed = String.join(", ", Place.REGIONS) + ", and " + allowed;
         }
         List<String> help = new ArrayList<>();
-        Nearest.of(entry, known).ifPresent(near -> help.add("did you mean '" + near + "'?"));
+        Nearest.question(entry, known).ifPresent(help::add);
         if (PeerResolver.isRegion(entry)) {
             help.add(
                     regions

@@ -193,7 +193,7 @@ final class MessagesBlock {
             String name = key.equals("source-group") ? load.sourceGroup() : load.subscriberGroup();
             if (!name.isEmpty() && !names.contains(name)) {
                 List<String> help = new ArrayList<>();
-                Nearest.of(name, names).ifPresent(near -> help.add("did you mean '" + near + "'?"));
+                Nearest.question(name, names).ifPresent(help::add);
                 help.add(names.isEmpty() ? "declare it under 'groups'" : "there are " + String.join(", ", names));
                 problems.add((own.has(key) ? own : block)
                         .problem(

@@ -160,7 +160,7 @@ final class WorldChecks {
         for (String name : named) {
             if (!known.contains(name)) {
                 List<String> help = new ArrayList<>();
-                Nearest.of(name, known).ifPresent(near -> help.add("did you mean '" + near + "'?"));
+                Nearest.question(name, known).ifPresent(help::add);
                 if (name.contains(",")) {
                     help.add("give each name a rate in Mbit/s: europe 20.7, asia 15.7");
                 }
@@ -180,7 +180,7 @@ final class WorldChecks {
         List<String> names = scenario.groups().names();
         if (!names.contains(group)) {
             List<String> help = new ArrayList<>();
-            Nearest.of(group, names).ifPresent(near -> help.add("did you mean '" + near + "'?"));
+            Nearest.question(group, names).ifPresent(help::add);
             help.add(names.isEmpty() ? "declare it under 'groups'" : "there are " + String.join(", ", names));
             problems.add(Problem.of(
                     ScenarioCodes.BAD_GROUP,

@@ -1,12 +1,12 @@
 package egoist.sim.store;
 
+import egoist.files.internal.AtomicFiles;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.messages.internal.DeliveryRows;
 import egoist.sim.realtime.internal.Journals;
 import egoist.sim.realtime.internal.LiveDriver;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -85,19 +85,12 @@ public final class CellStore {
     /** Stores a cell atomically: writes a temporary file, forces it to disk, then renames it. */
     public void write(String key, byte[] bytes) throws IOException {
         Path temporary = Files.createTempFile(directory, key, ".tmp");
-        try {
+        AtomicFiles.replace(file(key), temporary, () -> {
             try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-                ByteBuffer buffer = ByteBuffer.wrap(bytes);
-                while (buffer.hasRemaining()) {
-                    channel.write(buffer);
-                }
-                channel.force(false);
+                AtomicFiles.writeAndForce(channel, bytes, false);
             }
-            Files.move(temporary, file(key), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            Files.deleteIfExists(checkpoint(key));
-        } finally {
-            Files.deleteIfExists(temporary);
-        }
+        });
+        Files.deleteIfExists(checkpoint(key));
     }
 
     /** Returns the checkpoint path of an unfinished cell. The file is deleted when the cell is stored or forgotten. */

@@ -2,13 +2,13 @@ package egoist.program.internal;
 
 import egoist.config.ConfigCodes;
 import egoist.config.InvalidProgramException;
+import egoist.files.internal.AtomicFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -129,12 +129,11 @@ public final class AllowList {
             Files.createDirectories(folder);
         }
         Path temporary = Files.createTempFile(folder, "allowed", ".tmp");
-        try {
-            Files.write(temporary, folders.stream().map(Path::toString).toList(), StandardCharsets.UTF_8);
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        } finally {
-            Files.deleteIfExists(temporary);
-        }
+        AtomicFiles.replace(
+                file,
+                temporary,
+                () -> Files.write(
+                        temporary, folders.stream().map(Path::toString).toList()));
     }
 
     private static @Nullable Path real(Path path) {

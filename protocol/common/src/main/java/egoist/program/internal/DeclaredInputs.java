@@ -47,9 +47,7 @@ final class DeclaredInputs {
                 JsonNode value = entry.getValue();
                 if (at < 0) {
                     throw new IllegalArgumentException("there is no input '" + entry.getKey() + "'; "
-                            + Nearest.of(entry.getKey(), names)
-                                    .map(near -> "did you mean '" + near + "'?")
-                                    .orElse("inputs are " + String.join(", ", names)));
+                            + Nearest.question(entry.getKey(), names).orElse("inputs are " + String.join(", ", names)));
                 } else if (value.isIntegralNumber() && value.canConvertToInt()) {
                     reads = reads.with(Input.values()[at], value.intValue());
                 } else if (!value.isBoolean()) {

@@ -67,11 +67,7 @@ final class PieceSettings {
         Map<String, Object> values = new LinkedHashMap<>();
         settings.forEachEntry((key, value) -> {
             if (!names.contains(key)) {
-                throw new IllegalArgumentException("there is no key '" + key + "'; "
-                        + Nearest.of(key, names)
-                                .map(near -> "did you mean '" + near + "'? ")
-                                .orElse("")
-                        + "there are " + String.join(", ", names));
+                throw new IllegalArgumentException("there is no key '" + key + "'; " + Nearest.choices(key, names));
             }
             values.put(
                     key,

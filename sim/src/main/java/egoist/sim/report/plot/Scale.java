@@ -4,9 +4,6 @@ import java.util.stream.DoubleStream;
 
 /** The range of values of a drawing's axes or colours. Panels of one image share a scale. */
 record Scale(double xMin, double xMax, double yMin, double yMax) {
-    /** Margin around the curves, as a share of their range. */
-    private static final double ROOM = 0.05;
-
     /** The empty range, which is also the scale of drawings without axes. */
     static final Scale NONE = new Scale(
             Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY);
@@ -35,21 +32,6 @@ record Scale(double xMin, double xMax, double yMin, double yMax) {
                 Math.max(xMax, other.xMax),
                 Math.min(yMin, other.yMin),
                 Math.max(yMax, other.yMax));
-    }
-
-    /** Returns the scale with a margin on all sides. An axis without negative values is not extended below zero. */
-    Scale withMargin() {
-        double x = room(xMin, xMax);
-        double y = room(yMin, yMax);
-        return new Scale(
-                xMin >= 0 ? Math.max(0, xMin - x) : xMin - x,
-                xMax + x,
-                yMin >= 0 ? Math.max(0, yMin - y) : yMin - y,
-                yMax + y);
-    }
-
-    private static double room(double min, double max) {
-        return max > min ? ROOM * (max - min) : 0.5;
     }
 
     /** Returns the position of a value in the y range, from 0 at the minimum to 1 at the maximum. */

@@ -66,9 +66,7 @@ public final class RuleWarnings {
             return Optional.empty();
         }
         return Optional.of("this node has met no member of that name or id"
-                + Nearest.of(word, members.stream().map(Member::name).toList())
-                        .map(near -> "; did you mean '" + near + "'?")
-                        .orElse(""));
+                + Nearest.clause(word, members.stream().map(Member::name).toList()));
     }
 
     private static List<Word> words(StreamRules rules) {

@@ -1,0 +1,17 @@
+package egoist.node.cli;
+
+import picocli.CommandLine.Option;
+
+/** The option of the commands that print either a table or JSON. */
+final class FormatOption {
+    @Option(
+            names = "--format",
+            paramLabel = "table|json",
+            defaultValue = "table",
+            description = "Output format (default: ${DEFAULT-VALUE}).")
+    private Reading.Layout format = Reading.Layout.TABLE;
+
+    boolean isJson() {
+        return format == Reading.Layout.JSON;
+    }
+}
