@@ -57,6 +57,9 @@ final class Links {
          */
         int differing;
 
+        /** Number of consecutive keep-alives in which the partner denied having the link that this peer holds as an in-link. */
+        byte denied;
+
         /** Since when a link in either direction has been open without interruption. */
         long sinceMicros;
 

@@ -11,6 +11,7 @@ import egoist.protocol.message.Nack;
 import egoist.protocol.overlay.LinkStateDatabase;
 import egoist.protocol.overlay.OverlayEvent;
 import egoist.protocol.overlay.OverlayEvent.Cause;
+import egoist.protocol.policy.internal.DeclaredPolicy;
 import egoist.protocol.policy.internal.InLinkLimit;
 import java.util.random.RandomGenerator;
 
@@ -20,6 +21,9 @@ import java.util.random.RandomGenerator;
  */
 final class Partners {
     private static final int MAX_ASKED = 2;
+
+    /** One keep-alive may have left while the link was still opening. */
+    private static final int MAX_DENIED = 2;
 
     private final int self;
     private final PeerConfig.Partnership config;
@@ -39,6 +43,9 @@ final class Partners {
      * yet, and several peers may choose the same free place at once.
      */
     private final int policyInLinks;
+
+    /** Whether in-links end when their opener denies them. Released built-in policies keep them, and so their results. */
+    private final boolean checksInLinks;
 
     private long ticks;
 
@@ -65,6 +72,10 @@ final class Partners {
         this.linkState = linkState;
         this.own = own;
         this.news = news;
+        this.checksInLinks = DeclaredPolicy.declaration(
+                        context.config().policy().forPeer(self),
+                        context.config().degree())
+                .isDeclared();
         this.policyInLinks = InLinkLimit.withFullView(
                 context.config().policy().forPeer(self), context.config().degree());
     }
@@ -130,6 +141,7 @@ final class Partners {
         link.opening(environment.nowMicros());
         link.incoming = true;
         link.incomingDonated = open.donated();
+        link.denied = 0;
         link.misses = 0;
         links.changed();
         environment.send(from, new LinkAccept(digest()));
@@ -301,6 +313,12 @@ final class Partners {
         }
         if (link.own != Own.NONE || sign.linked()) {
             link.misses = 0;
+        }
+        // A partner that has crashed and restarted answers on this peer's own link, so its earlier link never falls
+        // silent.
+        link.denied = (byte) (checksInLinks && link.incoming && !sign.linked() ? link.denied + 1 : 0);
+        if (link.denied >= MAX_DENIED) {
+            onLinkClose(from, new LinkClose(true));
         }
         link.differing = differs ? link.differing + 1 : 0;
         linkState.compare(from, differs, link.differing);

@@ -18,12 +18,17 @@ import egoist.protocol.message.Pong;
 import egoist.protocol.message.ProbeReply;
 import egoist.protocol.message.ProbeRequest;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.WiringPolicies;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.DeclaredPolicy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,9 +37,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FailureDetectionTest {
     /** Returns peer 0 after it has run for a minute among peers 1 to 9, with links to 1, 2 and 3. */
     private static RecordingEnvironment world(Object... settings) {
+        return world(UnaryOperator.identity(), settings);
+    }
+
+    private static RecordingEnvironment world(UnaryOperator<PeerConfig> change, Object... settings) {
         List<Object> all = new ArrayList<>(List.of(settings));
         all.addAll(List.of("boot-delay", "1h", "join-retry", "1h", "join-retry-max", "1h", "epoch", "0s"));
-        RecordingEnvironment world = RecordingEnvironment.of(0, Configs.of(3, all.toArray()));
+        RecordingEnvironment world = RecordingEnvironment.of(0, change.apply(Configs.of(3, all.toArray())));
         world.answerPings(40_000, id -> true);
         world.peer().start();
         world.peer().receive(Bootstrap.ID, new JoinReply(IntStream.range(1, 10).toArray()));
@@ -132,6 +141,20 @@ class FailureDetectionTest {
         world.peer().receive(1, new ProbeRequest(8));
         world.peer().receive(8, new Ping(2));
         assertEquals(List.of(1), world.receivers(ProbeReply.class), "a later request is answered too");
+    }
+
+    @Test
+    void theInLinkOfARestartedPartnerEndsAlthoughThatPartnerAnswers() {
+        WiringPolicy declared =
+                DeclaredPolicy.of(WiringPolicies.registry().get("close-random").create(Map.of()));
+        RecordingEnvironment world = world(config -> config.withPolicy(declared, 3));
+        world.peer().receive(1, new LinkOpen(false, 0));
+        for (boolean linked : new boolean[] {false, true, false}) {
+            world.peer().receive(1, new KeepAlive(linked, 0));
+        }
+        assertEquals(1, world.peer().status().inLinks().length, "a single denial may be older than the link");
+        world.peer().receive(1, new KeepAlive(false, 0));
+        assertEquals(0, world.peer().status().inLinks().length);
     }
 
     @Test

@@ -70,6 +70,13 @@ class Truth:
         both = self.history.peers[other].both_ways
         return test(peer, other, start, end) not in (None, False) or (both and test(other, peer, start, end) not in (None, False))
 
+    def announced_after(self, peer: int, now: float) -> float:
+        """The earliest time that a peer's last announcement describes. One from before an absence lasts until the first after it."""
+        lag = self.lag(ANNOUNCEMENT_LAG)
+        if self.game or any(joined + lag <= now < left for joined, left in self.sessions[peer]):
+            return now - lag
+        return max((left for joined, left in self.sessions[peer] if joined + lag <= left <= now), default=0) - lag
+
     def has_cost(self, peer: int, other: int, micros: float, start: float, end: float) -> bool:
         """Whether a cost that was measured in a period is true. Pings to an absent peer are lost, which adds the time to resend."""
         true = self.history.cost(peer, other, 0) * 1000
@@ -165,17 +172,18 @@ def view(call: Call, truth: Truth) -> None:
 
 
 def links(call: Call, truth: Truth) -> None:
-    start = call.start - truth.lag(ANNOUNCEMENT_LAG)
     for peer, row in call.told["links"]:
         for other, cost in row:
             if peer in call.number and other in call.number and cost < UNKNOWN_COST:
                 pair = call.number[peer], call.number[other]
+                start = truth.announced_after(pair[0], call.start)
                 assert truth.carries(truth.possible, *pair, start, call.end) and (truth.has_cost(*pair, cost, start, call.end) or truth.has_cost(*pair[::-1], cost, start, call.end)), pair
 
 
 def link_counts(call: Call, truth: Truth) -> None:
-    start, everyone = call.start - truth.lag(ANNOUNCEMENT_LAG), range(len(truth.history.peers))
+    everyone = range(len(truth.history.peers))
     for peer, count in call.values("link_counts").items():
+        start = truth.announced_after(peer, call.start)
         known = call.number.values() if truth.kind in ("full", "live") else everyone
         least = sum(truth.carries(truth.certain, peer, other, start, call.end) for other in known)
         assert least <= count <= sum(truth.carries(truth.possible, peer, other, start, call.end) for other in everyone), (peer, least)
