@@ -23,6 +23,8 @@ for page in "$@"; do
     sim/docs/*) folder=$(mktemp -d "$scratch/guide.XXXXXX") ;;
     *) folder=. ;;
   esac
+  # That guide shows the command without its output.
+  [ "$page" != sim/docs/write-a-measure.md ] || egoist sim allow "$folder" >/dev/null
   # shellcheck disable=SC2094 # the loop only reads the page
   while IFS= read -r line; do
     case $line in

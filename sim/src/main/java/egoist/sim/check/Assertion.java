@@ -253,6 +253,7 @@ public final class Assertion {
         List<String> failures = new ArrayList<>();
         Set<String> reasons = new LinkedHashSet<>();
         int checked = 0;
+        int unclear = 0;
         for (Map.Entry<Setting, Map<Reference, List<Finding>>> setting : settings.entrySet()) {
             for (Scope scope : Scope.of(setting.getValue(), groups)) {
                 checked++;
@@ -263,6 +264,7 @@ public final class Assertion {
                         failures.add("at " + setting.getKey() + scope + ": " + digits(leftValue) + " against "
                                 + digits(rightValue));
                     } else {
+                        unclear += scope.isUnclear(doubts, left, right) ? 1 : 0;
                         scope.doubts(doubts).forEach((doubted, doubt) -> {
                             ToDoubleFunction<Reference> worst =
                                     term -> term.equals(doubted) ? doubt.worst() : scope.applyAsDouble(term);
@@ -283,7 +285,13 @@ public final class Assertion {
             return new Outcome(text, false, String.join("; ", reasons));
         }
         if (failures.isEmpty()) {
-            return new Outcome(text, true, checked == 1 ? "in the one setting" : "in all " + checked + " settings");
+            return new Outcome(
+                    text,
+                    true,
+                    (checked == 1 ? "in the one setting" : "in all " + checked + " settings")
+                            + (unclear == 0
+                                    ? ""
+                                    : "; the difference is unclear" + (checked == 1 ? "" : " in " + unclear)));
         }
         return new Outcome(text, false, "not in " + failures.size() + " of " + checked + ": " + failures.get(0));
     }

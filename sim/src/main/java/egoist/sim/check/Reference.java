@@ -39,6 +39,9 @@ record Reference(String figure, String label, String group, Map<String, String> 
     String problem(List<String> policies, List<String> groups) {
         String named = groupIn(policies, groups);
         String known = groups.isEmpty() ? "" : ", and the groups " + String.join(", ", groups);
+        if (!policies.contains(label) && policies.contains(label + "." + group)) {
+            return "a label with a dot needs quotes: write " + figure + ".\"" + label + "." + group + "\"";
+        }
         if (!label.isEmpty() && !policies.contains(label) && (named.isEmpty() || !group.isEmpty())) {
             return "there is no policy '" + label + "'; the run has " + String.join(", ", policies) + known;
         }

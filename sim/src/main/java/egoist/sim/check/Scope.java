@@ -7,6 +7,7 @@ import egoist.sim.result.internal.GroupColumns;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -58,12 +59,26 @@ record Scope(Map<Reference, List<Finding>> findings, List<String> policies, List
                 .findFirst();
     }
 
-    /** Returns the terms whose values may be too good. */
-    Map<Reference, Doubts.Doubt> doubts(Doubts source) {
+    private Map<Reference, Doubts.Term> terms() {
         Map<Reference, Doubts.Term> terms = new LinkedHashMap<>();
         findings.keySet()
                 .forEach(term ->
                         find(term).ifPresent(finding -> terms.put(term, new Doubts.Term(term.figure(), finding))));
+        return terms;
+    }
+
+    /** Returns whether the difference between the two sides of an assertion is not significant. */
+    boolean isUnclear(Doubts source, Assertion.Term left, Assertion.Term right) {
+        Map<Reference, Doubts.Term> terms = terms();
+        return source.isUnclear(terms.values(), seed -> {
+            ToDoubleFunction<Reference> values = term -> seed.applyAsDouble(Objects.requireNonNull(terms.get(term)));
+            return left.value(values) - right.value(values);
+        });
+    }
+
+    /** Returns the terms whose values may be too good. */
+    Map<Reference, Doubts.Doubt> doubts(Doubts source) {
+        Map<Reference, Doubts.Term> terms = terms();
         Map<Reference, Doubts.Doubt> doubts = new LinkedHashMap<>();
         terms.forEach((reference, term) ->
                 source.about(term, terms.values()).ifPresent(doubt -> doubts.put(reference, doubt)));

@@ -97,6 +97,9 @@ final class CompareCommand implements Callable<Integer> {
     @Mixin
     private FormatArgument output = new FormatArgument();
 
+    @Option(names = "--details", description = "also print the legend and the whole notes")
+    private boolean details;
+
     @Spec
     private CommandSpec spec;
 
@@ -191,11 +194,11 @@ final class CompareCommand implements Callable<Integer> {
         AnswerTable table = new AnswerTable(answer);
         PrintWriter out = spec.commandLine().getOut();
         if (forPeople && (ranking || !differences)) {
-            out.print(table.print(format == ResultTable.Format.MARKDOWN, true));
+            out.print(table.print(format == ResultTable.Format.MARKDOWN, true, details));
         } else if (ranking && format == ResultTable.Format.CSV) {
             out.print(table.data().csv());
         } else {
-            out.print(ComparisonTable.of(answer, names(answer.question()), format, !differences));
+            out.print(ComparisonTable.of(answer, names(answer.question()), format, !differences, details));
         }
         out.flush();
         PrintWriter err = spec.commandLine().getErr();

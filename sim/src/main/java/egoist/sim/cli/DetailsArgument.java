@@ -1,65 +1,110 @@
 package egoist.sim.cli;
 
+import egoist.sim.report.MeasureSummary;
+import egoist.sim.report.MeasureTable;
 import egoist.sim.report.ResultTable;
 import egoist.sim.report.Summary;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.AnswerTable;
+import egoist.sim.report.compare.internal.AnswerText;
+import egoist.sim.report.compare.internal.BriefNotes;
+import egoist.sim.report.internal.GroupTable;
+import egoist.sim.report.internal.ModeTables;
+import egoist.sim.report.internal.Paragraphs;
 import egoist.sim.report.results.ResultFolder;
+import egoist.sim.report.results.internal.GroupSummary;
+import egoist.sim.result.internal.Outcomes;
+import egoist.sim.run.RunFolder;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/** The option that decides whether a study with a question prints more than its answer. */
+/** The option that decides whether a run prints more than its table and its answer. */
 final class DetailsArgument {
-    @Option(
-            names = "--details",
-            description = "after the answer to the scenario's question ('compare'), print all other tables and notes")
+    /** The sources of the measures that a scenario has without asking for them. */
+    private static final Set<String> ROUTINE = Set.of("figure", "overlay", "churn", "protocol");
+
+    @Option(names = "--details", description = "also print the legend, all notes and all other tables")
     private boolean details;
 
-    /**
-     * Prints the answer to the question of a run, and the summary of its costs if that should follow.
-     *
-     * @return whether the other tables should follow too
-     */
-    boolean print(
-            Path directory,
-            List<Summary.Row> rows,
+    /** Returns whether routine notes are left to the report. */
+    boolean isBrief(ResultTable.Format format) {
+        return !details && format == ResultTable.Format.TABLE;
+    }
+
+    /** Prints the results of a finished run. */
+    void print(
+            RunFolder run,
+            String reference,
             List<String> policyNotes,
             ResultTable.Format format,
             PrintWriter out,
             RunMessages messages) {
-        ResultFolder folder = new ResultFolder(directory);
-        Optional<Answer> stored = Answer.stored(folder, note -> messages.always("note: " + note + "\n"));
-        Optional<AnswerTable> answer = stored.map(AnswerTable::new);
-        List<String> limits = stored.map(Answer::limits).orElseGet(() -> Answer.limitsOfCosts(folder));
+        ResultFolder folder = new ResultFolder(run.directory());
+        List<Summary.Row> rows = run.summary(reference);
+        Optional<Answer> asked = Answer.stored(folder, note -> messages.always("note: " + note + "\n"));
+        Optional<Answer> answer = asked.or(() -> Answer.byCost(folder));
+        Optional<AnswerTable> table = answer.map(AnswerTable::new);
+        List<String> limits =
+                answer.map(each -> new AnswerText(each).notes()).orElseGet(() -> Answer.limitsWithoutAnswer(folder));
+        List<Answer.Setting> ranked = answer.map(Answer::rankingOfCosts).orElse(List.of());
+        List<String> hint = AnswerText.hint(folder).stream().toList();
         messages.shown(limits);
-        boolean markdown = format == ResultTable.Format.MARKDOWN;
-        if (answer.isPresent() && (markdown || format == ResultTable.Format.TABLE)) {
-            out.print(answer.get().print(markdown, details || markdown) + (details ? "\n" : ""));
-            out.flush();
-            if (!details) {
-                messages.info("--details prints all rows, the costs, the other measures and the notes on the policies");
-                return false;
+        if (isBrief(format) && asked.isPresent()) {
+            out.print(table.orElseThrow().print(false, false, false));
+        } else if (isBrief(format)) {
+            out.print(ResultTable.bare(rows, ranked) + furtherTables(run, reference, folder));
+            out.print(table.map(each -> each.closing(hint)).orElseGet(() -> BriefNotes.of(limits)));
+        } else if (format == ResultTable.Format.TABLE) {
+            List<String> notes = new ArrayList<>(policyNotes);
+            notes.removeAll(limits);
+            if (asked.isPresent()) {
+                out.print(table.orElseThrow().print(false, true, true) + "\n");
+            } else {
+                notes.addAll(
+                        0,
+                        Stream.concat(limits.stream(), hint.stream())
+                                .map(note -> "note: " + note)
+                                .toList());
             }
-        } else if (!markdown && format != ResultTable.Format.TABLE) {
-            messages.always(answer.map(table -> table.notes(false)).orElse(AnswerTable.notes(limits, false)));
+            out.print(ResultTable.of(rows, format, notes, ranked) + furtherTables(run, reference, folder));
+            answer.filter(each -> asked.isEmpty())
+                    .ifPresent(each -> out.print(Paragraphs.wrapped(new AnswerText(each).summary())));
+        } else if (format == ResultTable.Format.MARKDOWN && asked.isPresent() && !details) {
+            out.print(table.orElseThrow().print(true, true, true));
+        } else {
+            if (format != ResultTable.Format.MARKDOWN) {
+                messages.always(AnswerTable.notes(limits, false));
+            } else if (asked.isPresent()) {
+                out.print(table.orElseThrow().print(true, true, true) + "\n");
+            }
+            out.print(
+                    format == ResultTable.Format.JSON && asked.isPresent()
+                            ? ResultTable.json(rows, table.orElseThrow().json())
+                            : ResultTable.of(rows, format, asked.isPresent() ? List.of() : limits, ranked));
+            out.print(ModeTables.of(run.modes(), format));
+            if (format == ResultTable.Format.MARKDOWN && asked.isEmpty()) {
+                table.ifPresent(each -> out.print("\n" + each.markdownAnswer()));
+            }
+            Stream.concat(policyNotes.stream(), hint.stream()).forEach(messages::note);
         }
-        List<String> notes = new ArrayList<>(format == ResultTable.Format.TABLE ? policyNotes : List.of());
-        notes.removeAll(limits);
-        if (answer.isEmpty()) {
-            notes.addAll(0, limits.stream().map(note -> "note: " + note).toList());
-        }
-        out.print(
-                format == ResultTable.Format.JSON && answer.isPresent()
-                        ? ResultTable.json(rows, answer.get().json())
-                        : ResultTable.of(
-                                rows,
-                                format,
-                                notes,
-                                stored.map(Answer::rankingOfCosts).orElse(List.of())));
-        return true;
+        out.flush();
+    }
+
+    /** Returns the tables of the groups, of the measures and of the modes. */
+    private String furtherTables(RunFolder run, String reference, ResultFolder folder) {
+        List<MeasureSummary.Row> measures = run.measures(reference).stream()
+                .filter(row -> details
+                        || !Outcomes.find(row.measure())
+                                .map(each -> ROUTINE.contains(each.source()))
+                                .orElse(false))
+                .toList();
+        return GroupTable.of(GroupSummary.shown(folder), details)
+                + MeasureTable.of(measures)
+                + ModeTables.of(run.modes(), ResultTable.Format.TABLE);
     }
 }

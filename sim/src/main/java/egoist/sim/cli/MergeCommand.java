@@ -10,7 +10,7 @@ import egoist.sim.experiment.Grid;
 import egoist.sim.program.KeptProgram;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.report.Summary;
-import egoist.sim.report.internal.ModeTables;
+import egoist.sim.report.compare.internal.Assertions;
 import egoist.sim.report.results.InvalidResultsException;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.run.Manifest;
@@ -236,22 +236,17 @@ final class MergeCommand implements Callable<Integer> {
             List<Summary.Row> rows = folder.summary(reference);
             folder.finish(reference, rows, 0, false);
             RunMessages messages = new RunMessages(err, quiet);
-            if (details.print(
-                    out,
-                    rows,
+            messages.info(cells.size() + " cells of " + byIndex.size() + " parts; results in " + out + otherBuild);
+            details.print(
+                    folder,
+                    reference,
                     whole.policyNotes(sweep),
                     output.format(),
                     spec.commandLine().getOut(),
-                    messages)) {
-                spec.commandLine().getOut().print(ModeTables.of(folder.modes(), output.format()));
-            }
-            spec.commandLine().getOut().flush();
-            messages.printNotes(folder);
+                    messages);
+            messages.printNotes(folder, details.isBrief(output.format()));
             messages.failedMeasures(folder.failedMeasures());
-            if (!quiet) {
-                err.println(cells.size() + " cells of " + byIndex.size() + " parts; results in " + out + otherBuild);
-                err.flush();
-            }
+            messages.check(Assertions.check(sweep.base(), new ResultFolder(out)));
         }
         return ExitCodes.OK;
     }

@@ -8,18 +8,10 @@ import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
 import egoist.sim.program.KeptProgram;
 import egoist.sim.program.OwnPrograms;
-import egoist.sim.report.MeasureSummary;
-import egoist.sim.report.MeasureTable;
-import egoist.sim.report.ResultTable;
 import egoist.sim.report.Summary;
-import egoist.sim.report.compare.internal.AnswerText;
 import egoist.sim.report.compare.internal.Assertions;
-import egoist.sim.report.internal.GroupTable;
-import egoist.sim.report.internal.ModeTables;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.internal.FolderNames;
-import egoist.sim.report.results.internal.GroupSummary;
-import egoist.sim.report.results.internal.ModeSummary;
 import egoist.sim.run.DryRun;
 import egoist.sim.run.Engine;
 import egoist.sim.run.Interruption;
@@ -229,6 +221,7 @@ final class RunCommand implements Callable<Integer> {
         spec.commandLine().getErr().flush();
         if (dryRun) {
             spec.commandLine().getOut().print(before.text(job.directory));
+            before.advice(job.grid).ifPresent(spec.commandLine().getOut()::println);
             spec.commandLine().getOut().flush();
             return ExitCodes.OK;
         }
@@ -283,22 +276,10 @@ final class RunCommand implements Callable<Integer> {
             boolean interrupted = interruption.happened();
             List<Summary.Row> rows = run.rows();
             folder.finish(run.reference(), rows, watch.seconds(), interrupted);
-            List<MeasureSummary.Row> measures = folder.measures(run.reference());
-
-            ModeSummary modes = folder.modes();
-            List<String> notes = job.asked.policyNotes(job.sweep);
-            if (details.print(job.directory, rows, notes, output.format(), out, messages)) {
-                if (output.format() == ResultTable.Format.TABLE) {
-                    out.print(GroupTable.of(GroupSummary.shown(new ResultFolder(job.directory))));
-                    out.print(MeasureTable.of(measures));
-                } else {
-                    notes.forEach(messages::note);
-                }
-                out.print(ModeTables.of(modes, output.format()));
-                out.flush();
-                AnswerText.hint(new ResultFolder(job.directory)).ifPresent(hint -> messages.info("note: " + hint));
-            }
+            // The summary of the run comes first, so that a terminal ends with the answer.
             messages.close(job.sweep, folder, run, watch.seconds(), failFast, interrupted);
+            details.print(folder, run.reference(), job.asked.policyNotes(job.sweep), output.format(), out, messages);
+            messages.printNotes(folder, details.isBrief(output.format()));
             boolean holds = messages.check(Assertions.check(job.sweep.base(), new ResultFolder(job.directory)));
             int outcome = interrupted ? ExitCodes.INTERRUPTED : outcome(folder, run.complete(), messages);
             return outcome == ExitCodes.OK && !holds ? SimExitCodes.FAILED : outcome;

@@ -130,13 +130,17 @@ final class RunMessages {
         return lines;
     }
 
-    /** Prints the notes on the results. A warning is printed even with {@code --quiet}. */
-    void printNotes(RunFolder folder) {
+    /**
+     * Prints the notes on the results. A warning is printed even with {@code --quiet}.
+     *
+     * @param brief whether to print only the warnings
+     */
+    void printNotes(RunFolder folder, boolean brief) {
         for (String note : folder.notes()) {
             if (LiveNotes.isWarning(note)) {
                 err.println("warning: " + note);
                 err.flush();
-            } else {
+            } else if (!brief) {
                 note(note);
             }
         }
@@ -151,7 +155,6 @@ final class RunMessages {
         int total = run.cells().size();
         String counts = total + " cells: " + folder.finished() + " ok, " + failed + " failed, "
                 + (total - folder.finished() - failed) + " skipped";
-        printNotes(folder);
         String plain = ofEachMode(sweep).map(Engines::plain).collect(Collectors.joining());
         info(counts + " in " + Stopwatch.text(seconds) + (plain.isEmpty() ? "" : ", " + plain) + "; results in "
                 + folder.directory());

@@ -1,7 +1,10 @@
 package egoist.sim.experiment;
 
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.game.GameProgress;
+import egoist.sim.policy.internal.Knowledge;
+import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.scenario.Mode;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.sweep.Point;
@@ -39,6 +42,12 @@ public record TimeEstimate(double seconds, int known, long cores) {
 
     private static final double TURN_PEERS = 300;
     private static final double TURN_POWER = 1.4;
+
+    /** Among more peers, best response rarely comes to rest. */
+    private static final int RESTING_PEERS = 300;
+
+    /** How much longer a decision takes if most peers keep changing their links. */
+    private static final double RESTLESS_FACTOR = 3;
 
     /**
      * The measured time to simulate an hour of 1,000 peers with 5 links that rewire every epoch. It grows with the
@@ -105,6 +114,21 @@ public record TimeEstimate(double seconds, int known, long cores) {
                 .sum();
     }
 
+    /** Returns the number of epochs that a game is expected to play. */
+    public static int epochs(Grid grid, Cell cell) {
+        Scenario scenario = grid.scenario(cell);
+        boolean restless = scenario.policies().get(cell.policy()).made().explores() || keepsSearching(grid, cell);
+        return Math.min(
+                restless ? Integer.MAX_VALUE : GameProgress.EPOCHS_TO_REST,
+                scenario.game().epochs());
+    }
+
+    private static boolean keepsSearching(Grid grid, Cell cell) {
+        Scenario.Chosen<WiringPolicy> policy = grid.scenario(cell).policies().get(cell.policy());
+        return cell.peers() > RESTING_PEERS
+                && PolicyProfile.orOwn(policy.name()).knows(policy.selection().values()) == Knowledge.LINK_STATE;
+    }
+
     private static double model(Grid grid, Cell cell) {
         Scenario scenario = grid.scenario(cell);
         double peers = cell.peers();
@@ -122,12 +146,12 @@ public record TimeEstimate(double seconds, int known, long cores) {
         if (scenario.largeGame(cell.peers())) {
             return new LargeGameModel(grid, cell).seconds() + MessageModel.seconds(grid, cell);
         }
-        boolean explores = scenario.policies().get(cell.policy()).made().explores();
-        int epochs = Math.min(
-                explores ? Integer.MAX_VALUE : GameProgress.EPOCHS_TO_REST,
-                scenario.game().epochs());
         return MIN_SECONDS
-                + epochs * peers * TURN_SECONDS * StrictMath.pow(peers / TURN_PEERS, TURN_POWER)
+                + (keepsSearching(grid, cell) ? RESTLESS_FACTOR : 1)
+                        * epochs(grid, cell)
+                        * peers
+                        * TURN_SECONDS
+                        * StrictMath.pow(peers / TURN_PEERS, TURN_POWER)
                 + MessageModel.seconds(grid, cell);
     }
 }

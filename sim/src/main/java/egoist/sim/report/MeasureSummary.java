@@ -61,7 +61,7 @@ public final class MeasureSummary {
 
     private record Key(Treatment treatment, String measure, String at) {}
 
-    static Treatment treatment(Row row) {
+    public static Treatment treatment(Row row) {
         return new Treatment(row.policy, row.degree, row.peers, row.metric, row.point);
     }
 

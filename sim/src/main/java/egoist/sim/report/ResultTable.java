@@ -68,6 +68,11 @@ public final class ResultTable {
         };
     }
 
+    /** Formats the rows for a terminal, without a legend or notes. */
+    public static String bare(List<Summary.Row> rows, List<Answer.Setting> answered) {
+        return TerminalTable.of(rows, Verdict.of(rows, answered)).text();
+    }
+
     static List<String> axes(List<Summary.Row> rows) {
         return rows.isEmpty()
                 ? List.of()

@@ -32,13 +32,20 @@ final class TerminalTable {
 
     /** Returns the table, its legend and the notes, ending in a newline. */
     static String of(List<Summary.Row> rows, List<String> notes, Map<Treatment, Verdict> verdicts) {
+        TerminalTable table = of(rows, verdicts);
+        return table.text()
+                + Paragraphs.wrapped(table.legend)
+                + (notes.isEmpty() ? "" : "\n" + Paragraphs.wrapped(notes));
+    }
+
+    static TerminalTable of(List<Summary.Row> rows, Map<Treatment, Verdict> verdicts) {
         TerminalTable table = new TerminalTable(rows, verdicts);
 
         table.addSettings();
         table.addCosts();
         table.addChanges();
         table.addVerdicts();
-        return table.text() + (notes.isEmpty() ? "" : "\n" + Paragraphs.wrapped(notes));
+        return table;
     }
 
     private void addSettings() {
@@ -113,7 +120,8 @@ final class TerminalTable {
         }
     }
 
-    private String text() {
+    /** Returns the caption and the table. */
+    String text() {
 
         long wide = rows.stream()
                 .filter(row -> Treatment.widerIsBetter(row.metric()))
@@ -124,6 +132,6 @@ final class TerminalTable {
         if (rows.stream().anyMatch(row -> row.cost().count() > 1)) {
             caption.add("+- gives the 95 % confidence interval");
         }
-        return Paragraphs.wrapped(List.of(String.join(", ", caption))) + table.terminal() + Paragraphs.wrapped(legend);
+        return Paragraphs.wrapped(List.of(String.join(", ", caption))) + table.terminal();
     }
 }

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -134,6 +135,13 @@ public record DryRun(
                         + " into the heap of " + MemoryEstimate.mebibytes(heapBytes),
                 "time      " + (live == null ? time(time, engine.atOnce()) : withLive(live)),
                 "");
+    }
+
+    /** Returns how to shorten the run, if it is long. */
+    public Optional<String> advice(Grid grid) {
+        return time.seconds() / Math.min(engine.atOnce(), time.cores()) > Shortcuts.LONG_SECONDS
+                ? Shortcuts.of(grid, left)
+                : Optional.empty();
     }
 
     private String withLive(LivePlan plan) {

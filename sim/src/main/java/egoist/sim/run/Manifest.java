@@ -2,6 +2,7 @@ package egoist.sim.run;
 
 import egoist.cli.UserError;
 import egoist.cli.Version;
+import egoist.files.internal.AtomicFiles;
 import egoist.program.internal.ScriptProgram;
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.parameter.Durations;
@@ -28,7 +29,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -166,6 +166,7 @@ public final class Manifest {
         document.put("data_sha256", digests);
         document.put("programs", programs);
         document.put("network", network(scenario));
+        document.put("churn", recorded ? "" : ChurnText.of(sweep.scenarios().values()));
         document.put("axes", sweep.axes());
         sweep.question().ifPresent(question -> document.put(Question.KEY, question.values()));
         if (!sweep.axes().contains(Mode.KEY)) {
@@ -228,12 +229,7 @@ public final class Manifest {
         }
         String json = JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(document) + "\n";
         Path temporary = directory.resolve(FILE + ".tmp");
-        Files.writeString(temporary, json, StandardCharsets.UTF_8);
-        Files.move(
-                temporary,
-                directory.resolve(FILE),
-                StandardCopyOption.ATOMIC_MOVE,
-                StandardCopyOption.REPLACE_EXISTING);
+        AtomicFiles.replace(directory.resolve(FILE), temporary, () -> Files.writeString(temporary, json));
     }
 
     /** Returns the length of the warm-up at each point of the sweep. */

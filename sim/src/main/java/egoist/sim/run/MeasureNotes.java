@@ -5,7 +5,8 @@ import egoist.sim.measure.Measured;
 import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.messages.internal.DeliveryLog;
 import egoist.sim.report.MeasureSummary;
-import egoist.sim.report.Numbers;
+import egoist.sim.report.internal.ResultNotes;
+import egoist.sim.report.results.ResultRows.MeasureMean;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -21,7 +22,9 @@ final class MeasureNotes {
 
     /** Returns the notes that stand beside every answer. Their order does not depend on that of the policies. */
     static List<String> limits(List<MeasureSummary.Row> rows) {
-        return Stream.of(ring(rows), randomStart(rows), withoutRoom(rows), graphSamples(rows))
+        Stream<MeasureMean> means = rows.stream()
+                .map(row -> new MeasureMean(MeasureSummary.treatment(row), row.measure(), row.at(), row.value()));
+        return Stream.of(ResultNotes.ring(means, 0), randomStart(rows), withoutRoom(rows), graphSamples(rows))
                 .flatMap(List::stream)
                 .sorted()
                 .toList();
@@ -94,24 +97,6 @@ final class MeasureNotes {
         return smallest.entrySet().stream()
                 .map(sample -> GraphMeasures.describeSample(sample.getKey(), sample.getValue()))
                 .toList();
-    }
-
-    /** Returns a note on the policies that gave links to the ring, with the share in the setting where it is greatest. */
-    private static List<String> ring(List<MeasureSummary.Row> rows) {
-        Map<String, Double> shares = new TreeMap<>();
-        rows.stream()
-                .filter(row -> row.measure().equals(Measured.RING_LINKS)
-                        && row.at().equals("share")
-                        && row.value().mean() > 0)
-                .forEach(row -> shares.merge(row.policy(), row.value().mean(), Math::max));
-        List<String> taken = new ArrayList<>();
-        shares.forEach((policy, share) ->
-                taken.add(Numbers.text(Math.ceil(1000 * share) / 10) + " % of the links of " + policy));
-        return taken.isEmpty()
-                ? List.of()
-                : List.of("some peers were unreachable, so a ring took over " + String.join(", ", taken)
-                        + " (in the worst setting; " + Measured.RING_LINKS
-                        + " in measures.csv). 'ring: false' in a policy's entry turns it off");
     }
 
     /** Returns a note on the user's policies that never left their random start. */

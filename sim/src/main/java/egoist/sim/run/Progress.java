@@ -8,6 +8,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import me.tongfei.progressbar.ConsoleProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class Progress implements AutoCloseable {
     private static final double LINE_SECONDS = 10;
     private static final double BAR_SECONDS = 0.5;
+    private static final double ADVICE_SECONDS = 30;
     /**
      * The number of steps by which the progress bar advances for each cell (one policy run in one setting with one
      * seed).
@@ -41,6 +43,9 @@ public final class Progress implements AutoCloseable {
     private volatile double nextSeconds;
     private int done;
     private long shown;
+
+    /** How to shorten the run; empty once that has been said. */
+    private Supplier<Optional<String>> advice = Optional::empty;
 
     /**
      * Creates the display with no cell done.
@@ -66,6 +71,19 @@ public final class Progress implements AutoCloseable {
                         .setConsumer(new ConsoleProgressBarConsumer(System.err, columns - 1))
                         .build();
         this.nextSeconds = bar == null ? LINE_SECONDS : 0;
+    }
+
+    /** Prints advice once, as soon as the run is expected to be long. */
+    synchronized void adviseIfLong(double modelledSeconds, Supplier<Optional<String>> shortcuts) {
+        advice = shortcuts;
+        advise(modelledSeconds);
+    }
+
+    private void advise(double secondsLeft) {
+        if (secondsLeft > Shortcuts.LONG_SECONDS) {
+            advice.get().ifPresent(this::say);
+            advice = Optional::empty;
+        }
     }
 
     /** Sets the number of finished cells. */
@@ -144,6 +162,8 @@ public final class Progress implements AutoCloseable {
             return;
         }
         nextSeconds = now + (bar == null ? LINE_SECONDS : BAR_SECONDS);
+        // The first seconds are slow, because the code is still being compiled.
+        advise(now < ADVICE_SECONDS ? 0 : left(now));
         if (bar != null) {
             step();
             bar.setExtraMessage(underway.brief(now));

@@ -5,6 +5,7 @@ import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.CellWatch;
 import egoist.sim.experiment.Grid;
+import egoist.sim.experiment.TimeEstimate;
 import egoist.sim.realtime.internal.LiveModule;
 import egoist.sim.report.Summary;
 import egoist.sim.report.compare.internal.Answer;
@@ -166,6 +167,10 @@ public final class SweepRun {
         }
         TimeLeft timeLeft = new TimeLeft(grid, toRun, engine.atOnceInAll(), live);
         try (Progress progress = new Progress(err, cells.size(), timeLeft, quiet, columns)) {
+            TimeEstimate modelled = TimeEstimate.of(grid, toRun, Map.of());
+            progress.adviseIfLong(
+                    modelled.seconds() / Math.min(engine.atOnceInAll(), modelled.cores()),
+                    () -> Shortcuts.of(grid, toRun));
             CellWatch watch = new RunWatch(progress, speed, folder.store(), keys, err, checkpointSeconds);
             Engine.Work work = new Engine.Work(spec, grid, cells, twins, folder.store(), keys, watch);
             complete = engine.run(work, folder.begin(progress::done, failFast ? engine::stop : () -> {}));

@@ -89,10 +89,8 @@ public final class Condition {
                 Set<String> values = axes.getOrDefault(each.name, Set.of());
                 for (String wanted : each.right.split(" *\\| *", -1)) {
                     if (values.stream().noneMatch(value -> matches(value, wanted))) {
-                        throw new IllegalArgumentException("there is no " + each.name + " '" + wanted + "'; "
-                                + Nearest.of(wanted, values)
-                                        .map(near -> "did you mean '" + near + "'? ")
-                                        .orElse("") + "there are " + String.join(", ", values));
+                        throw new IllegalArgumentException(
+                                "there is no " + each.name + " '" + wanted + "'; " + Nearest.choices(wanted, values));
                     }
                 }
             }
@@ -102,11 +100,8 @@ public final class Condition {
     private static boolean holds(Comparison comparison, Map<String, String> values) {
         String left = values.get(comparison.name);
         if (left == null) {
-            throw new IllegalArgumentException("there is no '" + comparison.name + "'; "
-                    + Nearest.of(comparison.name, values.keySet())
-                            .map(near -> "did you mean '" + near + "'? ")
-                            .orElse("")
-                    + "there are " + String.join(", ", values.keySet()));
+            throw new IllegalArgumentException(
+                    "there is no '" + comparison.name + "'; " + Nearest.choices(comparison.name, values.keySet()));
         }
         String other = comparison.quoted ? null : values.get(comparison.right);
         boolean equality = comparison.operator.equals("=") || comparison.operator.equals("!=");

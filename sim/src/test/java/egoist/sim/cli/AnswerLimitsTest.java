@@ -166,7 +166,7 @@ class AnswerLimitsTest {
                 applications: {application: propagation, message-kbytes: 4, sources: 1}
                 sweep: {rule: {key: applications.forwarding, values: [flood, turbine]}}
                 compare: {by: propagation-extra-connections, among: rule}
-                """).expect(0).out();
+                """, "--details").expect(0).out();
         assertSays(out, "| flood | - | incomplete |", "turbine knows all members", "knows at once who has left");
     }
 

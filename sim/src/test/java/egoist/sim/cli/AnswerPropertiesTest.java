@@ -208,7 +208,7 @@ class AnswerPropertiesTest {
                 .expect(3)
                 .out();
         assertTrue(
-                out.startsWith("long is significantly best: the time until 90 % have a message is 110 ms")
+                out.contains("long is significantly best: the time until 90 % have a message is 110 ms")
                         && out.contains("compared: 2 of 3"),
                 out);
     }
@@ -224,7 +224,7 @@ class AnswerPropertiesTest {
                             .expect(0)
                             .out())
                     .path("answer");
-            String terminal = Run.egoist("compare", results).out().replaceAll("\\s+", " ");
+            String terminal = Run.egoist("compare", results, "--details").out().replaceAll("\\s+", " ");
             String markdown =
                     Run.egoist("compare", results, "--format=markdown").out();
             Run csv = Run.egoist("compare", results, "--format=csv", "--ranking");

@@ -72,7 +72,7 @@ class AnswersTest {
                         .out())
                 .path("rows");
 
-        assertEquals(List.of("better", "no difference", "delivers less"), rows.findValuesAsString("verdict"));
+        assertEquals(List.of("better", "unclear", "delivers less"), rows.findValuesAsString("verdict"));
         assertEquals(4 * 9.416975321248545e-05, rows.path(0).path("p").asDouble(), 1e-11);
         assertEquals(0.0966001004824547, rows.path(1).path("p").asDouble(), 1e-9);
         assertEquals(5 * 2.341240607006024e-05, rows.path(2).path("p").asDouble(), 1e-11);
@@ -80,12 +80,12 @@ class AnswersTest {
     }
 
     @Test
-    void theAnswerComesFirstWithDeliveryAndBytes() {
+    void theAnswerComesLastWithDeliveryAndBytes() {
         String out = ranking("messages-p90-ms");
 
         assertTrue(
-                out.startsWith(
-                        "tree is significantly best: the time until 90 % have a message is 349 ms, 38 % less than with gossip (565 ms)."),
+                out.endsWith(
+                        "tree is significantly best: the time until 90 % have a message is 349 ms, 38 +-4 % less than with gossip (565 ms). "),
                 out);
         assertTrue(out.contains("| tree * | 349 +-56 | best | 100.00 | 10.5 |"), out);
     }
@@ -101,7 +101,7 @@ class AnswersTest {
         add("lossy", times, delivered);
         String out = ranking("messages-p90-ms");
 
-        assertTrue(out.startsWith("tree is significantly best"), out);
+        assertTrue(out.contains("tree is significantly best"), out);
         assertTrue(out.matches(".*\\| lossy \\|[^|]*\\| " + verdict + " .*"), out);
         compare("--against=tree", "--measure=messages-p90-ms", "--fail-on=better")
                 .expect(0);
@@ -136,7 +136,7 @@ class AnswersTest {
         add("lossy", "1 1 1 1", "0.9 0.91 0.9 0.9");
         String out = ranking("messages-delivered-share");
 
-        assertTrue(out.startsWith("gossip, tree and flood are tied"), out);
+        assertTrue(out.contains("gossip, tree and flood are tied"), out);
         assertTrue(out.matches(".*\\| lossy \\|[^|]*\\| worse .*"), out);
     }
 
@@ -147,7 +147,7 @@ class AnswersTest {
         }
         Answer answer = Answer.of(
                 new ResultFolder(folder), new Question("messages-p90-ms", RULE, "gossip", "", "", false), 0.05, 0);
-        String out = new AnswerTable(answer).print(false, false);
+        String out = new AnswerTable(answer).print(false, false, false);
 
         assertTrue(out.lines().count() <= 60, out);
         assertTrue(Stream.of("| tree", "| gossip", "| flood", "37 of 53 rows").allMatch(out::contains), out);

@@ -48,7 +48,10 @@ class AssertionsInRunTest {
     void passingAssertionsExitWithZero() throws IOException {
         assertEquals(ExitCodes.OK, run(">"), err.toString());
         assertTrue(
-                err.toString().contains("✓ cost.best-response < cost.k-random (in the one setting)"), err.toString());
+                err.toString()
+                        .contains(
+                                "✓ cost.best-response < cost.k-random (in the one setting; the difference is unclear)"),
+                err.toString());
     }
 
     @Test
@@ -75,7 +78,7 @@ class AssertionsInRunTest {
         assertEquals(ExitCodes.OK, egoist("plot", run, "--format", "svg"), err.toString());
         assertTrue(Files.exists(folder.resolve("run/plots/cost-policy.delay.n8.k2.svg")));
         assertEquals(ExitCodes.OK, egoist("compare", run, run), err.toString());
-        assertTrue(out.toString().contains("no difference"), out.toString());
+        assertTrue(out.toString().contains("equal"), out.toString());
         assertEquals(ExitCodes.OK, egoist("trace", run, "--peer", "3"), err.toString());
         assertTrue(out.toString().contains("At the start: peer 3"), out.toString());
         assertEquals(ExitCodes.USAGE, egoist("trace", run, "--peer", "99"));

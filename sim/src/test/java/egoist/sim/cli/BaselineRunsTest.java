@@ -40,7 +40,11 @@ class BaselineRunsTest {
             warmup: 2m
             """.formatted(STRUCTURED));
         List<String> arguments = new ArrayList<>(List.of(
-                "run", scenario.toString(), "--out", folder.resolve("out").toString()));
+                "run",
+                scenario.toString(),
+                "--details",
+                "--out",
+                folder.resolve("out").toString()));
         List.of(settings).forEach(setting -> arguments.add("--set=" + setting));
         return Run.egoist(arguments.toArray(String[]::new)).expect(0);
     }

@@ -134,7 +134,7 @@ class DeclaredPoliciesTest {
         String text = PolicyRuns.text(
                 runs.run(Kind.PARTIAL_VIEWS, "old.py, new.py, bitcoin").expect(0));
         assertTrue(text.contains("old.py does not declare what it reads"), text);
-        assertTrue(text.contains("bitcoin, new.py: a random sample of the members"), text);
+        assertTrue(runs.manifest().contains("bitcoin, new.py: a random sample of the members"), text);
         double traffic = runs.summary("bitcoin", "control_bits_per_s");
         assertEquals(1, runs.summary("new.py", "control_bits_per_s") / traffic, 0.1);
         assertTrue(runs.summary("old.py", "control_bits_per_s") > 2 * traffic);
@@ -222,7 +222,7 @@ class DeclaredPoliciesTest {
         runs.write("p.py", "reads = []\nring = False\ndef choose(problem):\n    return []\n");
         String text =
                 PolicyRuns.text(runs.run(Kind.GAME, "p.py, k-random, direct").expect(0));
-        assertTrue(text.contains("fewer than another at the same k: p.py."), text);
+        assertTrue(text.contains("over 5 % fewer with p.py."), text);
     }
 
     @Test

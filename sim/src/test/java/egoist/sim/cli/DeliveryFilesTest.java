@@ -123,7 +123,7 @@ class DeliveryFilesTest {
                     compare: {by: messages-p90-ms}
                     """).toString();
         assertTrue(Run.egoist("check", file).expect(2).err().contains("egoist sim validate"));
-        String[] command = {"run", file, "--out", folder.resolve("pair").toString(), "-q"};
+        String[] command = {"run", file, "--out", folder.resolve("pair").toString(), "-q", "--details"};
         String said = Run.egoist(command).expect(0).out().replaceAll("\\s+", " ");
         assertTrue(said.contains("it is asked for 150 % of its rate"), said);
         try (Stream<Path> files = Files.walk(folder.resolve("pair/cells"))) {

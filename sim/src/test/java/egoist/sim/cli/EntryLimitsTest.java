@@ -69,7 +69,7 @@ class EntryLimitsTest {
         assertTrue(ringLinks("ringed") > 0 && ringLinks("closest") > 0);
         assertTrue(
                 text.matches(
-                        ".*a ring took over [0-9.]+ % of the links of closest, [0-9.]+ % of the links of ringed .*"),
+                        ".*the ring holds up to [0-9.]+ % of the links of (closest|ringed), [0-9.]+ % of the links of (ringed|closest)\\. .*"),
                 text);
     }
 

@@ -64,8 +64,8 @@ class FairComparisonsTest {
 
     private Result run(String name, String... settings) throws IOException {
         Path out = Files.createTempDirectory(folder, "run");
-        List<String> arguments =
-                new ArrayList<>(List.of("run", CASES.resolve(name + ".yaml").toString(), "--out", out.toString()));
+        List<String> arguments = new ArrayList<>(
+                List.of("run", CASES.resolve(name + ".yaml").toString(), "--details", "--out", out.toString()));
         Stream.of(settings).forEach(setting -> arguments.addAll(List.of("--set", setting)));
         Run run = Run.egoist(arguments.toArray(String[]::new)).expect(ExitCodes.OK);
         return new Result(run.out(), ResultFolder.open(out));

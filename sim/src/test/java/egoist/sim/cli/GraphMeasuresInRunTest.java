@@ -38,8 +38,8 @@ class GraphMeasuresInRunTest {
     void graphMeasuresAreOrdinaryResults() throws IOException {
         Path scenario = Files.writeString(folder.resolve("scenario.yaml"), SCENARIO);
         Path run = folder.resolve("run");
-        Run first =
-                Run.egoist("run", scenario.toString(), "--out", run.toString()).expect(SimExitCodes.FAILED);
+        Run first = Run.egoist("run", scenario.toString(), "--out", run.toString(), "--details")
+                .expect(SimExitCodes.FAILED);
         String err = first.err();
         assertTrue(err.contains("✓ measure(diameter).k-regular"), err);
         assertTrue(err.contains("✓ measure(connected-share-random:50).full-mesh >= 1 (in all 2 settings)"), err);

@@ -55,6 +55,10 @@ final class PolicyRuns {
         return Run.egoist(arguments.toArray(String[]::new));
     }
 
+    String manifest() throws IOException {
+        return Files.readString(folder.resolve("out/manifest.json"));
+    }
+
     /** Returns all that a command printed, on one line. */
     static String text(Run run) {
         return (run.out() + run.err()).replaceAll("\\s+", " ");

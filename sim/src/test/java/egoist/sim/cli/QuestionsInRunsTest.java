@@ -112,24 +112,25 @@ class QuestionsInRunsTest {
         String question = "compare: {by: propagation-p67-ms, among: size, against: 500}";
         Run plain = egoist("run", "", out).expect(0);
         assertTrue(
-                plain.out().contains("ratio to BR") && plain.err().contains("add 'compare: {by: propagation-p90-ms}'"),
+                plain.out().contains("ratio to BR") && plain.out().contains("add 'compare: {by: propagation-p90-ms}'"),
                 plain.err());
 
         Run asked = egoist("run", question, out).expect(0);
         assertTrue(asked.err().contains("8 of 8 cells are already finished"), asked.err());
-        assertTrue(
-                asked.out().startsWith("With k = 2, size = 1 ")
-                        && asked.out().lines().count() < 30,
-                asked.out());
+        assertTrue(asked.out().contains("\nWith k = 2, ") && asked.out().lines().count() < 30, asked.out());
         String report = Files.readString(folder.resolve("out/report.html"));
         assertTrue(report.contains("Time until 67 % have a message, by size"));
         assertTrue(report.contains("Of 2 settings, size = 1 "));
         assertFalse(report.contains("Cost by group against size"), "the size does not change the links");
         assertFalse(report.contains("Ratio to best response"), "the only policy's ratio to itself");
 
-        assertEquals(
-                asked.out() + "\n" + plain.out(),
-                egoist("run", question, out, "--details").out());
+        String details = egoist("run", question, out, "--details").out();
+        assertTrue(
+                Stream.concat(asked.out().lines(), plain.out().lines())
+                        .filter(line -> line.startsWith("| 2 |"))
+                        .allMatch(details::contains),
+                details);
+        assertTrue(details.startsWith("Time until 67 %") && details.contains("| propagation-p90-ms"), details);
         String groups = Run.egoist("compare", folder.resolve("out").toString(), "--among=group", "--figure=path-cost")
                 .expect(0)
                 .out();
@@ -153,7 +154,7 @@ class QuestionsInRunsTest {
         assertEquals(
                 List.of("in all 2 settings", "in all 2 settings", "not in 1 of 1", "skipped"),
                 err.lines()
-                        .map(line -> line.replaceFirst(".*? \\(([^:)]*).*", "$1"))
+                        .map(line -> line.replaceFirst(".*? \\(([^:;)]*).*", "$1"))
                         .toList(),
                 err);
     }

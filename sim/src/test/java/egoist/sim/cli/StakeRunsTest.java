@@ -74,6 +74,7 @@ class StakeRunsTest {
         List<String> arguments = new ArrayList<>(List.of(
                 "run",
                 folder.resolve("stake.yaml").toString(),
+                "--details",
                 "--out",
                 folder.resolve("out").toString()));
         List.of(settings).forEach(setting -> arguments.add("--set=" + setting));

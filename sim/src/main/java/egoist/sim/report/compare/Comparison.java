@@ -40,7 +40,8 @@ public record Comparison(
     public enum Verdict {
         BETTER("better"),
         WORSE("worse"),
-        SAME("no difference"),
+        /** The difference is not significant, or within the tolerance. */
+        SAME("unclear"),
         TOO_FEW("too few seeds"),
         OTHER_NETWORK("on another network"),
         /** B leaves out more of what should be delivered, and its value is not significantly worse. */
@@ -100,7 +101,7 @@ public record Comparison(
      * Compares two runs.
      *
      * @param level significance level for the adjusted p-values, from 0 to 1
-     * @param tolerance differences up to this share of A's mean count as no difference; at least 0
+     * @param tolerance differences up to this share of A's mean do not count; at least 0
      */
     public static Comparison of(ResultFolder a, ResultFolder b, ResultColumn quantity, double level, double tolerance) {
         return of(quantity, () -> Answer.between(a, b, question(a, quantity, Question.POLICY, ""), level, tolerance));

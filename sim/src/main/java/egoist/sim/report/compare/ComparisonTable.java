@@ -6,6 +6,7 @@ import egoist.sim.report.ResultTable.Format;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.AnswerTable;
 import egoist.sim.report.compare.internal.AnswerText;
+import egoist.sim.report.compare.internal.BriefNotes;
 import egoist.sim.report.internal.Table;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.internal.Outcomes;
@@ -69,6 +70,11 @@ public final class ComparisonTable {
      * @param explained whether CSV gets further columns for the reference and the notes
      */
     public static String of(Answer answer, Names names, Format format, boolean explained) {
+        return of(answer, names, format, explained, true);
+    }
+
+    /** @param details whether a terminal gets the whole notes, instead of one line of each */
+    public static String of(Answer answer, Names names, Format format, boolean explained, boolean details) {
         Comparison tests = answer.differences();
         AnswerTable whole = new AnswerTable(answer);
         Table<Comparison.Row> csv = csv(tests);
@@ -84,7 +90,9 @@ public final class ComparisonTable {
             csv.add("compare.notes", row -> notes);
         }
         return switch (format) {
-            case TABLE -> text(tests, names, format, answer.cutOffSides()) + whole.notes(false);
+            case TABLE ->
+                text(tests, names, format, answer.cutOffSides())
+                        + (details ? whole.notes(false) : BriefNotes.of(new AnswerText(answer).notes()));
             case MARKDOWN ->
                 text(tests, names, format, answer.cutOffSides())
                         + AnswerTable.belowMarkdown(new AnswerText(answer).notes());
@@ -118,7 +126,7 @@ public final class ComparisonTable {
         table.add("+-95 %", row -> decimals(row.difference().halfWidth()));
         table.add("change %", row -> Numbers.fixed(row.relative() * 100, 2));
         table.add("p", row -> row.pValue() < 0.0005 ? "<0.001" : Numbers.fixed(row.pValue(), 3));
-        table.addLeft(names.b + " is", Comparison.Row::verdict);
+        table.addLeft(names.b + " is", ComparisonTable::verdict);
         return (format == Format.MARKDOWN ? table.markdown() + "\n" : table.terminal()) + footer(comparison, names);
     }
 
@@ -174,7 +182,15 @@ public final class ComparisonTable {
         table.addInterval("difference", "difference_ci95", Comparison.Row::difference);
         table.add("relative", Comparison.Row::relative);
         table.add("p", Comparison.Row::pValue);
-        table.add("verdict", row -> row.verdict().toString());
+        table.add("verdict", ComparisonTable::verdict);
+    }
+
+    /** Only values that are the same in every seed are known not to differ. */
+    private static String verdict(Comparison.Row row) {
+        boolean equal = row.verdict() == Comparison.Verdict.SAME
+                && row.difference().mean() == 0
+                && !(row.difference().halfWidth() > 0);
+        return equal ? "equal" : row.verdict().toString();
     }
 
     private static String unit(Comparison comparison, Treatment treatment) {

@@ -5,7 +5,6 @@ import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.Verdict;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
-import egoist.sim.result.ResultColumn;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,11 +29,7 @@ public enum Standing {
      * adjusted by Holm's method.
      */
     public static Map<Treatment, Standing> of(ResultFolder run) {
-        Map<Treatment, Map<Integer, Double>> costs = new LinkedHashMap<>();
-        run.runs()
-                .forEach(each -> costs.computeIfAbsent(each.treatment(), key -> new LinkedHashMap<>())
-                        .put(each.seed(), each.value(ResultColumn.COST)));
-        return of(costs);
+        return in(Answer.byCost(run).map(Answer::settings).orElse(List.of()));
     }
 
     /** Ranks the policies within each setting, given each policy's cost in that setting for every seed. */

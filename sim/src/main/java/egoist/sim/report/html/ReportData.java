@@ -8,6 +8,8 @@ import egoist.sim.report.Numbers;
 import egoist.sim.report.Summary;
 import egoist.sim.report.compare.Standing;
 import egoist.sim.report.compare.internal.Answer;
+import egoist.sim.report.compare.internal.AnswerText;
+import egoist.sim.report.compare.internal.Verdict;
 import egoist.sim.report.figure.Figure;
 import egoist.sim.report.figure.Figures;
 import egoist.sim.report.figure.Land;
@@ -30,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -46,12 +49,18 @@ final class ReportData {
     /** @param answered the settings whose costs the answer has ranked */
     static Map<String, Object> of(ResultFolder folder, List<Answer.Setting> answered) {
         List<Summary.Row> summary = folder.summary();
-        Map<Treatment, Standing> standings = Standing.of(folder);
+        Optional<Answer> byCost = Answer.byCost(folder);
+        Map<Treatment, Standing> standings =
+                Standing.in(byCost.map(Answer::settings).orElse(List.of()));
         standings.putAll(Standing.in(answered));
 
         TopologyData topology = TopologyData.of(folder);
         Map<String, Object> data = new LinkedHashMap<>();
-        data.put("meta", meta(folder));
+        data.put(
+                "meta",
+                meta(
+                        folder,
+                        byCost.map(answer -> new AnswerText(answer).notes()).orElse(List.of())));
         data.put("runs", folder.runs().size());
         data.put(
                 "policies",
@@ -71,7 +80,13 @@ final class ReportData {
                 Origins.data(
                         folder.manifest(),
                         summary.stream().mapToInt(Summary.Row::peers).max().orElse(0)));
-        data.put("summary", summary.stream().map(row -> row(row, standings)).toList());
+        Map<Treatment, Verdict> verdicts =
+                Verdict.of(summary, byCost.map(Answer::settings).orElse(List.of()));
+        data.put(
+                "summary",
+                summary.stream()
+                        .map(row -> row(row, standings, Verdict.in(verdicts, row)))
+                        .toList());
         data.put(
                 "groups",
                 GroupSummary.shown(folder).stream()
@@ -95,7 +110,7 @@ final class ReportData {
         return data;
     }
 
-    private static Map<String, Object> meta(ResultFolder folder) {
+    private static Map<String, Object> meta(ResultFolder folder, List<String> notesOnCosts) {
         JsonNode manifest = folder.manifest();
         Map<String, Object> meta = new LinkedHashMap<>();
         meta.put("name", folder.name());
@@ -107,6 +122,7 @@ final class ReportData {
                         manifest.path("commit").asString("")));
         meta.put("commit", manifest.path("commit").asString(""));
         meta.put("seed", manifest.path("seed").asString(""));
+        meta.put("churn", manifest.path("churn").asString(""));
         meta.put("hash", manifest.path("scenario_sha256").asString(""));
         meta.put("status", manifest.path("status").asString(""));
         meta.put("scenario", manifest.path("scenario").asString(""));
@@ -118,6 +134,7 @@ final class ReportData {
         manifest.path("notes").forEach(note -> notes.add(note.asString("")));
         manifest.path("policy_notes").forEach(note -> notes.add(note.asString("")));
         if (Answer.storedQuestion(folder).isEmpty()) {
+            notes.addAll(0, notesOnCosts);
             manifest.path(Limit.FIELD)
                     .forEach(limit -> notes.add(limit.path("note").asString("")));
         }
@@ -156,7 +173,7 @@ final class ReportData {
         return decimals;
     }
 
-    private static Map<String, Object> row(Summary.Row row, Map<Treatment, Standing> standings) {
+    private static Map<String, Object> row(Summary.Row row, Map<Treatment, Standing> standings, Verdict verdict) {
         Standing standing =
                 standings.get(new Treatment(row.policy(), row.degree(), row.peers(), row.metric(), row.point()));
         Map<String, Object> map = new LinkedHashMap<>();
@@ -176,6 +193,7 @@ final class ReportData {
             map.put(column.name() + "Half", number(value.halfWidth()));
         });
         map.put("bound", PolicyProfile.orOwn(row.policy()).has(Trait.BOUND));
+        map.put("unranked", verdict == Verdict.INCOMPLETE || verdict == Verdict.DELIVERS_LESS ? verdict.word() : "");
         map.put("penalized", Figures.hasPenalty(List.of(row)));
         map.put("standing", standing == null ? "" : standing.name().toLowerCase(Locale.ROOT));
         return map;

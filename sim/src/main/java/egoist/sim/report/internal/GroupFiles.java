@@ -50,6 +50,7 @@ public final class GroupFiles {
                 table.add(column.intervalColumn(), row -> row.figure(column).halfWidth());
             }
         }
+        table.add("complete_seeds", GroupSummary::completeSeeds);
         table.addAxes(axes, row -> row.treatment().point());
         Files.writeString(directory.resolve(SUMMARY), table.csv());
     }

@@ -17,8 +17,8 @@ public final class GroupTable {
 
     private GroupTable() {}
 
-    /** Returns the table and its legend, ending in a newline; empty if the run has no groups. */
-    public static String of(List<GroupSummary> all) {
+    /** Returns the table, ending in a newline; empty if the run has no groups. */
+    public static String of(List<GroupSummary> all, boolean legend) {
         List<GroupSummary> rows = all.stream().filter(GroupSummary::hasPeers).toList();
         if (rows.isEmpty()) {
             return "";
@@ -39,7 +39,7 @@ public final class GroupTable {
         table.add("out", row -> Numbers.fixed(row.figure(GroupColumns.LINKS_OUT).mean(), 1));
         table.add("in", row -> Numbers.fixed(row.figure(GroupColumns.LINKS_IN).mean(), 1));
         table.add("90 % (ms)", row -> withInterval(row, GroupColumns.PROPAGATION_P90, 0));
-        return table.terminal() + LEGEND;
+        return table.terminal() + (legend ? LEGEND : "");
     }
 
     private static String withInterval(GroupSummary row, ResultColumn column, int decimals) {

@@ -4,7 +4,7 @@ import java.util.Collection;
 
 /** Fits text to the width of a terminal. */
 public final class Paragraphs {
-    private static final int WIDTH = 100;
+    public static final int WIDTH = 100;
 
     private Paragraphs() {}
 

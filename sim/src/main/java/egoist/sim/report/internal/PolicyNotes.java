@@ -47,8 +47,8 @@ public final class PolicyNotes {
         if (!bothWays.isEmpty()
                 && !labels(scenario, PolicyNotes::competesOneWay).isEmpty()) {
             notes.add(
-                    "The policies differ in direction. These use a link both ways, so it counts twice and a peer opens half as many: "
-                            + bothWays + ". The others open k links and use them one way.");
+                    "The policies differ in direction: both ways with " + bothWays
+                            + ". Such a link counts twice, so a peer opens half as many. The others open k links and use them one way.");
         }
         notes.addAll(KnowledgeNotes.of(scenario));
         return notes;
@@ -188,8 +188,9 @@ public final class PolicyNotes {
         if (reads.has(Reads.Input.PARTNER_COSTS)
                 && scenario.partialViews()
                 && policy.made().inLinkRule() != null) {
-            notes.add("With partial views, a peer measures a link only after it has accepted it, so " + policy.label()
-                    + " finds no cost for a new requester in partner_costs.");
+            notes.add(
+                    policy.label()
+                            + " finds no cost for a new requester in partner_costs. With partial views, a peer measures a link only after it has accepted it.");
         }
     }
 

@@ -1,19 +1,24 @@
 package egoist.sim.report.internal;
 
+import egoist.sim.measure.Measured;
 import egoist.sim.report.Interval;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.Summary;
 import egoist.sim.report.compare.internal.Verdict;
+import egoist.sim.report.results.ResultRows.MeasureMean;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes notes on what the summary's means hide: penalties for missing paths, unequal numbers of links, and games that
@@ -41,6 +46,26 @@ public final class ResultNotes {
         List<String> notes = new ArrayList<>();
         addUnequalLinks(rows, notes);
         return notes;
+    }
+
+    /** Returns a note on the policies that gave more than a share of their links to the ring, the greatest share first. */
+    public static List<String> ring(Stream<MeasureMean> means, double above) {
+        Map<String, Double> shares = new TreeMap<>();
+        means.filter(mean -> mean.measure().equals(Measured.RING_LINKS)
+                        && mean.at().equals("share")
+                        && mean.value().mean() > above)
+                .forEach(mean ->
+                        shares.merge(mean.treatment().policy(), mean.value().mean(), Math::max));
+        String taken = shares.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+                .map(share ->
+                        Numbers.text(Math.ceil(1000 * share.getValue()) / 10) + " % of the links of " + share.getKey())
+                .collect(Collectors.joining(", "));
+        return taken.isEmpty()
+                ? List.of()
+                : List.of("the ring holds up to " + taken
+                        + ". Some peers were unreachable without it. These are the shares in the worst setting; see "
+                        + Measured.RING_LINKS + " in measures.csv. 'ring: false' in a policy's entry turns it off");
     }
 
     /**
@@ -95,8 +120,8 @@ public final class ResultNotes {
                 .sorted()
                 .collect(Collectors.joining(", "));
         if (!fewer.isEmpty()) {
-            notes.add("The policies differ in links. These have over 5 % fewer than another at the same k: " + fewer
-                    + ".");
+            notes.add("The policies differ in links: over 5 % fewer with " + fewer
+                    + ". Each is compared with the most at its k.");
         }
     }
 

@@ -6,6 +6,7 @@ import egoist.sim.report.compare.Comparison;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.AnswerTable;
 import egoist.sim.report.compare.internal.AnswerText;
+import egoist.sim.report.compare.internal.BriefNotes;
 import egoist.sim.report.compare.internal.ReachCurves;
 import egoist.sim.report.compare.internal.TradeOff;
 import egoist.sim.report.compare.internal.Verdict;
@@ -110,9 +111,14 @@ record AnswerDrawing(Answer answer, Answer.Setting setting, boolean change) impl
     public void paintPanel(Graphics2D graphics, int width, int height, Scale shared) {
         List<Answer.Entry> entries = setting.entries();
         // A picture travels without the terminal's output, so it carries the notes and explains its verdicts.
-        List<String> remarks = new ArrayList<>(new AnswerTable(answer).verdicts());
+        List<String> remarks = new ArrayList<>(
+                change
+                        ? List.of("better, worse: significantly so than "
+                                + answer.question().against()
+                                + " (t-tests, Holm's correction); unclear: not significantly")
+                        : new AnswerTable(answer).verdicts());
         remarks.replaceAll(verdict -> verdict.replace("* best", "best"));
-        new AnswerText(answer).notes().forEach(note -> remarks.add("note: " + note));
+        BriefNotes.of(new AnswerText(answer).notes(), Integer.MAX_VALUE).lines().forEach(remarks::add);
         List<String> notes =
                 Paragraphs.wrapped(remarks, Math.max(100, width / 5)).lines().toList();
         double noteHeight = Math.min(FONT_SIZE + 1, 0.3 * height / notes.size());
@@ -129,7 +135,7 @@ record AnswerDrawing(Answer answer, Answer.Setting setting, boolean change) impl
         double row = foot / entries.size();
         int size = (int) Math.max(1, Math.min(FONT_SIZE, row));
         double left = 16 + Math.min(0.35 * width, widest(Answer.Entry::name, size));
-        double right = width - 24 - widest(AnswerText::remark, size);
+        double right = width - 24 - widest(this::remark, size);
         Ruler ruler = Ruler.between(shared.yMin(), shared.yMax());
         DoubleUnaryOperator x = value ->
                 left + (right - left) * Math.max(0, Math.min(1, (value - ruler.from()) / (ruler.to() - ruler.from())));
@@ -160,8 +166,16 @@ record AnswerDrawing(Answer answer, Answer.Setting setting, boolean change) impl
             double y = (i + 0.5) * row;
             paintBar(graphics, entry, x, y, Math.min(MAX_BAR_HEIGHT, 0.7 * row));
             Fonts.writeTo(graphics, Fonts.fitting(entry.name(), size, left - 12), size, left - 8, y + size / 3.0);
-            Fonts.write(graphics, AnswerText.remark(entry), size, right + 8, y + size / 3.0);
+            Fonts.write(graphics, remark(entry), size, right + 8, y + size / 3.0);
         }
+    }
+
+    /** A chart of changes shows the tests against its reference, and not those against the leader. */
+    private String remark(Answer.Entry entry) {
+        if (!change || !entry.competes()) {
+            return AnswerText.remark(entry);
+        }
+        return entry.change() == null ? "" : entry.change().verdict().toString();
     }
 
     private double widest(Function<Answer.Entry, String> text, int size) {

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,7 +36,9 @@ public final class LatexTable {
     /** Returns the table, with one row per policy and setting. Settings that do not vary get no column. */
     public static String of(ResultFolder folder) {
         List<Summary.Row> rows = folder.summary();
-        Map<Treatment, Verdict> verdicts = Verdict.of(rows, List.of());
+        Optional<Answer> byCost = Answer.byCost(folder);
+        Map<Treatment, Verdict> verdicts =
+                Verdict.of(rows, byCost.map(Answer::settings).orElse(List.of()));
         List<String> dimensions = SweepMap.dimensions(rows);
         boolean metrics = rows.stream().map(Summary.Row::metric).distinct().count() > 1;
         Map<String, Function<Summary.Row, Interval>> figures = new LinkedHashMap<>();
@@ -71,14 +74,20 @@ public final class LatexTable {
             Verdict verdict = Verdict.in(verdicts, row);
             cells.add(marked(row.policy(), verdict)
                     + (row.value(ResultColumn.UNCONVERGED) > 0 ? "$^\\circ$" : "")
-                    + (verdict == Verdict.INCOMPLETE ? " (incomplete)" : ""));
+                    + (verdict == Verdict.INCOMPLETE || verdict == Verdict.DELIVERS_LESS
+                            ? " (" + verdict.word() + ")"
+                            : ""));
             figures.values().forEach(figure -> cells.add(number(row, rows, figure)));
             lines.add(cells);
         }
         return "% " + folder.name().replaceAll("\\s+", " ")
                 + ": means and half their 95 % confidence intervals over the seeds.\n"
                 + "% Bold: significantly best of its setting. Dagger: significantly worse than the best. Circle: some runs were still re-wiring.\n"
-                + tabular(head, names, lines, Answer.limitsOfCosts(folder));
+                + tabular(
+                        head,
+                        names,
+                        lines,
+                        byCost.map(answer -> new AnswerText(answer).notes()).orElse(List.of()));
     }
 
     /** Returns the table of an answer, with the cells of the terminal and its notes as the last rows. */

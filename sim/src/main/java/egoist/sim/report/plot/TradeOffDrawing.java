@@ -29,23 +29,6 @@ record TradeOffDrawing(TradeOff tradeOff, Map<String, String> at, Map<String, Po
                 .with(tradeOff.to(), tradeOff.ruler().to());
     }
 
-    @Override
-    public List<Legend.Entry> legend() {
-        return tradeOff.points().stream()
-                .filter(point -> !isLabelled())
-                .map(point -> new Legend.Entry(
-                        name(point),
-                        color(point),
-                        new BasicStroke(1.5f),
-                        Legend.style(styles, point.name()).marker()))
-                .toList();
-    }
-
-    /** A chart of paths has too many points for a legend, so their names stand beside them. */
-    private boolean isLabelled() {
-        return id().equals(TradeOff.OF_PATHS);
-    }
-
     private static String name(TradeOff.Point point) {
         return point.name() + (point.competes() ? "" : " (not ranked)");
     }
@@ -59,9 +42,7 @@ record TradeOffDrawing(TradeOff tradeOff, Map<String, String> at, Map<String, Po
     @Override
     public void paintPanel(Graphics2D graphics, int width, int height, Scale shared) {
         Axes axes = new Axes(
-                isLabelled()
-                        ? XAxis.finePowers(shared.xMin(), shared.xMax())
-                        : XAxis.powers(shared.xMin(), shared.xMax()),
+                XAxis.finePowers(shared.xMin(), shared.xMax()),
                 Ruler.between(shared.yMin(), shared.yMax()),
                 6,
                 width,
@@ -95,7 +76,7 @@ record TradeOffDrawing(TradeOff tradeOff, Map<String, String> at, Map<String, Po
                     axes.y(y + up))));
             graphics.fill(labels.avoid(style.marker().at(axes.x(x), axes.y(y), 5.5)));
         }
-        for (TradeOff.Point point : isLabelled() ? tradeOff.points() : List.<TradeOff.Point>of()) {
+        for (TradeOff.Point point : tradeOff.points()) {
             graphics.setColor(color(point));
             labels.write(
                     graphics,

@@ -1,5 +1,5 @@
 /* The answer to the study's question: for each setting a sentence, and a table that is also a bar chart. */
-/* global below, byId, data, echarts, linesOption, make, paperListeners, tradeOffOption */
+/* global below, byId, data, echarts, linesOption, make, paperListeners, reach, tradeOffOption */
 /* exported showAnswer */
 
 /** The number of settings that are shown without a click. */
@@ -43,16 +43,16 @@ function answerFigure(setting) {
     make('figcaption', {}, ...(setting.label ? [make('b', {}, setting.label + ': ')] : []), typeset(setting.sentence)),
     make('div', { class: 'scroll', tabindex: '0', role: 'region', 'aria-label': data.answer.heading + ' ' + setting.label },
       make('table', {}, make('thead', {}, make('tr', {}, ...heads)), make('tbody', {}, ...setting.rows.map(answerRow)))),
+    ...answerChart(setting.reach, linesOption), ...answerChart(setting.chart, tradeOffOption),
     // The notes apply to all settings. Above the first one, they would push it off the screen of a phone.
-    ...(setting === data.answer.settings[0] ? data.answer.notes : []).map(note => make('p', { class: 'note' }, make('b', {}, 'Note: '), typeset(note))),
-    ...answerChart(setting.reach, linesOption), ...answerChart(setting.chart, tradeOffOption));
+    ...(setting === data.answer.settings[0] ? data.answer.notes : []).map(note => make('p', { class: 'note' }, make('b', {}, 'Note: '), typeset(note))));
 }
 
 function showAnswer() {
   if (!data.answer) return;
   const { heading, caption, winners, settings, legend } = data.answer, rest = settings.slice(OPEN_SETTINGS);
   const more = make('details', {}, make('summary', {}, 'Further settings: ' + rest.length));
-  more.addEventListener('toggle', () => more.append(...rest.map(answerFigure)), { once: true });
+  more.addEventListener('toggle', () => { more.append(...rest.map(answerFigure)); reach(); }, { once: true });
   byId('answer').append(make('h2', { id: 'answer-title' }, typeset(heading)),
     ...(winners ? [make('p', { class: 'lead' }, typeset(winners))] : []), make('p', { class: 'quiet' }, caption),
     ...settings.slice(0, OPEN_SETTINGS).map(answerFigure), ...(rest.length ? [more] : []),

@@ -51,12 +51,13 @@ function sentence(setting) {
   if (second) {
     const factor = text(wider(setting.metric) ? best.cost / second.cost : second.cost / best.cost, 3);
     line += '; next is ' + second.policy + ' at ' + cost(second) + ', '
-      + (factor === '1' ? 'about the same' : factor + ' times ' + (wider(setting.metric) ? 'less' : 'as much'))
-      + (second.standing === 'worse' ? '' : ' (not significant with these seeds)');
+      + (second.cost === best.cost ? 'a tie' : factor === '1' ? 'about the same' : factor + ' times ' + (wider(setting.metric) ? 'less' : 'as much'))
+      + (second.standing === 'worse' ? '' : best.seeds < 2 ? ' (one seed allows no test)' : ' (not significant with these seeds, so there is no clear winner)');
   }
   const mesh = rows.find(row => row.bound);
   if (mesh && mesh !== best) line += '. A full mesh would give ' + cost(mesh);
-  return line + '.' + penaltySentence(limited.length ? limited : rows, unit);
+  const unranked = rows.filter(row => row.unranked).map(row => ' ' + row.policy + ' is not ranked: ' + row.unranked + '.').join('');
+  return line + '.' + unranked + penaltySentence(limited.length ? limited : rows, unit);
 }
 
 /** Splits costs that include a penalty into their two parts, for the first two policies. */
@@ -71,7 +72,8 @@ function penaltySentence(rows, unit) {
 function showHeadline() {
   const notes = [...(data.hint ? [data.hint] : []), ...data.meta.notes].map(note => make('p', { class: 'quiet' }, 'Note: ' + note));
   const trends = trendsOf(chosen);
-  byId('headline').replaceChildren(...trends, ...(trends.length || data.modes.names.length > 1 ? [make('h3', {}, 'At ' + chosen.point)] : []), make('p', {}, sentence(chosen)), ...notes);
+  byId('headline').replaceChildren(...trends, ...(trends.length || data.modes.names.length > 1 ? [make('h3', {}, 'At ' + chosen.point)] : []), make('p', {}, sentence(chosen)));
+  byId('notes').replaceChildren(...notes);
 }
 
 const isPart = column => ['path-cost', 'unreachable-share'].includes(column.name);
@@ -88,7 +90,7 @@ const columns = [
 ];
 const halfOf = (row, key) => key === 'cost' ? row.half : row[key + 'Half'];
 const marks = {
-  best: ['★', 'best cost at this k among the policies limited to k links'],
+  best: ['★', 'best at this k among the policies limited to k links'],
   leading: ['☆', 'best mean at this k, but not significantly ahead of all others'],
   worse: ['▼', 'significantly worse than the best at this k (paired t-tests, p < 0.05 with Holm\'s correction)'],
   moving: ['↻', 'some runs were still re-wiring at the end']
@@ -96,7 +98,7 @@ const marks = {
 
 /** What there is to say of a row, beside its policy. */
 function marksOf(row) {
-  return [marks[standingOf(row)], row.unconverged && [marks.moving[0] + row.unconverged, row.unconverged + ' of ' + row.seeds + ' runs were still re-wiring at the end']]
+  return [marks[standingOf(row)], row.unranked && [row.unranked, 'not ranked'], row.unconverged && [marks.moving[0] + row.unconverged, row.unconverged + ' of ' + row.seeds + ' runs were still re-wiring at the end']]
     .filter(Boolean).map(([sign, title]) => make('span', { class: 'mark', title, 'aria-label': title }, sign));
 }
 
@@ -146,7 +148,7 @@ function showGroups() {
     ...rows.map(row => [row.policy, row.group, ...shown.map(([key]) => cell(row[key], row.seeds))])]));
 }
 
-/** Gives tables that are wider than the screen a height at which their scroll bar is in sight. */
+/** Marks the tables that are wider than the screen, and gives them a height at which their scroll bar is in sight. */
 function reach() {
   document.querySelectorAll('.scroll').forEach(box => box.classList.toggle('far', box.scrollWidth > box.clientWidth + 1));
 }
@@ -192,7 +194,7 @@ function showFrame() {
   const meta = data.meta;
   byId('name').textContent = meta.name;
   byId('description').textContent = meta.description;
-  byId('provenance').textContent = ['Egoist ' + meta.version, meta.commit && 'commit ' + meta.commit, meta.seed && 'seed ' + meta.seed,
+  byId('provenance').textContent = ['Egoist ' + meta.version, meta.commit && 'commit ' + meta.commit, meta.seed && 'seed ' + meta.seed, meta.churn,
     data.runs + (data.runs === 1 ? ' run' : ' runs')].filter(Boolean).join(' · ');
   byId('command').textContent = meta.command;
   byId('command').parentElement.hidden = !meta.command;

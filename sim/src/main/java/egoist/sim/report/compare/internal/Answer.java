@@ -144,23 +144,28 @@ public record Answer(
 
     /** @throws Question.InvalidException if the results lack something that the question names */
     public static Answer of(ResultFolder folder, Question question, double level, double tolerance) {
-        return of(read(folder, question), question, level, tolerance, false);
+        return of(folder, question, level, tolerance, false);
     }
 
     /** Returns an answer for a table of differences, whose tests are only those against the question's reference. */
     public static Answer ofDifferences(ResultFolder folder, Question question, double level, double tolerance) {
-        return of(read(folder, question), question, level, tolerance, true);
+        return of(folder, question, level, tolerance, true);
     }
 
     private static Answer of(
-            ObservationTable observations, Question question, double level, double tolerance, boolean differences) {
-        Judge judge = new Judge(
+            ResultFolder folder, Question question, double level, double tolerance, boolean differences) {
+        ObservationTable observations = read(folder, question);
+        List<Candidate> candidates = selected(observations, question);
+        return of(candidates, question, pairedJudge(observations, question, level, tolerance), true, differences)
+                .noting(ShownLimits.of(folder, observations, candidates, question.among()));
+    }
+
+    private static Judge pairedJudge(ObservationTable observations, Question question, double level, double tolerance) {
+        return new Judge(
                 observations.column(question.by(), question.moreIsBetter()),
                 level,
                 tolerance,
                 (treatment, seeds) -> Judge.Pairing.BY_SEED);
-        return of(selected(observations, question), question, judge, true, differences)
-                .noting(limits(observations, question.among()));
     }
 
     /** Compares run B with run A along the axis of the folders. Of the question, {@code among} and {@code against} do not apply. */
@@ -172,9 +177,15 @@ public record Answer(
         for (boolean first : new boolean[] {true, false}) {
             String name = first ? names.a() : names.b() + (names.b().equals(names.a()) ? " again" : "");
             ObservationTable observations = read(first ? a : b, ofEach);
-            ModeChoice.only(first ? ModeChoice.of(a, b) : ModeChoice.of(b, a), selected(observations, ofEach))
-                    .forEach(each -> candidates.add(each.at(ComparedAxis.FOLDER.with(name, each.treatment()))));
-            limits(observations, "").forEach(limit -> limits.add("in " + name + ", " + limit));
+            List<Candidate> own = ModeChoice.only(
+                            first ? ModeChoice.of(a, b) : ModeChoice.of(b, a), selected(observations, ofEach))
+                    .toList();
+            own.forEach(each -> candidates.add(each.at(ComparedAxis.FOLDER.with(name, each.treatment()))));
+            ShownLimits.of(first ? a : b, observations, own, "")
+                    .forEach(limit -> limits.add("in " + name + ", " + limit));
+        }
+        if (candidates.stream().anyMatch(each -> each.mean(Beside.NO_PATH) > 0 && each.mean(Beside.DELIVERED) < 100)) {
+            candidates.replaceAll(Candidate::countingMissingPaths);
         }
         RunWorlds worldsA = new RunWorlds(a);
         RunWorlds worldsB = new RunWorlds(b);
@@ -197,24 +208,22 @@ public record Answer(
                 folder,
                 question.readsGroups(folder.axes())
                         // The worst path is a measure.
+                        || folder.runs().stream().anyMatch(run -> run.value(ResultColumn.UNREACHABLE_SHARE) > 0)
                         || Outcomes.figure(question.by())
                                 .filter(figure -> !figure.equals(ResultColumn.PATH_COST))
                                 .isEmpty());
     }
 
-    /** Returns what limits the table of costs, which is the answer of a run without a question. */
-    public static List<String> limitsOfCosts(ResultFolder folder) {
-        return limits(ObservationTable.of(folder, false), Question.POLICY);
+    /** Returns the answer of a run without a question, which ranks the policies by their cost; empty if no cell has a cost. */
+    public static Optional<Answer> byCost(ResultFolder folder) {
+        return folder.runs().stream().allMatch(run -> Double.isNaN(run.value(ResultColumn.COST)))
+                ? Optional.empty()
+                : Optional.of(of(folder, Question.DEFAULT, Ranking.LEVEL, 0));
     }
 
-    private static List<String> limits(ObservationTable observations, String among) {
-        Set<String> points = observations.treatments().stream()
-                .map(each -> each.point().toString())
-                .collect(Collectors.toSet());
-        return observations.limits().stream()
-                .filter(limit -> limit.axis().isEmpty() || limit.axis().equals(among))
-                .filter(limit ->
-                        limit.points().isEmpty() || limit.points().stream().anyMatch(points::contains))
+    /** Returns what limits results that have no answer. */
+    public static List<String> limitsWithoutAnswer(ResultFolder folder) {
+        return ObservationTable.of(folder, false).limits().stream()
                 .map(Limit::note)
                 .distinct()
                 .toList();
@@ -379,7 +388,13 @@ public record Answer(
         ObservationTable observations = ObservationTable.ofCosts(costs);
         return observations.names().isEmpty()
                 ? List.of()
-                : of(observations, Question.DEFAULT, Ranking.LEVEL, 0, false).settings;
+                : of(
+                                selected(observations, Question.DEFAULT),
+                                Question.DEFAULT,
+                                pairedJudge(observations, Question.DEFAULT, Ranking.LEVEL, 0),
+                                true,
+                                false)
+                        .settings;
     }
 
     /** Returns the settings if this answer ranks policies by their cost. A table of costs beside it must then show the same verdicts. */

@@ -184,26 +184,45 @@ public final class AnswerTable {
     }
 
     /**
-     * Returns the sentences, the table, its notes and its legend, ending in a newline.
+     * Returns the table, its notes and the answer, ending in a newline.
      *
      * @param whole whether to print all rows, however many they are
+     * @param details whether to print the legend and the whole notes
      */
-    public String print(boolean markdown, boolean whole) {
+    public String print(boolean markdown, boolean whole, boolean details) {
         List<Answer.Entry> all = answer.entries().toList();
         List<Answer.Entry> rows = whole || all.size() <= MAX_ROWS ? all : leadingRows();
-        List<String> legend = legend();
-        if (rows.size() < all.size()) {
-            legend.add(
-                    0,
-                    rows.size() + " of " + all.size() + " rows are shown: the leading ones of a setting, and its last");
-        }
+
         Table<Answer.Entry> table = table(rows, varied());
-        List<String> caption = List.of(text.heading() + " (" + text.caption() + ")");
+        List<String> caption = List.of(text.heading() + " (" + text.caption() + ")"
+                + (rows.size() < all.size()
+                        ? "; " + rows.size() + " of " + all.size()
+                                + " rows are shown: the leading ones of a setting, and its last"
+                        : ""));
         return markdown
                 ? paragraphs(text.summary()) + paragraphs(caption) + table.markdown() + "\n" + notes(true)
-                        + paragraphs(List.of(String.join("; ", legend))).stripTrailing() + "\n"
-                : Paragraphs.wrapped(text.summary()) + "\n" + Paragraphs.wrapped(caption) + table.terminal()
-                        + notes(false) + Paragraphs.wrapped(legend);
+                        + paragraphs(List.of(String.join("; ", legend()))).stripTrailing() + "\n"
+                : Paragraphs.wrapped(caption)
+                        + table.terminal()
+                        + (details
+                                ? notes(false) + Paragraphs.wrapped(legend()) + Paragraphs.wrapped(text.summary())
+                                : closing(List.of()));
+    }
+
+    /** Returns the few lines below a table: one for each note, including the given ones, and then the answer. */
+    public String closing(List<String> more) {
+        String sentences = text.closing();
+        List<String> notes = Stream.of(text.notesOnValues(), answer.limits(), more)
+                .flatMap(List::stream)
+                .toList();
+        return BriefNotes.of(
+                        notes, BriefNotes.MAX_LINES - (int) sentences.lines().count())
+                + sentences;
+    }
+
+    /** Returns the sentences of the answer as the last paragraphs of a Markdown text. */
+    public String markdownAnswer() {
+        return paragraphs(text.summary()).stripTrailing() + "\n";
     }
 
     /** Returns the notes as lines of text. */

@@ -2,8 +2,10 @@ package egoist.sim.report.compare.internal;
 
 import egoist.sim.application.Applications;
 import egoist.sim.messages.internal.MessageLoad;
+import egoist.sim.report.Interval;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.compare.Comparison;
+import egoist.sim.report.internal.Paragraphs;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.internal.Outcomes;
@@ -29,6 +31,7 @@ public record AnswerText(Answer answer) {
     private static final int MAX_SENTENCES = 4;
 
     private static final int MAX_NAMES = 8;
+    private static final int MAX_CLOSING_LINES = 4;
 
     /** Returns a note that points to the key {@code compare}, if a run has messages or applications but no question. */
     public static Optional<String> hint(ResultFolder folder) {
@@ -44,8 +47,9 @@ public record AnswerText(Answer answer) {
                         .filter(declared -> sources.contains(declared.source().split(" ", 2)[0]))
                         .isPresent())
                 .min(Comparator.comparing(name -> !name.endsWith("-p90-ms")))
-                .map(name -> "the verdict is about the cost; to compare the "
-                        + Outcomes.column(name, false).title() + ", add 'compare: {by: " + name + "}' to the scenario");
+                .map(name ->
+                        "the verdict is on the cost; for another, add 'compare: {by: " + name + "}'. That compares the "
+                                + Outcomes.column(name, false).title());
     }
 
     /** Returns a heading such as {@code Time until 90 % have a message, by policy}. */
@@ -108,6 +112,14 @@ public record AnswerText(Answer answer) {
         return new Point(own).toString();
     }
 
+    /** Returns the lines with which a run ends: the summary if it is short, or else the count of winners. */
+    String closing() {
+        String summary = Paragraphs.wrapped(summary());
+        return answer.settings().size() == 1 || summary.lines().count() <= MAX_CLOSING_LINES
+                ? summary
+                : Paragraphs.wrapped(List.of(winners()));
+    }
+
     /** Returns the sentences of a few settings, or the count of winners if there are many. */
     public List<String> summary() {
         return answer.settings().size() > MAX_SENTENCES
@@ -120,7 +132,18 @@ public record AnswerText(Answer answer) {
 
     /** Returns what limits the answer. Every form of the answer shows these. */
     public List<String> notes() {
-        List<String> notes = new ArrayList<>(answer.limits());
+        return Stream.concat(answer.limits().stream(), notesOnValues().stream()).toList();
+    }
+
+    /** Returns the notes on the compared values, which matter more than those on the run. */
+    List<String> notesOnValues() {
+        List<String> notes = new ArrayList<>();
+        note(notes, entry -> entry.candidate().mean(Beside.NO_PATH) > 0, "some pairs have no path with ");
+        note(
+                notes,
+                entry -> entry.candidate().mean(Beside.NO_PATH) > 0
+                        && entry.candidate().mean(Beside.DELIVERED) < 100,
+                "the penalty is so small that it rewards missing paths with ");
         note(notes, entry -> entry.verdict() == Verdict.INCOMPLETE, "not ranked, because some seeds have no value: ");
         note(
                 notes,
@@ -164,8 +187,23 @@ public record AnswerText(Answer answer) {
                 .sorted(Comparator.comparingInt(led -> -led.getValue().size()))
                 .map(led -> led.getKey() + lead(led.getValue()))
                 .toList();
-        return "Of " + answer.settings().size() + " settings, "
-                + (parts.isEmpty() ? "none has a single leader" : String.join("; ", parts)) + ".";
+        boolean clear = answer.entries().anyMatch(entry -> entry.verdict() == Verdict.BEST);
+        return (clear ? "" : "There is no clear winner. ") + "Of "
+                + answer.settings().size() + " settings, "
+                + (parts.isEmpty() ? "none has a single leader" : String.join("; ", parts)) + "." + smallestLead();
+    }
+
+    /** Returns a sentence on the significant lead that is smallest, with its interval. */
+    private String smallestLead() {
+        return answer.settings().stream()
+                .filter(setting -> setting.entries().get(0).verdict() == Verdict.BEST
+                        && setting.entries().get(1).competes()
+                        && unrankedRunnerUp(setting).isEmpty())
+                .min(Comparator.comparingDouble(setting -> Math.abs(
+                        percent(setting.entries().get(0), setting.entries().get(1)))))
+                .map(setting -> " The smallest clear lead is that with " + label(setting) + ": "
+                        + margin(setting.entries().get(0), setting.entries().get(1)) + ".")
+                .orElse("");
     }
 
     /** Describes the lead of one value in the settings that it leads. */
@@ -245,9 +283,17 @@ public record AnswerText(Answer answer) {
                         ? " leads, but either not significantly or within the tolerance: "
                         : " leads, but not significantly: ";
         };
+        String open = (label(setting).isEmpty() ? "There" : "there") + " is no clear winner. ";
         String beaten = names(entries.stream().filter(entry -> entry.verdict() == Verdict.WORSE));
         String margin = unrankedRunnerUp(setting).isEmpty() ? ", " + margin(leader, next) : "";
-        return name(leader) + standing + result + margin + "." + reference(setting)
+        return (leader.verdict() == Verdict.UNCLEAR ? open : "") + name(leader) + standing
+                + result + margin + "." + reference(setting)
+                + (leader.verdict() == Verdict.UNCLEAR
+                                && answer.tolerance() == 0
+                                && !margin.isEmpty()
+                                && halfWidth(leader, next) < Math.abs(percent(leader, next))
+                        ? " Unlike the test, that interval ignores the other comparisons."
+                        : "")
                 + (leader.verdict() == Verdict.UNCLEAR && !beaten.isEmpty()
                         ? " It is significantly better than " + beaten + "."
                         : "")
@@ -288,12 +334,10 @@ public record AnswerText(Answer answer) {
                 .min(Comparator.comparingDouble(loss));
     }
 
-    /** States the leader's shortfall, names a runner-up that is not ranked, and warns of penalties in a cost. */
+    /** States the leader's shortfall, and names a runner-up that is not ranked. */
     private String caveats(Answer.Setting setting) {
         Answer.Entry leader = setting.entries().get(0);
-        boolean penalty = !Treatment.widerIsBetter(setting.metric())
-                && setting.entries().stream()
-                        .anyMatch(entry -> entry.candidate().mean(Beside.NO_PATH) > 0);
+
         boolean shortfall = leader.excused() || leader.candidate().mean(Beside.DELIVERED) < 100 - Judge.LARGE_SHORTFALL;
         return (shortfall ? " With " + name(leader) + ", " + delivered(leader) + "." : "")
                 + unrankedRunnerUp(setting)
@@ -301,8 +345,7 @@ public record AnswerText(Answer answer) {
                                 ? " With " + name(entry) + " it may be as good, but some seeds have no value."
                                 : " With " + name(entry) + " it is " + amount(entry) + ", but only " + delivered(entry)
                                         + ".")
-                        .orElse("")
-                + (penalty ? " The costs include a penalty for pairs without a path." : "");
+                        .orElse("");
     }
 
     private static String delivered(Answer.Entry entry) {
@@ -326,8 +369,28 @@ public record AnswerText(Answer answer) {
     private String margin(Answer.Entry one, Answer.Entry other) {
         double percent = percent(one, other);
         return (other.candidate().cutOff() ? "over " : "")
-                + (Double.isFinite(percent) ? rounded(Math.abs(percent), 2) + " % " : "")
+                + (Double.isFinite(percent) ? rounded(Math.abs(percent), 2) + interval(one, other) + " % " : "")
                 + (percent < 0 ? "less" : "more") + " than with " + name(other) + " (" + amount(other) + ")";
+    }
+
+    /** Returns the 95 % interval of a difference, in per cent of the other value; empty if there is none. */
+    private static String interval(Answer.Entry one, Answer.Entry other) {
+        double half = halfWidth(one, other);
+        return Double.isFinite(half) && !other.candidate().cutOff()
+                ? " +-" + Numbers.fixed(half, Math.max(half < 1 ? 1 : 0, decimals(percent(one, other), 2)))
+                : "";
+    }
+
+    private static double halfWidth(Answer.Entry one, Answer.Entry other) {
+        // Two runs may have no seeds in common, and then only their test has the interval.
+        Comparison.Row test = one.change() == null ? other.change() : one.change();
+        Interval difference = test != null && !test.paired()
+                ? test.difference()
+                : one.candidate()
+                        .values()
+                        .with(other.candidate().values(), (a, b) -> a - b)
+                        .mean();
+        return 100 * difference.halfWidth() / Math.abs(other.mean().mean());
     }
 
     /** Lists the distinct names of some entries. A long list ends with the number of the rest. */

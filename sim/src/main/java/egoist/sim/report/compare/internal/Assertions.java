@@ -17,12 +17,16 @@ import egoist.sim.result.internal.Question;
 import egoist.sim.scenario.Mode;
 import egoist.sim.scenario.Scenario;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 
 /**
  * Checks assertions on the values that an answer has, and by its rules: a mean proves nothing by missing seeds, by a deadline or by
@@ -30,9 +34,15 @@ import java.util.OptionalDouble;
  */
 public final class Assertions implements Doubts {
     private final ObservationTable observations;
+    private final String reference;
 
-    private Assertions(ObservationTable observations) {
-        this.observations = observations;
+    /** A part of a run lacks seeds by design. */
+    private final boolean isPart;
+
+    private Assertions(ResultFolder folder, String reference) {
+        this.observations = ObservationTable.of(folder, true);
+        this.isPart = !folder.manifest().path("shard").asString("").isEmpty();
+        this.reference = reference;
     }
 
     /** Returns the outcome of each of a scenario's assertions on the results of its run. */
@@ -40,16 +50,15 @@ public final class Assertions implements Doubts {
         if (scenario.assertions().isEmpty()) {
             return List.of();
         }
-        Assertions results = new Assertions(ObservationTable.of(folder, true));
-        List<Finding> findings = results.findings(scenario.reference(), ModeSummary.of(folder));
-        // A part lacks seeds by design.
-        Doubts doubts = folder.manifest().path("shard").asString("").isEmpty() ? results : Doubts.NONE;
+        Assertions results = new Assertions(folder, scenario.reference());
+        List<Finding> findings = results.findings(ModeSummary.of(folder));
+
         return scenario.assertions().stream()
-                .map(assertion -> assertion.check(findings, scenario.mode().toString(), doubts))
+                .map(assertion -> assertion.check(findings, scenario.mode().toString(), results))
                 .toList();
     }
 
-    private List<Finding> findings(String reference, ModeSummary modes) {
+    private List<Finding> findings(ModeSummary modes) {
         Map<Treatment, Map<String, Double>> ratios = new HashMap<>();
         modes.rows()
                 .forEach(row -> ratios.computeIfAbsent(
@@ -138,6 +147,32 @@ public final class Assertions implements Doubts {
                 .filter(doubt -> own.cutOff());
     }
 
+    @Override
+    public boolean isUnclear(Collection<Term> terms, ToDoubleFunction<ToDoubleFunction<Term>> margin) {
+        if (terms.isEmpty() || terms.stream().anyMatch(term -> term.figure().startsWith("live-ratio"))) {
+            return false;
+        }
+        Map<Term, SeedValues> values =
+                terms.stream().collect(Collectors.toMap(term -> term, this::bySeed, (one, same) -> one));
+        double[] margins = values.values().iterator().next().seeds().stream()
+                .mapToDouble(seed -> margin.applyAsDouble(
+                        term -> values.getOrDefault(term, SeedValues.NONE).at(seed)))
+                .filter(Double::isFinite)
+                .toArray();
+        boolean untested = margins.length == 1 && values.size() > 1;
+        return Arrays.stream(margins).anyMatch(each -> each != 0)
+                && (untested || Judge.pValue(margins) >= Ranking.LEVEL);
+    }
+
+    private SeedValues bySeed(Term term) {
+        Candidate own = candidate(term);
+        Treatment of = own.treatment();
+        Treatment base = new Treatment(reference, of.degree(), of.peers(), of.metric(), of.point());
+        return term.figure().equals("ratio")
+                ? own.values().with(values(base, "cost", ""), (cost, other) -> cost / other)
+                : own.values();
+    }
+
     private static String name(Term term) {
         return term.figure().replaceFirst("^measure\\((.*)\\)$", "$1").replaceFirst("^ratio$", "cost");
     }
@@ -154,6 +189,6 @@ public final class Assertions implements Doubts {
                 observations.declared(name(term)).map(Outcomes.Declared::omits).orElse("");
         return outcome(treatment, name(term), term.finding().group())
                 .candidate(treatment, omits, "")
-                .among(observations.planned(treatment));
+                .among(isPart ? Set.of() : observations.planned(treatment));
     }
 }

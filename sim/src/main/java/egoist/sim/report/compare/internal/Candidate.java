@@ -67,6 +67,13 @@ public record Candidate(
                 curve);
     }
 
+    /** Returns a copy whose pairs without a path count as not delivered, as they must beside a run with a small penalty. */
+    Candidate countingMissingPaths() {
+        Map<Beside, SeedValues> more = new HashMap<>(beside);
+        more.putIfAbsent(Beside.DELIVERED, of(Beside.NO_PATH).map(share -> 100 - share));
+        return new Candidate(treatment, values, planned, more, missing, cutOff, noEffect, curve);
+    }
+
     boolean cannotDifferFrom(Candidate other) {
         return !noEffect.isEmpty() && noEffect.equals(other.noEffect);
     }

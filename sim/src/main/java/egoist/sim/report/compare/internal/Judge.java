@@ -24,7 +24,7 @@ import org.apache.commons.math3.stat.inference.TTest;
  * has left out counts as the worst.
  *
  * @param level the significance level for the adjusted p-values
- * @param tolerance differences up to this share of A's mean count as no difference
+ * @param tolerance differences up to this share of A's mean do not count
  * @param pairing tells how the given seeds of a treatment can be compared
  */
 record Judge(

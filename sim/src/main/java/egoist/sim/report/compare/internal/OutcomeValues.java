@@ -82,6 +82,11 @@ final class OutcomeValues {
                             .with(
                                     percent(ResultColumn.UNREACHABLE.name()),
                                     (share, count) -> Double.isNaN(share) ? count / pairs : share));
+            if (observations.rewardsMissingPaths(treatment)) {
+                beside.put(
+                        Beside.DELIVERED,
+                        percent(ResultColumn.UNREACHABLE_SHARE.name() + ofGroup).map(missing -> 100 - missing));
+            }
         }
         if (plain.matches("(path-)?cost")) {
             beside.put(Beside.CONTROL, values(ResultColumn.BITS.name()).map(bits -> bits / 1e3));
@@ -103,6 +108,9 @@ final class OutcomeValues {
                 .declared(plain)
                 .or(() -> observations.declared(plain.substring(0, plain.length() - ofGroup.length())));
         String worst = declared.map(Outcomes.Declared::worst).orElse("");
+        if (plain.equals(ResultColumn.COST.name()) && observations.rewardsMissingPaths(treatment)) {
+            worst = "path-cost:max";
+        }
         Matcher percentile = PERCENTILE.matcher(plain);
         double tail = percentile.find()
                 ? 1 - Double.parseDouble(percentile.group(1)) / 100

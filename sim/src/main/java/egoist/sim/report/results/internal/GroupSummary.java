@@ -97,6 +97,15 @@ public record GroupSummary(Treatment treatment, String group, int seeds, Map<Res
         return figures.getOrDefault(column, Interval.NONE);
     }
 
+    /** Returns the fewest seeds that any of the means covers. */
+    public int completeSeeds() {
+        return figures.values().stream()
+                .mapToInt(Interval::count)
+                .filter(count -> count > 0)
+                .min()
+                .orElse(0);
+    }
+
     /** Returns whether the group had peers with any seed. */
     public boolean hasPeers() {
         return figure(GroupColumns.PEERS).mean() > 0;

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -45,6 +46,7 @@ public final class ObservationTable {
     private final Set<String> names = new TreeSet<>();
     private final Set<String> groups = new LinkedHashSet<>();
     private final Map<String, Boolean> zeroIfAbsent = new HashMap<>();
+    private final Map<Treatment.Setting, Boolean> smallPenalty = new HashMap<>();
     private final JsonNode manifest;
     private final Map<String, OwnOutcome> own;
     private final List<Limit> limits = new ArrayList<>();
@@ -117,9 +119,12 @@ public final class ObservationTable {
             table.putIfAbsent(JsonMapper.shared().treeToValue(failed, Treatment.class), new LinkedHashMap<>());
         }
         String status = manifest.path("status").asString("complete");
+        boolean onlyMeasures = manifest.has(FAILED) && manifest.path(FAILED).isEmpty();
         String shard = manifest.path("shard").asString("");
         if (!status.equals("complete")) {
-            limits.add(new Limit((status.equals("partial") ? "some cells of the run failed" : "the run did not finish")
+            limits.add(new Limit((!status.equals("partial")
+                            ? "the run did not finish"
+                            : onlyMeasures ? "a measure failed" : "some cells of the run failed")
                     + ", so results are missing"));
         } else if (!shard.isEmpty()) {
             limits.add(new Limit("this is only part " + shard + " of a run; 'merge' combines the parts"));
@@ -154,6 +159,28 @@ public final class ObservationTable {
                 .map(MeasureLabels::label)
                 .findFirst()
                 .orElse("");
+    }
+
+    /** Returns whether a missing path costs less than some existing path in a treatment's setting, so that losing it can pay. */
+    public boolean rewardsMissingPaths(Treatment treatment) {
+        if (smallPenalty.isEmpty()) {
+            table.keySet().stream()
+                    .collect(Collectors.groupingBy(Treatment::setting))
+                    .forEach((setting, all) -> smallPenalty.put(setting, hasSmallPenalty(all)));
+        }
+        return !treatment.widerIsBetter() && smallPenalty.getOrDefault(treatment.setting(), false);
+    }
+
+    private boolean hasSmallPenalty(List<Treatment> setting) {
+        double longest = setting.stream()
+                .mapToDouble(each -> values(each, "path-cost:max").average())
+                .filter(Double::isFinite)
+                .max()
+                .orElse(0);
+        return setting.stream()
+                .anyMatch(each ->
+                        values(each, ResultColumn.UNREACHABLE_SHARE.name()).average() > 0
+                                && values(each, ResultColumn.PENALTY.name()).average() < longest);
     }
 
     /** Returns the longest deadline of a treatment's messages; NaN if the run has not recorded it. */

@@ -1,0 +1,189 @@
+package egoist.sim.cli;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.sim.report.compare.Standing;
+import egoist.sim.report.plot.LatexTable;
+import egoist.sim.report.results.ResultFolder;
+import egoist.sim.result.internal.GroupColumns;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A run ends with its answer, after the few notes that could reverse it, and no word of either misleads. */
+class ShortAnswerTest {
+    private static final String GAME = "peers: 16\nseeds: 3\ngame: {epochs: 6}\n";
+
+    @TempDir
+    private Path folder;
+
+    private Run run(String scenario, String... options) throws IOException {
+        Files.writeString(folder.resolve("study.yaml"), scenario);
+        return Run.egoist(
+                Stream.concat(Stream.of("run", folder + "/study.yaml", "--out", folder + "/r"), Stream.of(options))
+                        .toArray(String[]::new));
+    }
+
+    private static List<String> belowTable(String out) {
+        return out.substring(out.lastIndexOf("-+\n") + 3).lines().toList();
+    }
+
+    private static String flat(String text) {
+        return text.replaceAll("\\s+", " ").strip();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"k: 4\n", "k: [2, 3, 4]\n", "k: 2..6\n", "k: 2..6\ncompare: {by: path-cost}\n"})
+    void atMostTenLinesFollowTheTable(String settings) throws IOException {
+        String scenario = GAME + settings
+                + "policies: [best-response, k-closest, {policy: k-closest, ring: false, as: apart}, perigee-subset, scramble]";
+        List<String> lines = belowTable(run(scenario).expect(0).out());
+        assertTrue(lines.size() <= 10 && lines.stream().allMatch(line -> line.length() <= 100), lines::toString);
+        assertTrue(
+                lines.get(0).startsWith("note: ")
+                        && !lines.get(lines.size() - 1).startsWith("note: "),
+                lines::toString);
+        assertTrue(
+                flat(String.join(" ", lines)).matches(".*(is significantly best|[Tt]here is no clear winner).*"),
+                lines::toString);
+        String details = flat(run(scenario, "--details").out());
+        assertTrue(
+                details.contains("rewired: peers that open a link") && details.contains("all links of the overlay"),
+                details);
+    }
+
+    /** The interval is that of the paired differences, as in the table of differences. */
+    @Test
+    void theAnswerHasTheLeadWithItsInterval() throws IOException {
+        String out = flat(run(GAME + "k: 2\npolicies: [best-response, k-regular]", "--set", "seeds=8")
+                .expect(0)
+                .out());
+        JsonNode row = JsonMapper.shared()
+                .readTree(Run.egoist("compare", folder + "/r", "--against=k-regular", "--format=json")
+                        .out())
+                .path("rows")
+                .path(0);
+        String lead = Math.round(-100 * row.path("relative").asDouble()) + " +-"
+                + Math.round(100
+                        * row.path("difference_ci95").asDouble()
+                        / row.path("mean_a").asDouble()) + " % less than with k-regular";
+        assertTrue(out.contains("best-response is significantly best: ") && out.contains(lead), lead + " in " + out);
+    }
+
+    @Test
+    void aNoteDescribesTheSettingsThatAreShown() throws IOException {
+        String all = run(GAME + "k: [2, 12]\npolicies: [best-response, k-closest, perigee-subset]", "--details")
+                .out();
+        assertTrue(all.contains("the ring holds up to") && all.contains("k = 2 is too small"), all);
+        String some = Run.egoist("compare", folder + "/r", "--where", "k=12", "--details")
+                .expect(0)
+                .out();
+        assertFalse(some.contains("the ring holds up to") || some.contains("k = 2 "), some);
+        String others = Run.egoist("compare", folder + "/r", "--where", "policy!=perigee-subset", "--details")
+                .out();
+        assertFalse(others.contains("too small") || others.contains("differ in direction"), others);
+    }
+
+    @Test
+    void aPenaltyThatRewardsMissingPathsCrownsNobody() throws IOException {
+        Run run = run(GAME
+                        + "k: 2\npenalty: 20\npolicies: [{policy: k-closest, ring: false}, best-response]\nassert: cost.k-closest < cost.best-response")
+                .expect(3);
+        assertTrue(
+                flat(run.out())
+                        .matches(".*\\| k-closest \\|[^*]*\\| delivers less .*rewards missing paths with k-closest.*"),
+                run.out());
+        assertFalse(LatexTable.of(new ResultFolder(folder.resolve("r"))).contains("textbf{k-closest}"));
+        assertTrue(Files.readString(folder.resolve("r/report.html")).contains("\"unranked\":\"delivers less\""));
+        String study = folder + "/study.yaml";
+        Run.egoist("run", study, "--shard=1/1", "--out", folder + "/part").expect(3);
+        assertTrue(Run.egoist("merge", folder + "/part", "--out", folder + "/merged")
+                .err()
+                .contains("✗ cost.k-closest"));
+        Run.egoist("run", study, "--set=policies=k-closest,best-response", "--out", folder + "/ring");
+        assertTrue(Run.egoist("compare", folder + "/ring", folder + "/r")
+                .expect(3)
+                .out()
+                .contains("| delivers less"));
+        assertFalse(Standing.of(new ResultFolder(folder.resolve("r"))).keySet().stream()
+                .anyMatch(each -> each.policy().equals("k-closest")));
+    }
+
+    @Test
+    void anUnprovenDifferenceIsUnclear() throws IOException {
+        Run run = run(GAME + """
+            k: 4
+            policies: [k-random, best-response, {policy: best-response, as: twin}]
+            assert: |
+              cost.best-response < 0.85 * cost.k-random
+              cost.best-response < 1000
+            """).expect(0);
+        assertTrue(run.err().contains("k-random (in the one setting; the difference is unclear)"), run.err());
+        assertTrue(run.err().contains("< 1000 (in the one setting)"), run.err());
+        String table = flat(Run.egoist("compare", folder + "/r", "--against=best-response", "--level=0.0001")
+                .out());
+        assertTrue(table.matches(".*k-random[^a-z]*unclear.*twin[^a-z]*equal.*"), table);
+    }
+
+    @Test
+    void theSummaryOfGroupsCountsTheSeedsOfItsMeans() throws IOException {
+        run("peers: 30\nk: 6\nseeds: 6\ngame: {epochs: 12}\npolicies: [perigee-subset]\ngroups: {adopters: {count: 1, policy: best-response}}")
+                .expect(0);
+        long reached = new ResultFolder(folder.resolve("r"))
+                .groupRuns().stream()
+                        .filter(row ->
+                                row.group().equals("adopters") && row.run().value(GroupColumns.PATH_COST_TO) > 0)
+                        .count();
+        List<String> lines = Files.readAllLines(folder.resolve("r/groups-summary.csv"));
+        assertTrue(reached > 0 && reached < 6 && lines.get(0).endsWith(",complete_seeds"), lines::toString);
+        assertTrue(
+                lines.stream().anyMatch(line -> line.contains(",adopters,6,") && line.endsWith("," + reached)),
+                lines::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{peers: 2000, seeds: 1}|--set game.epochs=10 saves about 75 %",
+                "{peers: 2000, seeds: 30}|--set seeds=3 saves about 90 %, but intervals widen, so small leads become unclear --set game.epochs=10",
+                "{peers: 5000, seeds: 1, game: {epochs: 10}}|--set peers=2500",
+                "{peers: 2000, seeds: 1, mode: protocol, duration: 10h, warmup: 2h}|--set duration=4h saves about 60 %",
+                "{peers: 100, seeds: 1}|"
+            })
+    void aLongRunSaysHowToShortenIt(String settings, String advice) throws IOException {
+        String out = flat(run(settings.replaceFirst("}$", ", k: 5, policies: [best-response]}"), "--dry-run", "-j", "1")
+                .expect(0)
+                .out());
+        assertTrue(advice == null ? !out.contains("shorten") : out.contains("to shorten this run: " + advice), out);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"peers:~10\nk: 3", "peers: ~10\nk: 3", "k: 3\npeers: 10\ngame:\n~~epochs: 3", "{peers:~10, k: 3}"
+            })
+    void aNoBreakSpaceIsNamed(String scenario) throws IOException {
+        String err = run(scenario.replace('~', '\u00A0') + "\npolicies: [k-random]\n")
+                .expect(2)
+                .err();
+        assertTrue(err.contains("U+00A0"), err);
+    }
+
+    @Test
+    void aLabelWithADotIsShownInQuotes() throws IOException {
+        String err = run(GAME + "k: 2\npolicies: [{policy: k-random, as: mine.py}]\nassert: cost.mine.py < 9")
+                .expect(2)
+                .err();
+        assertTrue(err.contains("write cost.\"mine.py\""), err);
+    }
+}
