@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: sizes
 description: >
-  Does best response keep its lead as overlays grow, and what is lost by considering only a sample of peers? Peers join one by one
+  What does best response lose by a threshold, or by considering only a sample of peers, as overlays grow? Peers join one by one
   and then take turns until no link changes, for at most 30 epochs.
 # For larger overlays, add --set peers=3000. With 10,000 peers exact best response is slow, so use the sampled policies and fewer epochs.
 mode: game

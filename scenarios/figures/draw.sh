@@ -23,7 +23,8 @@ draw path-delay rivals change --figure cost --against best-response-both-ways \
   --where 'k=8 and policy=best-response|best-response-both-ways|scramble|perigee-subset|close-random|x-bot|gossipsub|k-closest|k-random|full-mesh|direct'
 draw budget budget cost-traffic
 draw messages pieces time-bytes --where 'kbytes=1000 and servers=0% and sending=serial and policy=best-response-both-ways'
-draw attacks rivals-lies answer
+draw attacks rivals-lies change --against best-response
+draw scaling scaling cost-n
 draw mixed-networks adoption group-path-cost-groups.adopters.share
 draw papers delay ratio-k
 "$figures/validation.py"

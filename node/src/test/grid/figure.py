@@ -39,7 +39,8 @@ def draw(rows: list[dict[str, str]]) -> str:
     width, bottom = LABELS + 2 * (PANEL + GAP), TOP + ROW * len(networks)
     parts = [f'<rect width="{width}" height="{bottom + 44}" fill="white"/>']
     for index, (name, shape) in enumerate(SERIES.values()):
-        parts += [mark(LABELS + 170 * index, 16, shape), text(LABELS + 170 * index + 12, 20, name, "start")]
+        parts += [mark(LABELS + 170 * index, 38, shape), text(LABELS + 170 * index + 12, 42, name, "start")]
+    parts.append(f'<g font-size="15">{text(width / 2, 20, "Throughput of a download while one link is lossy or narrow")}</g>')
     for index, network in enumerate(networks):
         if index % 2 == 0:
             parts.append(f'<rect y="{TOP + ROW * index}" width="{width}" height="{ROW}" fill="#f3f3f3"/>')
@@ -56,6 +57,6 @@ def draw(rows: list[dict[str, str]]) -> str:
             for column, (_, shape) in SERIES.items():
                 share = min(MAX_SHARE, float(row[column]) / float(row["best_mbit"]))
                 parts.append(mark(left + PANEL * share / MAX_SHARE, y, shape))
-    parts.append(text(LABELS + PANEL + GAP / 2, bottom + 35, "share of the best route's throughput; tests require 0.7 in the first 60 s, and 0.85 later"))
+    parts.append(text(LABELS + PANEL + GAP / 2, bottom + 35, "share of the best route's throughput"))
     head = f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {width} {bottom + 44}" font-family="sans-serif" font-size="12">'
     return "\n".join([head, *parts, "</svg>\n"])

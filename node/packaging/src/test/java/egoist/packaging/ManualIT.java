@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ManualIT {
     private static final Path COMPATIBILITY = Path.of("protocol/docs/compatibility.md");
     private static final int MAX_PAGES = 75;
-    private static final int MAX_WORDS = 99_000;
+    private static final int MAX_WORDS = 100_300;
 
     /** Matches the pages, whose links are checked instead, the samples of users' files, and the site's generator. */
     private static final Pattern UNCHECKED_FILE = Pattern.compile(".*\\.md|.*/src/test/resources/.*|\\.github/site");

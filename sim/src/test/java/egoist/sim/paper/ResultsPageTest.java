@@ -28,6 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks that the numbers in the pages and CSV files of {@code scenarios/findings} equal the results of the pages' commands. */
 class ResultsPageTest {
     private static final Path FINDINGS = Path.of("../scenarios/findings");
+    private static final String NAMED = "egoist.findings";
+    private static final int FAILED_ASSERTION = 3;
 
     @TempDir
     private Path folder;
@@ -111,23 +113,71 @@ class ResultsPageTest {
                 new ResultsCsv(table.formatted("5.0,0.5", "1")).filled(run -> run.equals("x") ? folder : null));
     }
 
+    private static Map<String, ResultsPage.Command> commands() throws IOException {
+        Map<String, ResultsPage.Command> commands = new TreeMap<>();
+        pages().values().forEach(page -> commands.putAll(page.commands()));
+        return commands;
+    }
+
+    @Test
+    void everyCommandHasAFingerprint() throws IOException {
+        assertEquals(commands().keySet(), new Fingerprints(List.of()).runs(), "the runs in " + Fingerprints.FILE);
+    }
+
+    @Test
+    @Tag("results")
+    @EnabledIfSystemProperty(named = "egoist.results", matches = ".+")
+    void noFindingIsStale() throws IOException {
+        Fingerprints fingerprints = new Fingerprints(pagesAndTables().values());
+        Map<String, String> fresh = fingerprints(fingerprints, selected().keySet());
+        fresh.entrySet().removeIf(run -> run.getValue().equals(fingerprints.stored(run.getKey())));
+        assertTrue(
+                fresh.isEmpty() || isWriting(),
+                "the results of these findings have changed. Regenerate them, and then correct their text and charts:\n"
+                        + "./mvnw verify -Presults -pl sim -am -Degoist.golden=write -Degoist.findings="
+                        + String.join(",", fresh.keySet()));
+    }
+
+    private Map<String, String> fingerprints(Fingerprints fingerprints, Set<String> runs) throws IOException {
+        Map<String, ResultsPage.Command> commands = commands();
+        Map<String, String> fresh = new TreeMap<>();
+        for (String run : runs) {
+            List<String> small = fingerprints.arguments(run, commands.get(run).arguments());
+            fresh.put(
+                    run, fingerprints.of(run, run(small, folder.resolve("small").resolve(run))));
+        }
+        return fresh;
+    }
+
+    /** Returns the commands that {@code -Degoist.findings=NAME,NAME} names, or else all. */
+    private static Map<String, ResultsPage.Command> selected() throws IOException {
+        Map<String, ResultsPage.Command> commands = commands();
+        List<String> named = List.of(
+                System.getProperty(NAMED, String.join(",", commands.keySet())).split(",", -1));
+        assertTrue(commands.keySet().containsAll(named), "the findings are " + commands.keySet());
+        commands.keySet().retainAll(named);
+        return commands;
+    }
+
+    private static boolean isWriting() {
+        return "write".equals(System.getProperty("egoist.golden"));
+    }
+
     /**
-     * {@code -Degoist.results=run} runs the commands that take under five minutes. With a folder instead of {@code run}, the tables
-     * are compared with the finished runs in it. {@code -Degoist.golden=write} writes the numbers into the tables.
+     * {@code -Degoist.results=run} runs the named commands, or else those that take under five minutes. With a folder instead of {@code run}, the tables
+     * are compared with the finished runs in it. {@code -Degoist.golden=write} writes the numbers into the tables, and stores the fingerprints of those runs.
      */
     @Test
     @Tag("results")
     @EnabledIfSystemProperty(named = "egoist.results", matches = ".+")
     void theCommandsGiveTheNumbersOnThePage() throws IOException {
-        Map<String, ResultsPage.Command> commands = new TreeMap<>();
-        pages().values().forEach(page -> commands.putAll(page.commands()));
         String source = System.getProperty("egoist.results");
         Map<String, Path> folders = new HashMap<>();
-        commands.forEach((name, command) -> {
+        selected().forEach((name, command) -> {
             if (!source.equals("run")) {
                 folders.put(name, Path.of(source, name));
-            } else if (!command.slow()) {
-                folders.put(name, run(command, folder.resolve(name)));
+            } else if (!command.slow() || System.getProperty(NAMED) != null) {
+                folders.put(name, run(command.arguments(), folder.resolve(name)));
             }
         });
         folders.values().removeIf(results -> !Files.exists(results.resolve("measures-summary.csv")));
@@ -135,23 +185,30 @@ class ResultsPageTest {
         List<Executable> checks = new ArrayList<>();
         for (Map.Entry<Path, ResultsFile> file : pagesAndTables().entrySet()) {
             String filled = file.getValue().filled(folders::get);
-            if ("write".equals(System.getProperty("egoist.golden"))) {
+            if (isWriting()) {
                 Files.writeString(file.getKey(), filled);
             } else {
                 checks.add(() -> assertEquals(
                         file.getValue().text(), filled, file.getKey().toString()));
             }
         }
+        if (isWriting()) {
+            Fingerprints fingerprints = new Fingerprints(pagesAndTables().values());
+            fingerprints.write(fingerprints(fingerprints, folders.keySet()));
+        }
         assertAll("-Degoist.golden=write updates the tables; then check the text", checks);
     }
 
-    private static Path run(ResultsPage.Command command, Path out) {
-        String[] arguments = command.arguments().toArray(String[]::new);
-        arguments[1] = "../" + arguments[1];
+    /** A scenario's assertion may fail with the settings of a finding, which is no failure of the run. */
+    private static Path run(List<String> command, Path out) {
+        String[] arguments = command.stream()
+                .map(word -> word.replace("scenarios/", "../scenarios/"))
+                .toArray(String[]::new);
         arguments[arguments.length - 1] = out.toString();
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output);
-        assertEquals(0, SimCli.commandLine().setOut(writer).setErr(writer).execute(arguments), output::toString);
+        int code = SimCli.commandLine().setOut(writer).setErr(writer).execute(arguments);
+        assertTrue(code == 0 || code == FAILED_ASSERTION, output::toString);
         return out;
     }
 }

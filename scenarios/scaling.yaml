@@ -1,0 +1,19 @@
+# yaml-language-server: $schema=scenario.schema.json
+name: scaling
+description: >
+  Does exact best response keep its lead over its strongest rivals as overlays grow? Every policy has five directed links for each
+  peer. Peers join one by one and then take turns.
+compare: {against: close-random}
+mode: game
+peers: [300, 1000, 3000]
+k: 5
+metric: delay
+policies:
+  - {policy: best-response, swaps: block}
+  - {policy: best-response-both-ways, swaps: block}
+  - close-random
+  - scramble
+seeds: 3
+network:
+  latency: geographic
+game: {start: joins, epochs: 12}
