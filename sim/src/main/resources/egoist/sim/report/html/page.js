@@ -52,7 +52,7 @@ function sentence(setting) {
     const factor = text(wider(setting.metric) ? best.cost / second.cost : second.cost / best.cost, 3);
     line += '; next is ' + second.policy + ' at ' + cost(second) + ', '
       + (second.cost === best.cost ? 'a tie' : factor === '1' ? 'about the same' : factor + ' times ' + (wider(setting.metric) ? 'less' : 'as much'))
-      + (second.standing === 'worse' ? '' : best.seeds < 2 ? ' (one seed allows no test)' : ' (not significant with these seeds, so there is no clear winner)');
+      + (second.standing === 'worse' ? '' : best.seeds < 2 ? ' (one seed allows no test)' : ' (not significant with these seeds), so there is no clear winner');
   }
   const mesh = rows.find(row => row.bound);
   if (mesh && mesh !== best) line += '. A full mesh would give ' + cost(mesh);

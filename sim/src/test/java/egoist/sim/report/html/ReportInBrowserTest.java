@@ -259,7 +259,7 @@ class ReportInBrowserTest {
     private static void onlyAPolicyWithRivalsIsCalledBest() {
         run("data.summary.forEach(row => Object.assign(row, {cost: 50, half: null}))");
         String tie = (String) run("return sentence(chosen)");
-        assertTrue(tie.contains("ms, about the same"), tie);
+        assertTrue(tie.contains("ms, a tie"), tie);
         assertEquals("BR gives 50 ms. A full mesh would give 50 ms.", overviewWithout("k-random"));
         assertEquals(0L, run("return document.querySelectorAll('#summary .best, #summary .leading').length"));
         assertEquals("full-mesh gives 50 ms.", overviewWithout("BR"));
