@@ -31,7 +31,7 @@ public record AnswerText(Answer answer) {
     private static final int MAX_SENTENCES = 4;
 
     private static final int MAX_NAMES = 8;
-    private static final int MAX_CLOSING_LINES = 4;
+    
 
     /** Returns a note that points to the key {@code compare}, if a run has messages or applications but no question. */
     public static Optional<String> hint(ResultFolder folder) {
@@ -112,10 +112,10 @@ public record AnswerText(Answer answer) {
         return new Point(own).toString();
     }
 
-    /** Returns the lines with which a run ends: the summary if it is short, or else the count of winners. */
-    String closing() {
+    /** Returns the lines with which a run ends: the summary if it fits into the given number, or else the count of winners. */
+    String closing(int room) {
         String summary = Paragraphs.wrapped(summary());
-        return answer.settings().size() == 1 || summary.lines().count() <= MAX_CLOSING_LINES
+        return answer.settings().size() == 1 || summary.lines().count() <= room
                 ? summary
                 : Paragraphs.wrapped(List.of(winners()));
     }
