@@ -39,7 +39,7 @@ class LiveCellTest {
             history: true
             network: {latency: euclidean}
             """);
-        String output = study.run(0);
+        String output = study.run(0, "--details");
         assertTrue(output.contains("in the live cell, 99 % of the timers fired within"), output);
         assertTrue(Files.readString(study.results().resolve("report.html")).contains("of the timers fired within"));
         Study.awaitNoThreads();
@@ -81,6 +81,7 @@ class LiveCellTest {
         output = Study.egoist(
                 0,
                 "merge",
+                "--details",
                 study.results().toString(),
                 "--out",
                 folder.resolve("whole").toString());

@@ -211,12 +211,12 @@ public final class AnswerTable {
 
     /** Returns the few lines below a table: one for each note, including the given ones, and then the answer. */
     public String closing(List<String> more) {
-        
+
         List<String> notes = Stream.of(text.notesOnValues(), answer.limits(), more)
                 .flatMap(List::stream)
                 .toList();
         String sentences = text.closing(BriefNotes.MAX_LINES - notes.size());
-return BriefNotes.of(
+        return BriefNotes.of(
                         notes, BriefNotes.MAX_LINES - (int) sentences.lines().count())
                 + sentences;
     }

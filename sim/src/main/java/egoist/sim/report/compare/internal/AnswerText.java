@@ -31,7 +31,6 @@ public record AnswerText(Answer answer) {
     private static final int MAX_SENTENCES = 4;
 
     private static final int MAX_NAMES = 8;
-    
 
     /** Returns a note that points to the key {@code compare}, if a run has messages or applications but no question. */
     public static Optional<String> hint(ResultFolder folder) {
