@@ -368,6 +368,21 @@ final class Membership {
         }
     }
 
+    /**
+     * Repeats the unanswered questions about distant members. Only partners can reach those, and the only partner may
+     * have been restarting. Called when the PROBE timer fires, before new suspicions arise.
+     */
+    void askAgainAboutDistant() {
+        if (distantCount == 0) {
+            return;
+        }
+        for (int id = suspected.nextSetBit(0); id >= 0; id = suspected.nextSetBit(id + 1)) {
+            if (distant(id)) {
+                askPartners(id);
+            }
+        }
+    }
+
     private void declareDead(int id) {
         if (distant(id)) {
             mayReturnDistant.set(id);

@@ -176,6 +176,7 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
         switch (timer) {
             case JOIN -> joining.tick();
             case PROBE -> {
+                membership.askAgainAboutDistant();
                 prober.tick();
                 membership.tick(prober.currentTimeoutMicros());
                 distantWatch.tick();

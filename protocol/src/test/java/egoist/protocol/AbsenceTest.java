@@ -32,6 +32,19 @@ class AbsenceTest {
         assertEquals(List.of(), faults(new Case(8, 1, false, 0, exit, 60, 1)));
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aQuickRestartOfTheOnlyOpenMemberCostsNoHiddenOneItsMembership(Exit exit) {
+        for (int seed = 0; seed < Effort.cases(3, 50); seed++) {
+            Case given = new Case(8, 1, true, 0, exit, 1, seed);
+            NodeWorld world = afterAbsence(given);
+            world.peers.run(RECOVERY_SECONDS);
+            for (int id = 0; id < given.members; id++) {
+                assertEquals(given.members, world.peers.peer(id).status().members().length, given + ", member " + id);
+            }
+        }
+    }
+
     @Test
     void everyOverlaySurvivesTheAbsenceOfAnyMember() {
         List<String> faults = new ArrayList<>();
@@ -48,7 +61,8 @@ class AbsenceTest {
         assertEquals(List.of(), faults);
     }
 
-    private static List<String> faults(Case given) {
+    /** Returns an overlay at the moment at which its absent member returns. */
+    private static NodeWorld afterAbsence(Case given) {
         NodeWorld world = new NodeWorld(given.members, given.open, NodeWorld.config(given.bothWays), given.seed);
         for (int id = 0; id < given.members; id++) {
             world.start(id);
@@ -67,6 +81,11 @@ class AbsenceTest {
         // Some of these messages are released during the absence, and others are still kept at its end.
         publish(world, given, 3, given.seconds / 3.0);
         world.start(given.absent);
+        return world;
+    }
+
+    private static List<String> faults(Case given) {
+        NodeWorld world = afterAbsence(given);
         long returned = world.peers.now();
         publish(world, given, RECOVERY_SECONDS, 1);
 
