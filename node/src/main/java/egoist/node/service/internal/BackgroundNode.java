@@ -93,7 +93,11 @@ public final class BackgroundNode {
      */
     public void pause() throws IOException, InterruptedException {
         if (process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
-            throw new UserError(ExitCodes.ERROR, "the node stopped: " + log.lastMessage());
+            String reason = log.lastMessage();
+            throw new UserError(
+                    ExitCodes.ERROR,
+                    "the node stopped: "
+                            + (reason.isEmpty() ? "exit code " + process.exitValue() + ", without a message" : reason));
         }
     }
 
