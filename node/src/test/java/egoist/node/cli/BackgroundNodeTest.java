@@ -2,13 +2,17 @@ package egoist.node.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import egoist.cli.ExitCodes;
+import egoist.cli.UserError;
 import egoist.node.Await;
 import egoist.node.ClassPath;
 import egoist.node.client.internal.NodePresence;
 import egoist.node.log.internal.NodeLog;
+import egoist.node.service.internal.BackgroundNode;
 import egoist.program.internal.Executables;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -55,6 +59,18 @@ class BackgroundNodeTest {
         }
         assertTrue(Files.size(folder.resolve("node.log.1")) >= NodeLog.MAX_BYTES);
         assertTrue(Files.size(log) > 0 && Files.size(log) < 10_000);
+    }
+
+    @Test
+    void aNodeThatStopsWithoutALogReportsItsExitCode() throws IOException {
+        Path nowhere = ProcessBuilder.Redirect.DISCARD.file().toPath();
+        BackgroundNode node = BackgroundNode.start(List.of("start", "--no-such-option"), nowhere);
+        UserError error = assertThrows(UserError.class, () -> {
+            while (true) {
+                node.pause();
+            }
+        });
+        assertEquals("the node stopped: exit code " + ExitCodes.USAGE + ", without a message", error.getMessage());
     }
 
     @Test
