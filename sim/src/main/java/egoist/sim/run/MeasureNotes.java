@@ -66,7 +66,7 @@ final class MeasureNotes {
                         .thenComparing(MeasureSummary.Row::policy))
                 .map(row -> "an uplink cannot keep up in " + overloaded.size()
                         + (overloaded.size() == 1 ? " case" : " cases")
-                        + ", so times may grow with 'duration': it is asked for "
+                        + ", so times may grow with 'duration'. It is asked for "
                         + Math.round(100 * row.value().mean()) + " % of its rate under " + row.policy()
                         + (row.point().values().isEmpty() ? "" : ", " + row.point()) + " (" + row.measure()
                         + " in measures.csv)");
@@ -83,7 +83,7 @@ final class MeasureNotes {
         return counts.isEmpty()
                 ? List.of()
                 : List.of(
-                        "some links found no room, because the peers that they could lead to were at their link limit or refused them: "
+                        "some links found no room, because peers were at their link limit or refused them. Their number is "
                                 + String.join(", ", counts) + " (mean of the affected seeds in the worst setting; "
                                 + Measured.WITHOUT_ROOM + " in measures.csv)");
     }

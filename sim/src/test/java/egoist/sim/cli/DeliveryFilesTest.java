@@ -125,7 +125,7 @@ class DeliveryFilesTest {
         assertTrue(Run.egoist("check", file).expect(2).err().contains("egoist sim validate"));
         String[] command = {"run", file, "--out", folder.resolve("pair").toString(), "-q", "--details"};
         String said = Run.egoist(command).expect(0).out().replaceAll("\\s+", " ");
-        assertTrue(said.contains("it is asked for 150 % of its rate"), said);
+        assertTrue(said.contains("It is asked for 150 % of its rate"), said);
         try (Stream<Path> files = Files.walk(folder.resolve("pair/cells"))) {
             Files.writeString(
                     files.filter(each -> each.endsWith("traffic.csv.gz"))

@@ -62,6 +62,16 @@ class ShortAnswerTest {
                 details);
     }
 
+    @Test
+    void theNoteOnSampledSourcesIsAWholeSentence() throws IOException {
+        List<String> lines = belowTable(run(GAME + "k: 2\npolicies: [k-random]", "--set", "game.exact-up-to=8")
+                .expect(0)
+                .out());
+        assertTrue(
+                lines.contains("note: games of more than 'game.exact-up-to' peers are measured from sampled sources."),
+                lines::toString);
+    }
+
     /** The interval is that of the paired differences, as in the table of differences. */
     @Test
     void theAnswerHasTheLeadWithItsInterval() throws IOException {
