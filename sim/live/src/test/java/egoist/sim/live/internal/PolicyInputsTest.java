@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import egoist.program.internal.Executables;
 import egoist.protocol.policy.Reads;
 import java.io.IOException;
 import java.io.InputStream;
@@ -54,12 +55,8 @@ class PolicyInputsTest {
     private Path folder;
 
     @BeforeEach
-    void needsPython() throws InterruptedException {
-        try {
-            new ProcessBuilder("python3", "--version").start().waitFor();
-        } catch (IOException e) {
-            assumeTrue(false, "needs python3");
-        }
+    void needsPython() {
+        assumeTrue(Executables.find("python3", System.getenv("PATH")).isPresent(), "needs python3");
     }
 
     /** @return the inputs that were checked */
