@@ -16,6 +16,7 @@ import egoist.protocol.policy.WiringProblem;
 import egoist.sim.engine.internal.ObservedPeers;
 import egoist.sim.engine.internal.PeerView;
 import egoist.sim.engine.internal.RunningLinks;
+import egoist.sim.group.internal.MixedPolicy;
 import egoist.sim.history.internal.HistoryLog;
 import egoist.sim.history.internal.RewiringCounter;
 import egoist.sim.measure.Measured;
@@ -120,7 +121,7 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
         this.spreading = state.spreading();
         this.churnDriver = new ChurnDriver(options.churn(), queue, population, delivery, spreading);
         this.tickets = state.tickets();
-        this.decisions = new DecisionExecutor(policy, options.threads(), tickets);
+        this.decisions = new DecisionExecutor(policy, MixedPolicy.hasScript(policy) ? 1 : options.threads(), tickets);
         this.rewirings = state.rewirings();
         this.events = state.events();
     }

@@ -20,7 +20,7 @@ final class CellGroups {
      * Returns the scenario with the cell's policy replaced by one that follows the groups. If all peers turn out to be
      * alike, that is their common policy itself, so that the cell runs exactly as it would without groups.
      */
-    static Scenario in(Scenario scenario, Cell cell, Worlds.Shared shared, CellPolicies programs) {
+    static Scenario in(Scenario scenario, Cell cell, Worlds.Shared shared, CellPrograms programs) {
         Membership membership = shared.groups;
         Scenario.Chosen<WiringPolicy> common = scenario.policies().get(cell.policy());
         List<Scenario.Chosen<WiringPolicy>> own = new ArrayList<>();

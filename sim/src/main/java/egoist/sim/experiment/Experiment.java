@@ -140,8 +140,8 @@ public final class Experiment implements CellRun {
 
     /** Returns null if the cell was stopped. */
     private @Nullable Outcome outcome(Cell cell, BooleanSupplier stopped) {
-        try (CellPolicies policies = new CellPolicies()) {
-            Scenario scenario = prepared(cell, policies);
+        try (CellPrograms programs = new CellPrograms()) {
+            Scenario scenario = prepared(cell, programs);
             if (scenario.floods()) {
                 FloodRun floods = new FloodRun(scenario, cell);
                 Replication run = floods.run(watch, stopped);
@@ -162,21 +162,21 @@ public final class Experiment implements CellRun {
     }
 
     /** Returns the cell's scenario with policies that are ready for its network and its groups. */
-    private Scenario prepared(Cell cell, CellPolicies policies) {
-        Scenario own = policies.in(grid.scenario(cell));
+    private Scenario prepared(Cell cell, CellPrograms programs) {
+        Scenario own = programs.in(grid.scenario(cell));
         Scenario placed = WorldWirings.in(own, cell, () -> worlds.of(cell));
         Scenario grouped = own.groups().isEmpty()
                 ? placed.with(placed.policies().stream()
                         .map(each -> RingLinks.byDefault(own, each, cell.degree(), cell.peers()))
                         .toList())
-                : CellGroups.in(placed, cell, worlds.of(cell), policies);
+                : CellGroups.in(placed, cell, worlds.of(cell), programs);
         return CellBaselines.in(grouped, cell, () -> worlds.of(cell));
     }
 
     /** Replays the journals that the nodes of a cell in mode live wrote. */
     public Journals.Replayed replay(Cell cell, Journals journals, BooleanSupplier stopped) throws IOException {
-        try (CellPolicies policies = new CellPolicies()) {
-            Scenario scenario = prepared(cell, policies);
+        try (CellPrograms programs = new CellPrograms()) {
+            Scenario scenario = prepared(cell, programs);
             Setting setting =
                     CellSettings.of(scenario, cell, worlds.of(cell), 1).actual();
             return journals.replay(new LiveCell(scenario, setting, setting.conditions(), journals, false), stopped);
@@ -206,8 +206,8 @@ public final class Experiment implements CellRun {
      */
     public @Nullable List<Measure.Result> measure(Cell cell, Path folder, Measure measure, BooleanSupplier stopped) {
         Supplier<List<Measure.Result>> work = () -> {
-            try (CellPolicies policies = new CellPolicies();
-                    StoredHistory history = CellHistory.open(prepared(cell, policies), cell, worlds.of(cell), folder)) {
+            try (CellPrograms programs = new CellPrograms();
+                    StoredHistory history = CellHistory.open(prepared(cell, programs), cell, worlds.of(cell), folder)) {
                 return List.copyOf(measure.measure(history));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

@@ -8,7 +8,7 @@
  *   <li>Planning: {@code Grid}, {@code Cell}, {@code TimeEstimate}, {@code MemoryEstimate}, and their models
  *       {@code LargeGameModel} and {@code PartialViewModel}.
  *   <li>Scheduling: {@code ExperimentRunner}, {@code CellRun}, {@code CellWatch}.
- *   <li>One cell: {@code Experiment} prepares it with {@code Worlds}, {@code WorldWirings} and {@code CellPolicies},
+ *   <li>One cell: {@code Experiment} prepares it with {@code Worlds}, {@code WorldWirings} and {@code CellPrograms},
  *       then uses {@code GameRun}, {@code SimulationRun} or {@code FloodRun}.
  *   <li>Measurement: {@code Observations} (state in {@code ObservationState}, background work in {@code BackgroundValue}),
  *       {@code SampledPaths}, {@code RoutingViews}, {@code MisbehaviourCosts}, {@code RingLinks}.

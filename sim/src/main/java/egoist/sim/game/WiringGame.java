@@ -267,7 +267,8 @@ public final class WiringGame {
         GameProblems problems =
                 new GameProblems(policy, degrees, weights, links, seen, filter, config.filter(), shortlists, seeds);
         // A decision on a shortlist takes less time than handing it to another thread.
-        IntSupplier deciding = claims.honest() && shortlists == null ? threads : () -> 1;
+        IntSupplier deciding =
+                claims.honest() && shortlists == null && !MixedPolicy.hasScript(policy) ? threads : () -> 1;
         boolean unchanging = !world.changes() && filter == null && claims.honest();
         GameEvents events = new GameEvents(eventSink, members.length, config.epochMicros());
         GameTurns turns = new GameTurns(policy, problems, links, log, events, reporter, deciding, unchanging);

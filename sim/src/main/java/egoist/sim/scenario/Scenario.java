@@ -4,11 +4,13 @@ import egoist.config.Axis;
 import egoist.config.Selection;
 import egoist.config.Setting;
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.policy.Preference;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.application.Application;
+import egoist.sim.application.propagation.Propagation;
 import egoist.sim.check.Assertion;
 import egoist.sim.churn.ChurnModel;
 import egoist.sim.data.FileSummary;
@@ -25,6 +27,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.immutables.value.Value;
 
@@ -282,6 +285,20 @@ public record Scenario(
                 .from(this)
                 .policies(others)
                 .preference(weights)
+                .build();
+    }
+
+    /** Returns a copy in which a function has replaced each forwarding rule. */
+    public Scenario withRules(UnaryOperator<ForwardingRule> change) {
+        List<Application> changed = applications.stream()
+                .map(each -> each instanceof Propagation spread && spread.rule() != null
+                        ? spread.withRule(change.apply(spread.rule()))
+                        : each)
+                .toList();
+        return new ScenarioBuilder()
+                .from(this)
+                .applications(changed)
+                .messages(messages.withRules(change))
                 .build();
     }
 

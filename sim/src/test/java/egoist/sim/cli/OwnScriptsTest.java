@@ -68,8 +68,8 @@ class OwnScriptsTest {
     void theBuiltInRulesInPythonGiveTheSameBytes() throws IOException {
         own.write("closest.py", CLOSEST);
         own.write("engine.py", "ring = False\ndef choose(problem):\n    return problem.best_response()\n");
-        // This script caches its decisions by peer id, which is correct only because the script is reloaded for each
-        // new network.
+        // This script caches its decisions by peer id, which is correct only because each cell loads it anew, in one
+        // process.
         own.write("table.py", """
             known = {}
             def choose(problem):

@@ -39,6 +39,14 @@ public final class CheckedRule implements ForwardingRule {
         return program.with(made -> new CheckedRule(file, (ForwardingRule) made));
     }
 
+    ForwardingRule inner() {
+        return rule;
+    }
+
+    CheckedRule around(ForwardingRule other) {
+        return new CheckedRule(file, other);
+    }
+
     /** Describes a problem for error messages. */
     static String where(ForwardingProblem problem) {
         Piece piece = problem.piece();

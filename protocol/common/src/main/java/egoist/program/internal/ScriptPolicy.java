@@ -12,10 +12,8 @@ import egoist.protocol.policy.internal.DeclaredPolicy;
 import egoist.protocol.policy.internal.Observations.Access;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.Deque;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +33,7 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable, ScriptDebugger.
     private volatile IntFunction<Reads> declaration;
     private final int ticks;
     private final @Nullable ScriptCorrections corrections;
-    private final Deque<ScriptProcess> processes = new ConcurrentLinkedDeque<>();
+    private final HeldProcesses processes;
 
     /** The most recent choice of links by each peer, as the script answered it. */
     private final Map<Decider, Decision> lastDecisions = new ConcurrentHashMap<>();
@@ -80,6 +78,7 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable, ScriptDebugger.
             @Nullable ScriptCorrections corrections) {
         this.corrections = corrections;
         this.pool = pool;
+        this.processes = new HeldProcesses(pool);
         this.given = given;
         this.traits = traits;
         this.declaration = declaration;
@@ -106,26 +105,17 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable, ScriptDebugger.
     }
 
     private <T> T withProcess(Function<ScriptProcess, T> work) {
-        ScriptProcess process = processes.poll();
-        if (process == null) {
-            process = pool.take();
-        }
+        ScriptProcess process = processes.take();
         try {
             return work.apply(process);
         } catch (InvalidProgramException e) {
             if (corrections != null) { // no process may keep a version of the script that is about to be corrected
                 process.end();
-                for (ScriptProcess other = processes.poll(); other != null; other = processes.poll()) {
-                    other.end();
-                }
+                processes.endAll();
             }
             throw e;
         } finally {
-            if (process.isAlive()) {
-                processes.push(process);
-            } else {
-                pool.giveBack(process);
-            }
+            processes.giveBack(process);
         }
     }
 
@@ -240,9 +230,6 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable, ScriptDebugger.
 
     @Override
     public void close() {
-        for (ScriptProcess process = processes.poll(); process != null; process = processes.poll()) {
-            process.flushOutput();
-            pool.giveBack(process);
-        }
+        processes.release();
     }
 }

@@ -13,13 +13,16 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** A forwarding rule whose decisions are made by a user's script. It borrows a process for each decision. */
+/** A forwarding rule whose decisions are made by a user's script. */
 final class ScriptRule implements ForwardingRule {
     private final ScriptPool pool;
     private final String given;
     private final JsonNode description;
     private final int ticks;
     private final @Nullable Pieces pieces;
+
+    /** The processes of a cell; null if each decision borrows one from the pool, as on a node. */
+    private final @Nullable HeldProcesses held;
 
     /**
      * Creates the rule.
@@ -34,6 +37,25 @@ final class ScriptRule implements ForwardingRule {
         this.description = description;
         this.ticks = ticks;
         this.pieces = description.path("pieces").asBoolean(false) ? askForPieces() : null;
+        this.held = null;
+    }
+
+    private ScriptRule(ScriptRule original, HeldProcesses held) {
+        this.pool = original.pool;
+        this.given = original.given;
+        this.description = original.description;
+        this.ticks = original.ticks;
+        this.pieces = original.pieces;
+        this.held = held;
+    }
+
+    ScriptPool pool() {
+        return pool;
+    }
+
+    /** Returns a copy that decides in the processes of a cell. */
+    ScriptRule servedBy(HeldProcesses processes) {
+        return new ScriptRule(this, processes);
     }
 
     /** The pieces are not in the description, because they may depend on the parameters. */
@@ -51,7 +73,7 @@ final class ScriptRule implements ForwardingRule {
 
     @Override
     public Forwarding forward(ForwardingProblem problem) {
-        ScriptProcess process = pool.take();
+        ScriptProcess process = held == null ? pool.take() : held.take();
         try {
             process.greet();
             String where = CheckedRule.where(problem);
@@ -68,7 +90,11 @@ final class ScriptRule implements ForwardingRule {
             }
             return new Forwarding(push, notice, tag.asInt(0));
         } finally {
-            pool.giveBack(process);
+            if (held == null) {
+                pool.giveBack(process);
+            } else {
+                held.giveBack(process);
+            }
         }
     }
 

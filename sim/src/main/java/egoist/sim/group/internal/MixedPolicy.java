@@ -1,5 +1,6 @@
 package egoist.sim.group.internal;
 
+import egoist.program.internal.ScriptDebugger;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
@@ -111,6 +112,14 @@ public final class MixedPolicy implements WiringPolicy {
     /** Returns the policies that the peers of any policy follow: its {@link #parts()} if it is mixed, or else itself. */
     public static List<WiringPolicy> parts(WiringPolicy policy) {
         return policy instanceof MixedPolicy mixed ? mixed.parts() : List.of(policy);
+    }
+
+    /**
+     * Returns whether a script decides for any peer. Its decisions must then be computed one after another: each
+     * further thread would get another process with its own variables, and the result could depend on timing.
+     */
+    public static boolean hasScript(WiringPolicy policy) {
+        return parts(policy).stream().anyMatch(own -> ForwardingPolicy.find(own, ScriptDebugger.Target.class) != null);
     }
 
     @Override

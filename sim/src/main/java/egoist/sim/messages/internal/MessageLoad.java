@@ -10,7 +10,9 @@ import egoist.sim.network.internal.SendingKeys;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.immutables.value.Value;
 
 /**
  * The values of the scenario block {@code messages:}. The rate and the start include the scenario's speed-up.
@@ -30,6 +32,7 @@ import java.util.stream.Stream;
  * @param deliveries whether each delivery is written to a file
  * @param classes the classes of messages by name, in the order written. If there are any, they replace this load
  */
+@Value.Builder
 public record MessageLoad(
         double rate,
         int bytes,
@@ -171,6 +174,17 @@ public record MessageLoad(
                 values.flag("repair"),
                 values.flag("deliveries"),
                 classes);
+    }
+
+    /** Returns a copy in which a function has replaced the rule of this load and of each class. */
+    public MessageLoad withRules(UnaryOperator<ForwardingRule> change) {
+        Map<String, MessageLoad> changed = new LinkedHashMap<>(classes);
+        changed.replaceAll((name, load) -> load.withRules(change));
+        return new MessageLoadBuilder()
+                .from(this)
+                .rule(change.apply(rule))
+                .classes(changed)
+                .build();
     }
 
     /** Returns whether any messages are published. */

@@ -12,6 +12,7 @@ import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Experiment;
 import egoist.sim.experiment.Grid;
 import egoist.sim.group.internal.Group;
+import egoist.sim.group.internal.MixedPolicy;
 import egoist.sim.scenario.Scenario;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -60,7 +61,7 @@ public final class DecisionTrap {
         return Stream.concat(
                         Stream.of(scenario.policies().get(cell.policy()).made()),
                         scenario.groups().policies().stream().map(Group.Policy::made))
-                .anyMatch(policy -> ForwardingPolicy.find(policy, ScriptDebugger.Target.class) != null);
+                .anyMatch(MixedPolicy::hasScript);
     }
 
     /** @throws UserError if the cell has no such decision */

@@ -2,6 +2,7 @@ package egoist.sim.experiment;
 
 import egoist.config.Program;
 import egoist.program.CheckedPolicy;
+import egoist.program.internal.CellRules;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.sim.scenario.Scenario;
@@ -10,18 +11,18 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Creates new instances of the user's policies for each single run (cell) of an experiment, so that no state carries
- * over from one run to the next.
+ * Creates new instances of the user's policies and forwarding rules for each single run (cell) of an experiment, so
+ * that no state carries over from one run to the next.
  */
-final class CellPolicies implements AutoCloseable {
+final class CellPrograms implements AutoCloseable {
     private final List<CheckedPolicy> made = new ArrayList<>();
+    private final CellRules rules = new CellRules();
 
-    /** Returns the scenario with new instances of the user's policies. */
+    /** Returns the scenario with new instances of the user's policies and rules. */
     Scenario in(Scenario scenario) {
-        if (scenario.policies().stream().allMatch(choice -> choice.selection().program() == null)) {
-            return scenario;
-        }
-        return scenario.with(scenario.policies().stream().map(this::fresh).toList());
+
+        return scenario.with(scenario.policies().stream().map(this::fresh).toList())
+                .withRules(rules::own);
     }
 
     /** Returns a new instance of a user's policy, or the same instance of a built-in one. */
@@ -38,5 +39,6 @@ final class CellPolicies implements AutoCloseable {
     @Override
     public void close() {
         made.forEach(CheckedPolicy::close);
+        rules.close();
     }
 }
