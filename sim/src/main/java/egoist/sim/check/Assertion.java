@@ -8,9 +8,11 @@ import egoist.sim.sweep.Point;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.DoubleBinaryOperator;
@@ -254,6 +256,7 @@ public final class Assertion {
         Set<String> reasons = new LinkedHashSet<>();
         int checked = 0;
         int unclear = 0;
+        DoubleSummaryStatistics delivered = new DoubleSummaryStatistics();
         for (Map.Entry<Setting, Map<Reference, List<Finding>>> setting : settings.entrySet()) {
             for (Scope scope : Scope.of(setting.getValue(), groups)) {
                 checked++;
@@ -265,6 +268,7 @@ public final class Assertion {
                                 + digits(rightValue));
                     } else {
                         unclear += scope.isUnclear(doubts, left, right) ? 1 : 0;
+                        scope.delivered(doubts).forEach(delivered);
                         scope.doubts(doubts).forEach((doubted, doubt) -> {
                             ToDoubleFunction<Reference> worst =
                                     term -> term.equals(doubted) ? doubt.worst() : scope.applyAsDouble(term);
@@ -291,7 +295,11 @@ public final class Assertion {
                     (checked == 1 ? "in the one setting" : "in all " + checked + " settings")
                             + (unclear == 0
                                     ? ""
-                                    : "; the difference is unclear" + (checked == 1 ? "" : " in " + unclear)));
+                                    : "; the difference is unclear" + (checked == 1 ? "" : " in " + unclear))
+                            + (delivered.getCount() == 0
+                                    ? ""
+                                    : String.format(
+                                            Locale.ROOT, "; as little as %.2f %% is delivered", delivered.getMin())));
         }
         return new Outcome(text, false, "not in " + failures.size() + " of " + checked + ": " + failures.get(0));
     }

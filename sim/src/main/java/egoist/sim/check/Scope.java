@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
 
 /**
  * The results on which an assertion is evaluated once.
@@ -74,6 +75,11 @@ record Scope(Map<Reference, List<Finding>> findings, List<String> policies, List
             ToDoubleFunction<Reference> values = term -> seed.applyAsDouble(Objects.requireNonNull(terms.get(term)));
             return left.value(values) - right.value(values);
         });
+    }
+
+    /** Returns the percentages that are delivered, for the terms that leave out a notable share. */
+    DoubleStream delivered(Doubts source) {
+        return terms().values().stream().flatMapToDouble(term -> source.delivered(term).stream());
     }
 
     /** Returns the terms whose values may be too good. */

@@ -221,7 +221,7 @@ final class RunCommand implements Callable<Integer> {
         spec.commandLine().getErr().flush();
         if (dryRun) {
             spec.commandLine().getOut().print(before.text(job.directory));
-            before.advice(job.grid).ifPresent(spec.commandLine().getOut()::println);
+            before.advice(job.asked, job.grid).ifPresent(spec.commandLine().getOut()::println);
             spec.commandLine().getOut().flush();
             return ExitCodes.OK;
         }

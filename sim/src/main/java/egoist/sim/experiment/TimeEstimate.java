@@ -114,6 +114,11 @@ public record TimeEstimate(double seconds, int known, long cores) {
                 .sum();
     }
 
+    /** Returns the share of a cell's estimated time that its published messages take. */
+    public static double messageShare(Grid grid, Cell cell) {
+        return MessageModel.seconds(grid, cell) / model(grid, cell);
+    }
+
     /** Returns the number of epochs that a game is expected to play. */
     public static int epochs(Grid grid, Cell cell) {
         Scenario scenario = grid.scenario(cell);

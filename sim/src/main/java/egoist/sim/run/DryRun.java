@@ -138,9 +138,9 @@ public record DryRun(
     }
 
     /** Returns how to shorten the run, if it is long. */
-    public Optional<String> advice(Grid grid) {
+    public Optional<String> advice(RunSpec spec, Grid grid) {
         return time.seconds() / Math.min(engine.atOnce(), time.cores()) > Shortcuts.LONG_SECONDS
-                ? Shortcuts.of(grid, left)
+                ? Shortcuts.of(spec, grid, left)
                 : Optional.empty();
     }
 

@@ -81,7 +81,7 @@ public final class Progress implements AutoCloseable {
 
     private void advise(double secondsLeft) {
         if (secondsLeft > Shortcuts.LONG_SECONDS) {
-            advice.get().ifPresent(this::say);
+            advice.get().ifPresent(text -> say("estimated time: " + Stopwatch.text(secondsLeft) + "; " + text));
             advice = Optional::empty;
         }
     }

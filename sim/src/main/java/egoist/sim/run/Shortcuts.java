@@ -4,9 +4,13 @@ import egoist.protocol.parameter.Durations;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.TimeEstimate;
+import egoist.sim.program.OwnPrograms;
+import egoist.sim.report.Numbers;
 import egoist.sim.run.internal.LivePlan;
 import egoist.sim.scenario.Scenario;
-import java.util.ArrayList;
+import egoist.sim.scenario.ScenarioReader;
+import egoist.sim.scenario.ScenarioRegistries;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +26,7 @@ final class Shortcuts {
 
     private static final int FEW_EPOCHS = 10;
     private static final int FEW_SEEDS = 3;
+    private static final double LOWER_RATE = 0.1;
     private static final int MAX_SHOWN = 2;
 
     /** A smaller share of the time is not worth another setting. */
@@ -30,38 +35,72 @@ final class Shortcuts {
     /** The time grows at least with the square of the peers, except with partial views and in large games. */
     private static final double HALF_THE_PEERS = 0.75;
 
+    /** Larger data files are not read again to check the advice, because a running study may need the memory. */
+    private static final long MAX_CHECKED_BYTES = 20_000_000;
+
+    private final RunSpec spec;
     private final Grid grid;
     private final List<Cell> cells;
 
     /** @param saving the share of the run's time */
-    private record Shortcut(String option, double saving, String loss) {}
+    private record Shortcut(String key, String value, double saving, String loss) {
+        String setting() {
+            return key + "=" + value;
+        }
+    }
 
-    private Shortcuts(Grid grid, List<Cell> cells) {
+    private Shortcuts(RunSpec spec, Grid grid, List<Cell> cells) {
+        this.spec = spec;
         this.grid = grid;
         this.cells = cells;
     }
 
     /** Returns the advice for the cells that have yet to run; empty if there is none. */
-    static Optional<String> of(Grid grid, List<Cell> toRun) {
+    static Optional<String> of(RunSpec spec, Grid grid, List<Cell> toRun) {
         List<Cell> simulated =
                 toRun.stream().filter(cell -> !LivePlan.isLive(grid, cell)).toList();
-        return simulated.isEmpty() ? Optional.empty() : Optional.of(new Shortcuts(grid, simulated).advice());
+        return simulated.isEmpty() ? Optional.empty() : new Shortcuts(spec, grid, simulated).advice();
     }
 
-    private String advice() {
-        List<Shortcut> best = new ArrayList<>(Stream.of(epochs(), seeds(), duration())
+    private Optional<String> advice() {
+        List<Shortcut> best = best(Stream.of(epochs(), seeds(), duration(), rate()));
+        // The size is often what a study is about, so fewer peers are the last resort.
+        String lines = (best.isEmpty() ? best(Stream.of(peers())) : best)
+                .stream()
+                        .map(each -> System.lineSeparator() + "  --set " + each.setting() + " saves about "
+                                + Math.round(100 * each.saving) + " %, but " + each.loss)
+                        .collect(Collectors.joining());
+        return lines.isEmpty() ? Optional.empty() : Optional.of("to shorten this run:" + lines);
+    }
+
+    private List<Shortcut> best(Stream<Shortcut> shortcuts) {
+        return shortcuts
                 .filter(each -> each.saving >= MIN_SAVING)
                 .sorted(Comparator.comparingDouble(each -> -each.saving))
+                .filter(this::isValid)
                 .limit(MAX_SHOWN)
-                .toList());
-        if (best.isEmpty()) {
-            best.add(peers());
+                .toList();
+    }
+
+    /** Returns whether the scenario accepts a setting, and does not vary it. */
+    private boolean isValid(Shortcut shortcut) {
+        Collection<Scenario> scenarios = grid.scenarios().values();
+        if (scenarios.stream()
+                .flatMap(each -> each.axes().stream())
+                .anyMatch(axis -> axis.key().equals(shortcut.key))) {
+            return false;
         }
-        return best.stream()
-                .map(each ->
-                        "  " + each.option + " saves about " + Math.round(100 * each.saving) + " %, but " + each.loss)
-                .collect(Collectors.joining(
-                        System.lineSeparator(), "to shorten this run:" + System.lineSeparator(), ""));
+        long bytes = scenarios.stream()
+                .flatMap(each -> each.files().stream())
+                .distinct()
+                .mapToLong(file -> file.toFile().length())
+                .sum();
+        List<String> overrides = Stream.concat(spec.overrides().stream(), Stream.of(shortcut.setting()))
+                .toList();
+        return bytes > MAX_CHECKED_BYTES
+                || new ScenarioReader(ScenarioRegistries.standard(), OwnPrograms.none())
+                        .readSweep(spec.file(), spec.text(), overrides, spec.directory())
+                        .ok();
     }
 
     private Shortcut epochs() {
@@ -69,39 +108,70 @@ final class Shortcuts {
             Scenario scenario = grid.scenario(cell);
             return scenario.simulated()
                     ? 0
-                    : 1 - (double) FEW_EPOCHS / Math.max(FEW_EPOCHS, TimeEstimate.epochs(grid, cell));
+                    : (1 - TimeEstimate.messageShare(grid, cell))
+                            * (1 - (double) FEW_EPOCHS / Math.max(FEW_EPOCHS, TimeEstimate.epochs(grid, cell)));
         });
         return new Shortcut(
-                "--set game.epochs=" + FEW_EPOCHS,
+                "game.epochs",
+                Integer.toString(FEW_EPOCHS),
                 saving,
-                "costs have not settled: among 1,000 peers, best response is 1.3 % off, and policies that learn more");
+                "costs may not have settled (best response among 1,000 peers is then 1.3 % off; policies that learn need longer)");
     }
 
     private Shortcut seeds() {
         return new Shortcut(
-                "--set seeds=" + FEW_SEEDS,
+                "seeds",
+                Integer.toString(FEW_SEEDS),
                 saving(cell -> cell.seed() < FEW_SEEDS ? 0 : 1),
                 "intervals widen, so small leads become unclear");
     }
 
-    /** Keeps the warm-up, and a quarter of the measured time. */
+    /** Keeps the warm-up, and a quarter of the measured time. In a game, only its messages take that long. */
     private Shortcut duration() {
         long micros = cells.stream()
                 .map(grid::scenario)
-                .filter(Scenario::simulated)
-                .map(Scenario::timing)
-                .mapToLong(timing -> timing.warmupMicros()
-                        + Math.max(1, (timing.durationMicros() - timing.warmupMicros()) / timing.sampleMicros() / 4)
-                                * timing.sampleMicros())
+                .filter(scenario -> scenario.simulated() || scenario.publishes())
+                .mapToLong(scenario -> asWritten(scenario, quarter(scenario.timing())))
                 .max()
                 .orElse(0);
-        double saving = saving(cell -> grid.scenario(cell).simulated()
-                ? Math.max(0, 1 - (double) micros / grid.scenario(cell).timing().durationMicros())
-                : 0);
+        double saving = saving(cell -> {
+            Scenario scenario = grid.scenario(cell);
+            double kept =
+                    (double) micros / asWritten(scenario, scenario.timing().durationMicros());
+            return Math.max(0, 1 - kept) * (scenario.simulated() ? 1 : TimeEstimate.messageShare(grid, cell));
+        });
         return new Shortcut(
-                "--set duration=" + Durations.text(micros),
+                "duration",
+                Durations.text(micros),
                 saving,
                 "it measures a quarter of the time, and so misses rare and late events");
+    }
+
+    private static long quarter(Scenario.Timing timing) {
+        long samples = (timing.durationMicros() - timing.warmupMicros()) / timing.sampleMicros();
+        return timing.warmupMicros() + Math.max(1, samples / 4) * timing.sampleMicros();
+    }
+
+    private static long asWritten(Scenario scenario, long micros) {
+        return Math.round(micros * scenario.speedUp().factor());
+    }
+
+    /** Classes of messages have their own rates, which this key does not change. */
+    private Shortcut rate() {
+        double rate = cells.stream()
+                .map(grid::scenario)
+                .mapToDouble(scenario ->
+                        scenario.messages().rate() / scenario.speedUp().factor())
+                .max()
+                .orElse(0);
+        double saving = saving(cell -> grid.scenario(cell).messages().classes().isEmpty()
+                ? (1 - LOWER_RATE) * TimeEstimate.messageShare(grid, cell)
+                : 0);
+        return new Shortcut(
+                "messages.rate",
+                Numbers.text(LOWER_RATE * rate),
+                saving,
+                "links carry a tenth of the load, so queues are shorter");
     }
 
     private Shortcut peers() {
@@ -111,7 +181,14 @@ final class Shortcuts {
                 : grid.scenario(cell).partialViews() || grid.scenario(cell).largeGame(cell.peers())
                         ? 0.5
                         : HALF_THE_PEERS);
-        return new Shortcut("--set peers=" + peers, saving, "the order of the policies can change with the size");
+        return new Shortcut(
+                "peers",
+                cells.stream()
+                        .map(cell -> Integer.toString(Math.min(cell.peers(), peers)))
+                        .distinct()
+                        .collect(Collectors.joining(",")),
+                saving,
+                "the order of the policies can change with the size");
     }
 
     /** Returns the share of the estimated time that is saved, given the share that each cell saves. */

@@ -170,7 +170,7 @@ public final class SweepRun {
             TimeEstimate modelled = TimeEstimate.of(grid, toRun, Map.of());
             progress.adviseIfLong(
                     modelled.seconds() / Math.min(engine.atOnceInAll(), modelled.cores()),
-                    () -> Shortcuts.of(grid, toRun));
+                    () -> Shortcuts.of(spec, grid, toRun));
             CellWatch watch = new RunWatch(progress, speed, folder.store(), keys, err, checkpointSeconds);
             Engine.Work work = new Engine.Work(spec, grid, cells, twins, folder.store(), keys, watch);
             complete = engine.run(work, folder.begin(progress::done, failFast ? engine::stop : () -> {}));

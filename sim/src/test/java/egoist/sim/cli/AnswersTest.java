@@ -85,7 +85,7 @@ class AnswersTest {
 
         assertTrue(
                 out.endsWith(
-                        "tree is significantly best: the time until 90 % have a message is 349 ms, 38 +-4 % less than with gossip (565 ms). "),
+                        "tree is significantly best: the time until 90 % have a message is 349 ms, 216 +-24 ms (38 %) less than with gossip (565 ms). "),
                 out);
         assertTrue(out.contains("| tree * | 349 +-56 | best | 100.00 | 10.5 |"), out);
     }
@@ -102,7 +102,8 @@ class AnswersTest {
         String out = ranking("messages-p90-ms");
 
         assertTrue(out.contains("tree is significantly best"), out);
-        assertTrue(out.matches(".*\\| lossy \\|[^|]*\\| " + verdict + " .*"), out);
+        String seeds = verdict.equals("incomplete") ? " 3 \\|" : "";
+        assertTrue(out.matches(".*\\| lossy \\|" + seeds + "[^|]*\\| " + verdict + " .*"), out);
         compare("--against=tree", "--measure=messages-p90-ms", "--fail-on=better")
                 .expect(0);
     }

@@ -83,11 +83,65 @@ class ShortAnswerTest {
                         .out())
                 .path("rows")
                 .path(0);
-        String lead = Math.round(-100 * row.path("relative").asDouble()) + " +-"
-                + Math.round(100
-                        * row.path("difference_ci95").asDouble()
-                        / row.path("mean_a").asDouble()) + " % less than with k-regular";
+        String lead = Math.round(-row.path("difference").asDouble()) + " +-"
+                + Math.round(row.path("difference_ci95").asDouble()) + " ms ("
+                + Math.round(-100 * row.path("relative").asDouble()) + " %) less than with k-regular";
         assertTrue(out.contains("best-response is significantly best: ") && out.contains(lead), lead + " in " + out);
+    }
+
+    @Test
+    void warningsForEachKLeaveRoomForUnequalTerms() throws IOException {
+        String notes = String.join(
+                "\n",
+                belowTable(run(GAME
+                                + "k: [2, 3, 4]\npolicies: [k-closest, perigee-subset, best-response, gossipsub, bitcoin]")
+                        .expect(0)
+                        .out()));
+        for (String note :
+                List.of("differ in links", "the ring holds up to", "k = 2, 3, 4 is too small for perigee-subset.")) {
+            assertTrue(notes.contains(note), note + " in " + notes);
+        }
+    }
+
+    @Test
+    void aPolicyWithoutARankedRivalHasNoLead() throws IOException {
+        String out = flat(run(GAME
+                        + "k: 2\npolicies: [{policy: k-closest, ring: false}, best-response]\nsweep: {penalty: [1, 2, 3, 4, 5]}")
+                .expect(0)
+                .out());
+        assertTrue(out.endsWith("Of 5 settings, best-response is the only one that can be ranked in 5."), out);
+    }
+
+    @Test
+    void anAssertionThatHoldsOnFewPathsSaysSo() throws IOException {
+        String err = run(GAME + """
+                k: 2
+                penalty: 1
+                policies: [{policy: k-closest, ring: false}, best-response]
+                assert: |
+                  cost.k-closest < 500
+                  cost.best-response < 900
+                """).expect(0).err();
+        assertTrue(
+                flat(err).matches(".*< 500 \\(in the one setting; as little as \\d\\d\\.\\d\\d % is delivered\\).*"),
+                err);
+        assertTrue(err.contains("< 900 (in the one setting)"), err);
+    }
+
+    @Test
+    void anAnswerCountsTheSeedsIfSomeHaveNoValue() throws IOException {
+        String out = flat(run("""
+                peers: 20
+                k: 4
+                policies: [random-regular]
+                seeds: 6
+                duration: 40s
+                warmup: 0s
+                messages: {repair: false, rate: 0.02, deadline: 10s}
+                sweep: {rule: {key: messages.forwarding, values: [flood, tree]}}
+                compare: {by: messages-p90-ms, among: rule}
+                """).out());
+        assertTrue(out.matches(".*\\| rule \\| seeds \\|.*\\| tree \\| [1-5] \\| - \\| incomplete .*"), out);
     }
 
     @Test
@@ -169,6 +223,12 @@ class ShortAnswerTest {
                 "{peers: 2000, seeds: 30}|--set seeds=3 saves about 90 %, but intervals widen, so small leads become unclear --set game.epochs=10",
                 "{peers: 5000, seeds: 1, game: {epochs: 10}}|--set peers=2500",
                 "{peers: 2000, seeds: 1, mode: protocol, duration: 10h, warmup: 2h}|--set duration=4h saves about 60 %",
+                "{peers: [100, 200, 5000], seeds: 1, game: {epochs: 10}}|--set peers=100,200,2500",
+                "{peers: 2000, seeds: 1, game: {epochs: 100, measure-epochs: 50, warmup-epochs: 50}}|--set peers=1000",
+                "{peers: 2000, seeds: 1, sweep: {game.epochs: [30, 40]}}|--set peers=1000",
+                "{peers: 2000, seeds: 1, mode: protocol, duration: 4h, faults: [{fault: partition, peers: 20%, from: 3h, until: 200m}]}|--set peers=1000",
+                "{peers: 2000, seeds: 1, mode: protocol, duration: 10h, warmup: 2h, speed-up: 4}|--set duration=4h saves about 60 %",
+                "{peers: 500, seeds: 1, duration: 10h, messages: {repair: false, rate: 500}}|--set messages.rate=50 saves about 90 %, but links carry a tenth of the load, so queues are shorter --set duration=",
                 "{peers: 100, seeds: 1}|"
             })
     void aLongRunSaysHowToShortenIt(String settings, String advice) throws IOException {

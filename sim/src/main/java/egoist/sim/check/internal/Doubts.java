@@ -3,6 +3,7 @@ package egoist.sim.check.internal;
 import egoist.sim.check.Assertion;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.ToDoubleFunction;
 
 /** Tells when a mean that an assertion reads may be too good. The assertion must then also hold for its worst value. */
@@ -17,6 +18,11 @@ public interface Doubts {
 
     /** @param others all terms of the same assertion */
     Optional<Doubt> about(Term term, Collection<Term> others);
+
+    /** Returns the percentage of pairs or messages that a term covers, if it leaves out a notable share. */
+    default OptionalDouble delivered(Term term) {
+        return OptionalDouble.empty();
+    }
 
     /** Returns whether the seeds fail to show that a margin, which is a function of some terms' values, differs from 0. */
     default boolean isUnclear(Collection<Term> terms, ToDoubleFunction<ToDoubleFunction<Term>> margin) {

@@ -38,6 +38,11 @@ public final class AnswerTable {
                         .mapToDouble(entry -> entry.candidate().mean(column))
                         .anyMatch(mean -> mean > 0 || (mean == 0 && column == Beside.DELIVERED)))
                 .toList();
+        if (answer.entries().anyMatch(entry -> !entry.candidate().values().isComplete())) {
+            add(
+                    "seeds",
+                    entry -> Integer.toString(entry.candidate().values().seeds().size()));
+        }
         addMeans();
         add("verdict", entry -> entry.verdict().word());
         beside.forEach(column ->
@@ -215,7 +220,8 @@ public final class AnswerTable {
         List<String> notes = Stream.of(text.notesOnValues(), answer.limits(), more)
                 .flatMap(List::stream)
                 .toList();
-        String sentences = text.closing(BriefNotes.MAX_LINES - notes.size());
+        String sentences =
+                text.closing(BriefNotes.MAX_LINES - BriefNotes.lines(notes).size());
         return BriefNotes.of(
                         notes, BriefNotes.MAX_LINES - (int) sentences.lines().count())
                 + sentences;

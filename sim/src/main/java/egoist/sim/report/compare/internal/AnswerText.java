@@ -200,31 +200,41 @@ public record AnswerText(Answer answer) {
                         && unrankedRunnerUp(setting).isEmpty())
                 .min(Comparator.comparingDouble(setting -> Math.abs(
                         percent(setting.entries().get(0), setting.entries().get(1)))))
-                .map(setting -> " The smallest clear lead is that with " + label(setting) + ": "
+                .map(setting -> " The smallest clear lead is that of "
+                        + name(setting.entries().get(0)) + " with " + label(setting) + ": "
                         + margin(setting.entries().get(0), setting.entries().get(1)) + ".")
                 .orElse("");
     }
 
-    /** Describes the lead of one value in the settings that it leads. */
+    /** Describes the lead of one value in the settings that it leads. Without a rival that can be ranked, it has none. */
     private String lead(List<Answer.Setting> led) {
+        List<Answer.Setting> contested = led.stream()
+                .filter(setting -> setting.entries().get(1).competes())
+                .toList();
+        String alone = " is the only one that can be ranked in " + (led.size() - contested.size());
+        return contested.isEmpty()
+                ? alone
+                : leadOverRivals(contested) + (contested.size() < led.size() ? ", and" + alone : "");
+    }
+
+    private String leadOverRivals(List<Answer.Setting> led) {
         long clear = led.stream()
                 .filter(setting -> setting.entries().get(0).verdict() == Verdict.BEST)
                 .count();
-        List<String> margins = led.stream()
+        List<Double> percents = led.stream()
                 .filter(setting -> unrankedRunnerUp(setting).isEmpty())
                 .map(Answer.Setting::entries)
-                .filter(entries ->
-                        entries.get(1).competes() && !entries.get(1).candidate().cutOff())
+                .filter(entries -> !entries.get(1).candidate().cutOff())
                 .map(entries -> Math.abs(percent(entries.get(0), entries.get(1))))
                 .filter(Double::isFinite)
                 .sorted()
-                .map(percent -> rounded(percent, 2))
-                .distinct()
                 .toList();
+        List<String> margins =
+                percents.stream().map(percent -> rounded(percent, 2)).distinct().toList();
         String by = margins.isEmpty()
                 ? ""
-                : ", by " + margins.get(0) + (margins.size() > 1 ? " to " + margins.get(margins.size() - 1) : "")
-                        + " %";
+                : ", by " + margins.get(0) + (margins.size() > 1 ? " to " + margins.get(margins.size() - 1) : "") + " %"
+                        + (percents.size() < led.size() ? " in " + percents.size() + " of them" : "");
         if (clear == led.size()) {
             return " is significantly best in " + clear + by;
         }
@@ -290,7 +300,7 @@ public record AnswerText(Answer answer) {
                 + (leader.verdict() == Verdict.UNCLEAR
                                 && answer.tolerance() == 0
                                 && !margin.isEmpty()
-                                && halfWidth(leader, next) < Math.abs(percent(leader, next))
+                                && halfWidth(leader, next) < gap(leader, next)
                         ? " Unlike the test, that interval ignores the other comparisons."
                         : "")
                 + (leader.verdict() == Verdict.UNCLEAR && !beaten.isEmpty()
@@ -365,19 +375,31 @@ public record AnswerText(Answer answer) {
                 / Math.abs(other.mean().mean());
     }
 
+    /** The interval is that of the difference, which the test uses too. In per cent it could reach beyond 100 % less. */
     private String margin(Answer.Entry one, Answer.Entry other) {
         double percent = percent(one, other);
-        return (other.candidate().cutOff() ? "over " : "")
-                + (Double.isFinite(percent) ? rounded(Math.abs(percent), 2) + interval(one, other) + " % " : "")
-                + (percent < 0 ? "less" : "more") + " than with " + name(other) + " (" + amount(other) + ")";
+        String share = Double.isFinite(percent) ? rounded(Math.abs(percent), 2) + " %" : "";
+        String size = other.candidate().cutOff()
+                ? "over " + share
+                : Double.isFinite(halfWidth(one, other))
+                        ? difference(one, other) + (share.isEmpty() ? "" : " (" + share + ")")
+                        : share;
+        return (size + (percent < 0 ? " less" : " more")).strip() + " than with " + name(other) + " (" + amount(other)
+                + ")";
     }
 
-    /** Returns the 95 % interval of a difference, in per cent of the other value; empty if there is none. */
-    private static String interval(Answer.Entry one, Answer.Entry other) {
+    /** Returns a difference with its 95 % interval and its unit. */
+    private String difference(Answer.Entry one, Answer.Entry other) {
+        double gap = gap(one, other);
         double half = halfWidth(one, other);
-        return Double.isFinite(half) && !other.candidate().cutOff()
-                ? " +-" + Numbers.fixed(half, Math.max(half < 1 ? 1 : 0, decimals(percent(one, other), 2)))
-                : "";
+        int decimals = Math.max(decimals(gap, 2), Math.min(decimals(half, 1), decimals(gap, 3)));
+        return (Numbers.fixed(gap, decimals) + " +-" + Numbers.fixed(half, decimals) + " "
+                        + unit(one).replace("%", "points"))
+                .strip();
+    }
+
+    private static double gap(Answer.Entry one, Answer.Entry other) {
+        return Math.abs(one.mean().mean() - other.mean().mean());
     }
 
     private static double halfWidth(Answer.Entry one, Answer.Entry other) {
@@ -389,7 +411,7 @@ public record AnswerText(Answer answer) {
                         .values()
                         .with(other.candidate().values(), (a, b) -> a - b)
                         .mean();
-        return 100 * difference.halfWidth() / Math.abs(other.mean().mean());
+        return difference.halfWidth();
     }
 
     /** Lists the distinct names of some entries. A long list ends with the number of the rest. */
@@ -413,10 +435,14 @@ public record AnswerText(Answer answer) {
     }
 
     private String amount(Answer.Entry entry) {
-        String unit = Outcomes.unit(answer.outcome(), entry.treatment().metric());
+        String unit = unit(entry);
         return ((entry.candidate().cutOff() ? "over " : "")
-                        + rounded(entry.mean().mean(), unit.isEmpty() ? 4 : 3) + " " + unit.replace("1/", "per "))
+                        + rounded(entry.mean().mean(), unit.isEmpty() ? 4 : 3) + " " + unit)
                 .strip();
+    }
+
+    private String unit(Answer.Entry entry) {
+        return Outcomes.unit(answer.outcome(), entry.treatment().metric()).replace("1/", "per ");
     }
 
     /** Rounds to a number of significant digits, but keeps all digits before the point. */

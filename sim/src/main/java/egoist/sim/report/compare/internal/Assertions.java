@@ -27,6 +27,7 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 
 /**
  * Checks assertions on the values that an answer has, and by its rules: a mean proves nothing by missing seeds, by a deadline or by
@@ -145,6 +146,16 @@ public final class Assertions implements Doubts {
         }
         return Optional.of(new Doubt(subject + " was cut off by the deadline", Double.POSITIVE_INFINITY))
                 .filter(doubt -> own.cutOff());
+    }
+
+    @Override
+    public OptionalDouble delivered(Term term) {
+        return DoubleStream.of(
+                        term.figure().startsWith("live-ratio")
+                                ? 100
+                                : candidate(term).mean(Beside.DELIVERED))
+                .filter(percent -> percent < 100 - Judge.LARGE_SHORTFALL)
+                .findAny();
     }
 
     @Override

@@ -8,6 +8,7 @@ import egoist.sim.result.internal.Limit;
 import egoist.sim.result.internal.Question;
 import egoist.sim.sweep.Point;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +23,9 @@ final class ShownLimits {
     /** The stored notes that cover all settings of a run, and are written again for those that are shown. */
     private static final Pattern REWRITTEN =
             Pattern.compile("some peers were unreachable, so a ring|the ring holds up to|The policies differ in links");
+
+    /** These notes come first, so that others give way if there is no room for all. */
+    private static final Pattern UNEQUAL_TERMS = Pattern.compile("The policies differ in|the ring holds up to");
 
     private static final Pattern DEGREE = Pattern.compile("Warning: (?:at )?k = (\\d+) ");
 
@@ -68,7 +72,11 @@ final class ShownLimits {
         notes.addAll(ResultNotes.ring(
                 folder.measureMeans().stream().filter(mean -> limits.shown.contains(mean.treatment())),
                 LARGE_RING_SHARE));
-        return notes.stream().distinct().toList();
+        return notes.stream()
+                .distinct()
+                .sorted(Comparator.comparing(
+                        note -> !UNEQUAL_TERMS.matcher(note).lookingAt()))
+                .toList();
     }
 
     /** Removes the axes that a question has added, such as that of the groups. */
