@@ -167,7 +167,7 @@ class AnswerLimitsTest {
                 sweep: {rule: {key: applications.forwarding, values: [flood, turbine]}}
                 compare: {by: propagation-extra-connections, among: rule}
                 """, "--details").expect(0).out();
-        assertSays(out, "| flood | - | incomplete |", "turbine knows all members", "knows at once who has left");
+        assertSays(out, "| flood | 0 | - | incomplete |", "turbine knows all members", "knows at once who has left");
     }
 
     @Test
@@ -184,7 +184,7 @@ class AnswerLimitsTest {
                 """).expect(4);
         String out =
                 Run.egoist("compare", results(), "--against=flood").expect(3).out();
-        assertSays(out, "| slip.py | - | incomplete |", "some cells of the run failed", warning);
+        assertSays(out, "| slip.py | 0 | - | incomplete |", "some cells of the run failed", warning);
         assertSays(out, "sets 'mesh_degree' inside a function");
         assertFalse(out.contains("'wait'") || out.contains("MAX_WAIT"), out);
         assertSays(Run.egoist("check", "--rule", rule.toString()).out(), "warning: " + warning);

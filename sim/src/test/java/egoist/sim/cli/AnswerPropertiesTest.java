@@ -240,6 +240,9 @@ class AnswerPropertiesTest {
                         .forEach(form -> assertTrue(form.contains(note.asString()), where));
             }
             assertEquals(4, json.path("values").size(), where);
+            boolean lacksSeeds = json.path("values")
+                    .valueStream()
+                    .anyMatch(value -> value.path("mean").isNull());
             for (JsonNode value : json.path("values")) {
                 String name = value.path("rule").asString();
                 String verdict = value.path("verdict").asString();
@@ -248,12 +251,14 @@ class AnswerPropertiesTest {
                         : (value.path("cut_off").asBoolean() ? "over " : "")
                                 + Numbers.fixed(value.path("mean").asDouble(), 0);
                 String shown = name + (verdict.equals("best") ? " *" : "");
-                Pattern row = Pattern.compile("\\| " + Pattern.quote(shown + " | " + mean) + "[^|]* \\| " + verdict);
+                List<String> cells = lacksSeeds ? List.of(value.path("seeds").asString(), mean) : List.of(mean);
+                Pattern row = Pattern.compile(
+                        "\\| " + Pattern.quote(shown + " | " + String.join(" | ", cells)) + "[^|]* \\| " + verdict);
                 assertTrue(row.matcher(terminal).find() && row.matcher(markdown).find(), where);
-                assertTrue(report.contains("[\"" + shown + "\",\"" + mean), where);
+                assertTrue(report.contains("[\"" + shown + "\",\"" + String.join("\",\"", cells)), where);
                 assertTrue(
-                        latex.contains(
-                                (verdict.equals("best") ? "\\textbf{" + name + "}" : "\n" + name) + " & " + mean),
+                        latex.contains((verdict.equals("best") ? "\\textbf{" + name + "}" : "\n" + name) + " & "
+                                + String.join(" & ", cells)),
                         where);
                 String exact = value.path("mean").isNull()
                         ? ""

@@ -135,7 +135,7 @@ class GroupResultsTest {
                 outcomes.get(0).matches("✗ path-cost.* covers only the 73.33 % that were delivered.*"), checked.err());
         assertEquals(
                 List.of(
-                        "✓ path-cost.k-random.adopters < 1000 (in all 2 settings)",
+                        "✓ path-cost.k-random.adopters < 1000 (in all 2 settings; as little as 73.33 % is delivered)",
                         "✓ links-in.home <= 0 (in all 6 settings)",
                         "✗ links_out.others > 3 (not in 2 of 4: at delay, n = 16, k = 4, groups.adopters.share = 0%, gossipsub: 2 against 3)"),
                 outcomes.subList(1, outcomes.size()));

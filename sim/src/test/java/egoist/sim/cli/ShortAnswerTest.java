@@ -228,7 +228,8 @@ class ShortAnswerTest {
                 "{peers: 2000, seeds: 1, sweep: {game.epochs: [30, 40]}}|--set peers=1000",
                 "{peers: 2000, seeds: 1, mode: protocol, duration: 4h, faults: [{fault: partition, peers: 20%, from: 3h, until: 200m}]}|--set peers=1000",
                 "{peers: 2000, seeds: 1, mode: protocol, duration: 10h, warmup: 2h, speed-up: 4}|--set duration=4h saves about 60 %",
-                "{peers: 500, seeds: 1, duration: 10h, messages: {repair: false, rate: 500}}|--set messages.rate=50 saves about 90 %, but links carry a tenth of the load, so queues are shorter --set duration=",
+                "{peers: 500, seeds: 1, duration: 10h, messages: {repair: false, rate: 500}}|--set messages.rate=50 saves about 90 %,"
+                        + " but links carry a tenth of the load, so queues are shorter --set duration=",
                 "{peers: 100, seeds: 1}|"
             })
     void aLongRunSaysHowToShortenIt(String settings, String advice) throws IOException {
