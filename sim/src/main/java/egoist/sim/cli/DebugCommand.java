@@ -75,8 +75,7 @@ final class DebugCommand implements Callable<Integer> {
         Grid grid = Grid.of(sweep);
         Cell cell = new RunSpec(arguments.file(), "", List.of(), Path.of(""), only, null, 0, 0)
                 .cells(grid, Map.of()).stream()
-                        .filter(each -> grid.scenario(each).mode() != Mode.LIVE
-                                && DecisionTrap.hasScript(grid.scenario(each), each))
+                        .filter(each -> grid.scenario(each).mode() != Mode.LIVE && grid.hasScript(each))
                         .findFirst()
                         .orElseThrow(
                                 () -> new UserError(

@@ -3,6 +3,8 @@ package egoist.sim.experiment;
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.sim.group.internal.Group;
+import egoist.sim.group.internal.MixedPolicy;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.Sweep;
 import egoist.sim.sweep.Condition;
@@ -13,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Enumerates the cells (single runs) of a sweep. A <em>point</em> is one combination of values of the swept
@@ -57,6 +60,14 @@ public record Grid(Map<Point, Scenario> scenarios, Condition where) {
             throw new IllegalArgumentException("no such point of the sweep: " + cell.point());
         }
         return scenario;
+    }
+
+    /** Returns whether a script makes decisions in a cell. */
+    public boolean hasScript(Cell cell) {
+        return Stream.concat(
+                        Stream.of(scenario(cell).policies().get(cell.policy()).made()),
+                        scenario(cell).groups().policies().stream().map(Group.Policy::made))
+                .anyMatch(MixedPolicy::hasScript);
     }
 
     /** Returns all cells, ordered by point, n, metric, k, policy and seed. */

@@ -107,6 +107,7 @@ public record TimeEstimate(double seconds, int known, long cores) {
     private static long usableCores(Grid grid, List<Cell> cells) {
         return cells.stream()
                 .mapToLong(cell -> grid.scenario(cell).partialViews()
+                                || grid.hasScript(cell)
                                 || (grid.scenario(cell).largeGame(cell.peers())
                                         && !new LargeGameModel(grid, cell).sharesWork())
                         ? 1

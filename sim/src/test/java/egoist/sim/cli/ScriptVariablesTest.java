@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
@@ -78,6 +79,16 @@ class ScriptVariablesTest {
         assertTrue(alone.size() > 1, alone.toString());
         assertEquals(
                 List.of(), alone.stream().filter(line -> !both.contains(line)).toList());
+    }
+
+    @Test
+    void theEstimateCountsOneCoreForAScript() throws IOException {
+        own.write("near.py", "def choose(problem):\n    return problem.nearest()[:problem.k]\n");
+        own.write("large.yaml", "peers: 500\nk: 2\nseeds: 1\npolicies: [near.py]\n");
+        String out = own.egoist("run", "large.yaml", "--dry-run", "-j", "4", "--out", own.folder + "/results")
+                .expect(0)
+                .out();
+        assertTrue(out.contains("on 1 core"), out);
     }
 
     private List<String> result(String file, String option, String value) throws IOException {

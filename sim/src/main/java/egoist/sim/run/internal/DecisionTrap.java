@@ -11,9 +11,6 @@ import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Experiment;
 import egoist.sim.experiment.Grid;
-import egoist.sim.group.internal.Group;
-import egoist.sim.group.internal.MixedPolicy;
-import egoist.sim.scenario.Scenario;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.HashMap;
@@ -22,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a cell on one thread up to one decision of a script, and hands that decision to the user's debugger. */
@@ -54,14 +50,6 @@ public final class DecisionTrap {
     /** Returns a policy whose decisions this trap sees, or the same one if it is no script. */
     public WiringPolicy watch(WiringPolicy policy) {
         return policy instanceof ScriptDebugger.Target ? new Watched(policy) : policy;
-    }
-
-    /** Returns whether a script makes decisions in a cell. */
-    public static boolean hasScript(Scenario scenario, Cell cell) {
-        return Stream.concat(
-                        Stream.of(scenario.policies().get(cell.policy()).made()),
-                        scenario.groups().policies().stream().map(Group.Policy::made))
-                .anyMatch(MixedPolicy::hasScript);
     }
 
     /** @throws UserError if the cell has no such decision */
