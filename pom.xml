@@ -52,6 +52,7 @@
     <test.exclude.experiment>experiment</test.exclude.experiment>
     <test.exclude.live>live</test.exclude.live>
     <test.exclude.public-data>public-data</test.exclude.public-data>
+    <test.exclude.scripts>scripts</test.exclude.scripts>
     <!-- Test classes run on threads of one JVM, because each JVM has to load and compile the code again. -->
     <test.forks>1</test.forks>
     <test.parallel>true</test.parallel>
@@ -509,6 +510,13 @@
         <test.forks>2</test.forks>
       </properties>
     </profile>
+    <profile><!-- ./mvnw test -Pscripts -pl sim/live -am: the slow tests of policies and measures in Python -->
+      <id>scripts</id>
+      <properties>
+        <test.groups>scripts</test.groups>
+        <test.exclude.scripts>none</test.exclude.scripts>
+      </properties>
+    </profile>
     <profile><!-- ./mvnw verify -Ppublic-data -Degoist.public-data=/absolute/folder: the tests that need third-party data -->
       <id>public-data</id>
       <properties>
@@ -743,7 +751,7 @@
               </configurationParameters>
             </properties>
             <groups>${test.groups}</groups>
-            <excludedGroups>${test.exclude.experiment},${test.exclude.live},${test.exclude.public-data}</excludedGroups>
+            <excludedGroups>${test.exclude.experiment},${test.exclude.live},${test.exclude.public-data},${test.exclude.scripts}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>
               <EGOIST_DATA_MIRROR>off</EGOIST_DATA_MIRROR><!-- no test downloads a data set by accident -->

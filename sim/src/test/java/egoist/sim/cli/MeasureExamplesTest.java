@@ -9,10 +9,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the example measures against formulas and independent libraries. */
+@Tag("scripts")
 class MeasureExamplesTest {
     private static final Path EXAMPLES =
             Path.of("../scenarios/examples/measures").toAbsolutePath().normalize();

@@ -17,10 +17,12 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A user's measure is as good as a built-in one. */
+@Tag("scripts")
 class OwnMeasuresTest {
     private static final String SCENARIO = """
         peers: 12

@@ -146,12 +146,14 @@ class PolicyInputsTest {
         "partial, false, 3",
         "partial, true, 1"
     })
+    @Tag("scripts")
     void everyInputIsTrue(String kind, boolean bothWays, int speedUp) throws IOException {
         assertEquals(allInputsBut(), check(kind, bothWays, false, speedUp, true, "peers: 16\n" + KINDS.get(kind)));
     }
 
     @ParameterizedTest
     @CsvSource({"large-game, false, 10", "large-game, true, 1", "partial, true, 1"})
+    @Tag("scripts")
     void soAreThoseOfAPolicyThatReadsLittle(String kind, boolean bothWays, int speedUp) throws IOException {
         assertEquals(
                 allInputsBut("view", "foremost", "links", "deliveries"),
@@ -160,6 +162,7 @@ class PolicyInputsTest {
 
     @Test
     @Timeout(300)
+    @Tag("scripts")
     void onRealNodesAsFarAsNoTimeMatters() throws IOException {
         String settings = "mode: live\npeers: 5\njoin-over: 0s\nwarmup: 0s\nsample: 10s\nduration: 40s\n";
         // Whether a decision falls into the short run depends on the machine, but each request for a link is screened.
