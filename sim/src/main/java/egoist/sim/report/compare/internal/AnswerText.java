@@ -2,7 +2,6 @@ package egoist.sim.report.compare.internal;
 
 import egoist.sim.application.Applications;
 import egoist.sim.messages.internal.MessageLoad;
-import egoist.sim.report.Interval;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.compare.Comparison;
 import egoist.sim.report.internal.Paragraphs;
@@ -199,7 +198,7 @@ public record AnswerText(Answer answer) {
                         && setting.entries().get(1).competes()
                         && unrankedRunnerUp(setting).isEmpty())
                 .min(Comparator.comparingDouble(setting -> Math.abs(
-                        percent(setting.entries().get(0), setting.entries().get(1)))))
+                        new Margin(setting.entries().get(0), setting.entries().get(1)).percent())))
                 .map(setting -> " The smallest clear lead is that of "
                         + name(setting.entries().get(0)) + " with " + label(setting) + ": "
                         + margin(setting.entries().get(0), setting.entries().get(1)) + ".")
@@ -225,7 +224,7 @@ public record AnswerText(Answer answer) {
                 .filter(setting -> unrankedRunnerUp(setting).isEmpty())
                 .map(Answer.Setting::entries)
                 .filter(entries -> !entries.get(1).candidate().cutOff())
-                .map(entries -> Math.abs(percent(entries.get(0), entries.get(1))))
+                .map(entries -> Math.abs(new Margin(entries.get(0), entries.get(1)).percent()))
                 .filter(Double::isFinite)
                 .sorted()
                 .toList();
@@ -300,7 +299,7 @@ public record AnswerText(Answer answer) {
                 + (leader.verdict() == Verdict.UNCLEAR
                                 && answer.tolerance() == 0
                                 && !margin.isEmpty()
-                                && halfWidth(leader, next) < gap(leader, next)
+                                && new Margin(leader, next).excludesZero()
                         ? " Unlike the test, that interval ignores the other comparisons."
                         : "")
                 + (leader.verdict() == Verdict.UNCLEAR && !beaten.isEmpty()
@@ -369,49 +368,8 @@ public record AnswerText(Answer answer) {
                 + (delivered < 100 ? " (" + Numbers.fixed(delivered, 2) + " % delivered)" : "");
     }
 
-    private static double percent(Answer.Entry one, Answer.Entry other) {
-        return 100
-                * (one.mean().mean() - other.mean().mean())
-                / Math.abs(other.mean().mean());
-    }
-
-    /** The interval is that of the difference, which the test uses too. In per cent it could reach beyond 100 % less. */
     private String margin(Answer.Entry one, Answer.Entry other) {
-        double percent = percent(one, other);
-        String share = Double.isFinite(percent) ? rounded(Math.abs(percent), 2) + " %" : "";
-        String size = other.candidate().cutOff()
-                ? "over " + share
-                : Double.isFinite(halfWidth(one, other))
-                        ? difference(one, other) + (share.isEmpty() ? "" : " (" + share + ")")
-                        : share;
-        return (size + (percent < 0 ? " less" : " more")).strip() + " than with " + name(other) + " (" + amount(other)
-                + ")";
-    }
-
-    /** Returns a difference with its 95 % interval and its unit. */
-    private String difference(Answer.Entry one, Answer.Entry other) {
-        double gap = gap(one, other);
-        double half = halfWidth(one, other);
-        int decimals = Math.max(decimals(gap, 2), Math.min(decimals(half, 1), decimals(gap, 3)));
-        return (Numbers.fixed(gap, decimals) + " +-" + Numbers.fixed(half, decimals) + " "
-                        + unit(one).replace("%", "points"))
-                .strip();
-    }
-
-    private static double gap(Answer.Entry one, Answer.Entry other) {
-        return Math.abs(one.mean().mean() - other.mean().mean());
-    }
-
-    private static double halfWidth(Answer.Entry one, Answer.Entry other) {
-        // Two runs may have no seeds in common, and then only their test has the interval.
-        Comparison.Row test = one.change() == null ? other.change() : one.change();
-        Interval difference = test != null && !test.paired()
-                ? test.difference()
-                : one.candidate()
-                        .values()
-                        .with(other.candidate().values(), (a, b) -> a - b)
-                        .mean();
-        return difference.halfWidth();
+        return new Margin(one, other).text(unit(one)) + " than with " + name(other) + " (" + amount(other) + ")";
     }
 
     /** Lists the distinct names of some entries. A long list ends with the number of the rest. */
@@ -446,7 +404,7 @@ public record AnswerText(Answer answer) {
     }
 
     /** Rounds to a number of significant digits, but keeps all digits before the point. */
-    private static String rounded(double value, int digits) {
+    static String rounded(double value, int digits) {
         return Numbers.fixed(value, value == Math.rint(value) ? 0 : decimals(value, digits));
     }
 
