@@ -101,6 +101,7 @@ class ShortAnswerTest {
                 List.of("differ in links", "the ring holds up to", "k = 2, 3, 4 is too small for perigee-subset.")) {
             assertTrue(notes.contains(note), note + " in " + notes);
         }
+        assertTrue(notes.indexOf("the ring holds") < notes.indexOf("Warning"), notes);
     }
 
     @Test
