@@ -20,7 +20,6 @@ final class CellPrograms implements AutoCloseable {
 
     /** Returns the scenario with new instances of the user's policies and rules. */
     Scenario in(Scenario scenario) {
-
         return scenario.with(scenario.policies().stream().map(this::fresh).toList())
                 .withRules(rules::own);
     }

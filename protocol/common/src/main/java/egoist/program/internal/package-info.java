@@ -16,9 +16,8 @@
  * <h2>Threads</h2>
  *
  * <p>Several threads may call one script; each borrows its own process from the pool, which a cell keeps in
- * {@code HeldProcesses}. A pool has one watchdog thread,
- * and each process has one thread that reads its standard error. Any process may serve any peer, so Egoist stores a
- * script's memory between decisions.
+ * {@code HeldProcesses}. A pool has one watchdog thread, and each process has one thread that reads its standard
+ * error. Any process may serve any peer, so Egoist stores a script's memory between decisions.
  */
 @NullMarked
 package egoist.program.internal;
