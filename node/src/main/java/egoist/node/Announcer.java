@@ -28,6 +28,7 @@ final class Announcer implements Reporter {
 
     private final Problems problems = new Problems(this::happened);
     private final RepeatedWarnings repeated = new RepeatedWarnings(System::nanoTime);
+    private final LinkEvents links = new LinkEvents();
 
     void add(NodeListener listener) {
         listeners.add(listener);
@@ -40,6 +41,10 @@ final class Announcer implements Reporter {
 
     List<NodeProblem> repeatedWarnings() {
         return repeated.current();
+    }
+
+    LinkEvents links() {
+        return links;
     }
 
     Problems problems() {
@@ -84,13 +89,9 @@ final class Announcer implements Reporter {
                     .filter(text -> !known.contains(text))
                     .forEach(text -> happened(NodeEvent.Kind.WARNING, "", "duplicate-name", text));
         }
-        each(now.alive(), before.alive(), NodeEvent.Kind.MEMBER_JOINED, "");
-        each(before.alive(), now.alive(), NodeEvent.Kind.MEMBER_GONE, "");
-        boolean lost = now.peer().counts().linksLost() > before.peer().counts().linksLost();
-        each(now.ends(true), before.ends(true), NodeEvent.Kind.LINK_OPENED, "");
-        each(before.ends(true), now.ends(true), lost ? NodeEvent.Kind.LINK_LOST : NodeEvent.Kind.LINK_CLOSED, "");
-        each(now.ends(false), before.ends(false), NodeEvent.Kind.IN_LINK_OPENED, "");
-        each(before.ends(false), now.ends(false), NodeEvent.Kind.IN_LINK_CLOSED, "");
+        each(now.alive(), before.alive(), NodeEvent.Kind.MEMBER_JOINED);
+        each(before.alive(), now.alive(), NodeEvent.Kind.MEMBER_GONE);
+        links.between(before, now).forEach(this::happened);
         if (now.peer().counts().rewirings() > before.peer().counts().rewirings()) {
             happened(
                     NodeEvent.Kind.REWIRED,
@@ -116,10 +117,10 @@ final class Announcer implements Reporter {
         }
     }
 
-    private void each(Set<String> these, Set<String> butNot, NodeEvent.Kind kind, String reason) {
+    private void each(Set<String> these, Set<String> butNot, NodeEvent.Kind kind) {
         Set<String> difference = new TreeSet<>(these);
         difference.removeAll(butNot);
-        difference.forEach(peer -> happened(kind, peer, reason, ""));
+        difference.forEach(peer -> happened(kind, peer, "", ""));
     }
 
     void peerFailed(RuntimeException e) {

@@ -23,6 +23,7 @@ import egoist.node.view.FlightEvents;
 import egoist.node.view.Link;
 import egoist.node.view.LinkHealth;
 import egoist.node.view.LocalHealth;
+import egoist.node.view.LostMember;
 import egoist.node.view.Measurements;
 import egoist.node.view.Member;
 import egoist.node.view.NodeEvent;
@@ -110,6 +111,8 @@ public final class Node implements NodeView, AutoCloseable {
                     announcer::decided,
                     this::failed);
             driver.addDeliveriesWith(machine::withDeliveries);
+            driver.reportLinksTo(
+                    link -> announcer.links().report(link.kind(), transport.text(link.other()), link.cause()));
             this.survey = new Survey(transport, driver);
             toDriver.connect(driver, survey);
             transport.reuse(snapshots::isUnknown);
@@ -409,6 +412,11 @@ public final class Node implements NodeView, AutoCloseable {
     }
 
     @Override
+    public List<LostMember> lostMembers() {
+        return transport.lostMembers();
+    }
+
+    @Override
     public LinkRules rules() {
         return rules.now();
     }
@@ -460,7 +468,8 @@ public final class Node implements NodeView, AutoCloseable {
 
     @Override
     public boolean forgetName(String name) throws IOException {
-        return streams.forgetName(name);
+        boolean wasLost = transport.losses().forget(name);
+        return streams.forgetName(name) || wasLost;
     }
 
     @Override

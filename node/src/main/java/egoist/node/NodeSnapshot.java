@@ -11,13 +11,19 @@ import egoist.protocol.Peer;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerStatus;
 import egoist.protocol.message.Announcement;
+import egoist.protocol.message.Leaving;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -271,5 +277,48 @@ record NodeSnapshot(
             }
         }
         return ends;
+    }
+
+    /** Returns the global ids of the members that have left, or are draining in order to leave. */
+    Set<String> left() {
+        Set<String> left = new HashSet<>();
+        members.stream().filter(one -> one.state() == Member.State.LEFT).forEach(one -> left.add(one.id()));
+        database.stream().filter(one -> one.leaving() == Leaving.DRAINS).forEach(one -> left.add(one.origin()));
+        return left;
+    }
+
+    /** Returns whether this node is leaving or has left. */
+    boolean isLeaving() {
+        return peer.phase() == PeerStatus.Phase.LEAVING || peer.phase() == PeerStatus.Phase.GONE;
+    }
+
+    /** Returns whether a member has announced its departure or its restart. */
+    boolean isLeaving(String id) {
+        return left().contains(id) || restarting().contains(id);
+    }
+
+    private List<String> restarting() {
+        return database.stream()
+                .filter(one -> one.leaving() == Leaving.RESTARTS)
+                .map(Announced::origin)
+                .toList();
+    }
+
+    /** Returns the live members to which a path of counted links leads, or that need none because they restart. */
+    Set<String> withPath() {
+        Map<String, List<Announced.Target>> targets = new HashMap<>();
+        database.forEach(one -> targets.put(one.origin(), one.links()));
+        Set<String> reached = new HashSet<>();
+        Deque<String> queue = new ArrayDeque<>(List.of(members.get(0).id()));
+        while (!queue.isEmpty()) {
+            for (Announced.Target link : targets.getOrDefault(queue.remove(), List.of())) {
+                if (link.counted() != PathAlgebra.NO_LINK && reached.add(link.peer())) {
+                    queue.add(link.peer());
+                }
+            }
+        }
+        reached.addAll(restarting());
+        reached.retainAll(alive());
+        return reached;
     }
 }

@@ -7,7 +7,6 @@ import egoist.node.transport.NodeTransport;
 import egoist.node.transport.WallClock;
 import egoist.node.view.NodeStatus;
 import egoist.protocol.PeerConfig;
-import egoist.protocol.PeerStatus;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -69,6 +68,8 @@ final class SnapshotKeeper {
         NodeSnapshot before = latest;
         latest = now;
         transport.forgetSighted(now.members());
+        machine.withPeer(peer ->
+                transport.losses().update(now.alive(), now.isLeaving() ? now.alive() : now.withPath(), now.left()));
         if (before != null) {
             announcer.changed(before, now);
         }
@@ -79,7 +80,7 @@ final class SnapshotKeeper {
         if (announcer.problems().rejection().isPresent()) {
             return Connectivity.REMOVED;
         }
-        if (now.peer().phase() == PeerStatus.Phase.LEAVING || now.peer().phase() == PeerStatus.Phase.GONE) {
+        if (now.isLeaving()) {
             return connectivity; // the subscriptions are about to end
         }
         return ready || !now.links().isEmpty() ? Connectivity.CONNECTED : Connectivity.CUT_OFF;

@@ -36,8 +36,8 @@ public final class MembersCommand extends Reading {
     @Option(
             names = "--forget",
             paramLabel = "NAME",
-            description = "Unpin a name from the member that it referred to when first used for a stream. Requires"
-                    + " the API token.")
+            description = "Unpin a name from the member that it referred to when first used for a stream, and stop"
+                    + " listing a member with that name or id as lost. Requires the API token.")
     private @Nullable String forgotten;
 
     @Mixin

@@ -118,6 +118,7 @@ public final class StatusCommand extends Reading {
         } else {
             wiring(status, unit, out);
         }
+        ReachNotes.lost(status).forEach(member -> line(out, "lost", member));
         if (!MessageNotes.topics(status).isEmpty()) {
             line(out, "topics", MessageNotes.topics(status));
         }

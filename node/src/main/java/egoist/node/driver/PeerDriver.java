@@ -12,6 +12,7 @@ import egoist.protocol.annotation.Internal;
 import egoist.protocol.message.LinkClose;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.Pong;
+import egoist.protocol.overlay.OverlayEvent;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.WiringPolicy;
@@ -77,6 +78,7 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
     private final FadingPeak late = new FadingPeak(60_000_000);
     private final DecisionHealth decisions = new DecisionHealth();
     private volatile UnaryOperator<WiringProblem> deliveries = UnaryOperator.identity();
+    private volatile Consumer<OverlayEvent> linkChanges = change -> {};
     private long nowMicros;
     private long loadMicros;
     private double load;
@@ -386,6 +388,16 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
     @Override
     public WiringProblem withDeliveryCosts(WiringProblem problem) {
         return deliveries.apply(problem);
+    }
+
+    /** Sets the receiver of the changes of the peer's own links. It runs on the peer's thread. */
+    public void reportLinksTo(Consumer<OverlayEvent> receiver) {
+        linkChanges = receiver;
+    }
+
+    @Override
+    public void linkChanged(OverlayEvent.Kind kind, int other, OverlayEvent.Cause cause) {
+        linkChanges.accept(new OverlayEvent(nowMicros - clock.startMicros(), kind, 0, other, cause));
     }
 
     @Override

@@ -330,6 +330,7 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
     /** Returns all metrics in the Prometheus text format. */
     String scrape() {
         overlay.registerNeighbors();
+        overlay.registerLost();
         streams.registerReasons();
         routes.update();
         messages.update();

@@ -3,6 +3,7 @@ package egoist.node.http;
 import egoist.node.view.DatabaseAges;
 import egoist.node.view.Link;
 import egoist.node.view.LinkHealth;
+import egoist.node.view.LostMember;
 import egoist.node.view.NodeView;
 import egoist.node.view.PathHistory;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -18,14 +19,17 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /**
- * Metrics of a node's paths, link-state database, machine and neighbours. Only the series of current neighbours have a
- * peer label, and they are removed when the link ends, so their number is bounded by the number of links.
+ * Metrics of a node's paths, link-state database, machine and neighbours. Only the series of current neighbours and of
+ * the latest lost members have a peer label. They are removed when the link or the loss ends, so their number is bounded.
  */
 final class OverlayMetrics {
+    private static final int MAX_LOST = 32;
+
     private final NodeView view;
     private final DatabaseAges ages = new DatabaseAges();
     private final MultiGauge depth;
     private final MultiGauge score;
+    private final MultiGauge lostSince;
 
     OverlayMetrics(NodeView view, PathHistory paths, MeterRegistry registry) {
         this.view = view;
@@ -36,6 +40,14 @@ final class OverlayMetrics {
                 .description("score of a neighbour: 0 without penalties, banned below -100; penalties decay over ten"
                         + " minutes")
                 .register(registry);
+        this.lostSince = MultiGauge.builder("egoist.member.lost.since.seconds")
+                .description("when a member was lost, in seconds since 1970; for the latest " + MAX_LOST + " losses")
+                .register(registry);
+        gauge(
+                registry,
+                "egoist.members.lost",
+                "members without a path that have neither left nor been removed",
+                () -> view.lostMembers().size());
         FunctionCounter.builder("egoist.path.changes", paths, PathHistory::changes)
                 .description("replaced, lost and recovered best paths to members, checked twice a second")
                 .register(registry);
@@ -101,6 +113,27 @@ final class OverlayMetrics {
                 .toList();
         depth.register(rows(links, LinkHealth::waiting), true);
         score.register(rows(links, link -> 0 - link.forfeited()), true);
+    }
+
+    /** Replaces the series of lost members. Called before each scrape. */
+    void registerLost() {
+        lostSince.register(
+                view.lostMembers().stream()
+                        .limit(MAX_LOST)
+                        .<MultiGauge.Row<?>>map(OverlayMetrics::row)
+                        .toList(),
+                true);
+    }
+
+    private static MultiGauge.Row<?> row(LostMember member) {
+        Tags tags = Tags.of(
+                "peer",
+                member.id(),
+                "name",
+                member.name(),
+                "cause",
+                member.cause().label());
+        return MultiGauge.Row.of(tags, member.since().getEpochSecond());
     }
 
     private static List<MultiGauge.Row<?>> rows(List<LinkHealth> links, ToDoubleFunction<LinkHealth> value) {

@@ -23,6 +23,6 @@ public interface Delivery extends PeerInput {
      */
     void partnerLost(int local);
 
-    /** Reports that this node is hidden, and has dialled another with success. */
+    /** Reports that this node has dialled another with success, while it is hidden or the other was missing. */
     default void reached(int local) {}
 }

@@ -4,6 +4,7 @@ import egoist.node.FileTrouble;
 import egoist.node.transport.internal.admission.SecretFiles;
 import egoist.node.transport.internal.frame.Outbound;
 import egoist.node.transport.internal.link.LinkContext;
+import egoist.node.transport.internal.member.LostMembers;
 import egoist.node.transport.internal.member.StoredReach;
 import egoist.node.transport.internal.probe.ProbeSocket;
 import egoist.node.view.NodeProblem;
@@ -31,6 +32,8 @@ final class Housekeeping {
     private final Outbound outbound;
     private final OwnReach reach;
     private final Reconnector reconnector;
+    private final Redialler redialler;
+    private final LostMembers lost;
     private final ProbeSocket probes;
     private final StoredReach storedReach;
     private int rounds;
@@ -46,9 +49,13 @@ final class Housekeeping {
             Outbound outbound,
             OwnReach reach,
             Reconnector reconnector,
+            Redialler redialler,
+            LostMembers lost,
             ProbeSocket probes) {
         this.probes = probes;
         this.reconnector = reconnector;
+        this.redialler = redialler;
+        this.lost = lost;
         this.storedReach = new StoredReach(context.settings().dataDirectory());
         this.reach = reach;
         this.outbound = outbound;
@@ -68,6 +75,7 @@ final class Housekeeping {
                 attempt(() -> context.directory().save(cache)).ifPresent(failures::add);
             }
             attempt(() -> storedReach.save(context.directory().self().reach())).ifPresent(failures::add);
+            attempt(lost::save).ifPresent(failures::add);
             context.reporter().problems("members", failures);
             probes.followAddresses();
         }
@@ -85,6 +93,7 @@ final class Housekeeping {
         }
         reach.poll();
         reconnector.poll();
+        redialler.poll();
         outbound.retry();
     }
 

@@ -398,7 +398,11 @@ public final class LinkTransport implements AutoCloseable {
                     first = open.add(connection);
                 }
             } catch (IOException e) {
-                failed(e, callee.endpoint().toString(), true);
+                if (callee.quiet() && !HandshakeFailures.willRepeat(e)) {
+                    context.counters().handshake(HandshakeFailures.reason(e));
+                } else {
+                    failed(e, callee.endpoint().toString(), true);
+                }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } finally {

@@ -22,6 +22,7 @@ import egoist.node.transport.internal.link.LinkContext;
 import egoist.node.transport.internal.member.Directory;
 import egoist.node.transport.internal.member.HiddenPairs;
 import egoist.node.transport.internal.member.KnownNode;
+import egoist.node.transport.internal.member.LostMembers;
 import egoist.node.transport.internal.member.ProbeKeys;
 import egoist.node.transport.internal.member.Sightings;
 import egoist.node.transport.internal.peer.AnnouncementGate;
@@ -35,9 +36,11 @@ import egoist.node.transport.internal.probe.Pinger;
 import egoist.node.transport.internal.probe.ProbeSocket;
 import egoist.node.view.Access;
 import egoist.node.view.LinkHealth;
+import egoist.node.view.LostMember;
 import egoist.node.view.Member;
 import egoist.node.view.Refusal;
 import egoist.protocol.Bootstrap;
+import egoist.protocol.PeerConfig;
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.PathEcho;
@@ -48,6 +51,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +80,7 @@ public class NodeTransport implements AutoCloseable {
     private final MessageLinks messageLinks;
     private final Reach reach;
     private final Sightings sightings;
+    private final LostMembers lost;
     private final CallRequests calls;
     private final CallReceiver callReceiver;
     private final LinkRefusals linkRefusals;
@@ -202,9 +207,30 @@ public class NodeTransport implements AutoCloseable {
         });
         OwnReach ownReach = new OwnReach(context, reach, links, outbound, surroundings, own, pinger, calls);
         Reconnector reconnector = new Reconnector(context.directory(), direct, clock::nanos);
+        PeerConfig config = settings.peer().config();
+        long halfEpochNanos = TimeUnit.MICROSECONDS.toNanos(config.rewiring().epochMicros() / 2);
+        this.lost = new LostMembers(context.directory(), settings.dataDirectory(), clock, halfEpochNanos);
+        Redialler redialler = new Redialler(
+                context.directory(),
+                direct,
+                lost,
+                settings.bootstraps(),
+                config,
+                clock::nanos,
+                delivery::reached,
+                messages::askForMembers);
         this.housekeeper = threads.standing(
                 "housekeeping",
-                new Housekeeping(context, secrets, surroundings, outbound, ownReach, reconnector, probes)::round);
+                new Housekeeping(
+                                context,
+                                secrets,
+                                surroundings,
+                                outbound,
+                                ownReach,
+                                reconnector,
+                                redialler,
+                                lost,
+                                probes)::round);
     }
 
     private void sendFrame(int to, Outgoing frame) {
@@ -232,6 +258,15 @@ public class NodeTransport implements AutoCloseable {
     /** Forgets the sightings of the members that the peer lists now. */
     public void forgetSighted(List<Member> listed) {
         sightings.forgetListed(listed);
+    }
+
+    public LostMembers losses() {
+        return lost;
+    }
+
+    /** Returns the lost members, each with what fails. */
+    public List<LostMember> lostMembers() {
+        return lost.list(refusals(), id -> pinger.answersDatagrams(local(id)));
     }
 
     /** Stores the record of another node of this process, and derives the key for probes to it. */
@@ -318,6 +353,7 @@ public class NodeTransport implements AutoCloseable {
             calls.connected(node.id());
             revocations.connected(connection);
             sightings.seen(node.id());
+            lost.tried(node.id(), true);
             messages.connected(connection);
             learned(node);
             if (connection.dialled()
@@ -527,5 +563,7 @@ public class NodeTransport implements AutoCloseable {
         context.addresses().close();
         housekeeper.end();
         housekeeper.join(); // the thread writes to the data directory, which is unlocked next
+        // A member that has left in the last seconds would otherwise be lost in the next run.
+        Housekeeping.failureOf(lost::save).ifPresent(text -> context.refuse("", LinkContext.FILE, text));
     }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Dials stored open members while this node is connected to none. One connection is enough, because the handshake
  * exchanges the current records, which are then flooded. Used by one thread.
  *
- * <p>An open node does so only after its start, because a member that returns later dials it. Nobody can dial a hidden
+ * <p>An open node does so only after its start, and then leaves the search to {@link Redialler}. Nobody can dial a hidden
  * node, so that node keeps dialling the members that it was last connected to, however long they are away.
  */
 final class Reconnector {

@@ -23,6 +23,11 @@ public interface NodeView {
     /** Returns all known members, this node first. */
     List<Member> members();
 
+    /** Returns the members that this node has lost without their leaving, the latest loss first. */
+    default List<LostMember> lostMembers() {
+        return List.of();
+    }
+
     /** Returns the operator's exclusions and biases for links. */
     LinkRules rules();
 
@@ -70,7 +75,8 @@ public interface NodeView {
 
     /**
      * Forgets which member a name referred to when it was first used for a stream, so that the name may refer to
-     * another member from now on.
+     * another member from now on. Also takes a member with that name or id off the {@link #lostMembers}, unless it is
+     * alive.
      *
      * @return whether a member was remembered for the name
      * @throws IOException if the change cannot be saved

@@ -318,6 +318,17 @@
     say(status.ready ? "ready" : "waiting", status.ready ? "ready" : status.notReady);
   }
 
+  function lostMembers(lost) {
+    element("lost").hidden = lost.length === 0;
+    element("lostTitle").textContent = `Lost members: ${lost.length}`;
+    element("lostList").replaceChildren(...lost.map(member => {
+      const item = make("li");
+      const since = new Date(member.since).toLocaleString([], { hourCycle: "h23" });
+      item.append(make("strong", member.name || member.id.slice(0, 8)), ` since ${since}: ${member.text}`);
+      return item;
+    }));
+  }
+
   function say(kind, text) {
     const state = element("state");
     state.className = "state " + kind;
@@ -369,6 +380,7 @@
       if (picked && !known.has(picked)) picked = null;
       if (moved) places = Layout.place(graph.nodes, graph.links, places);
       figures(status);
+      lostMembers(status.lost);
       draw();
       detail();
       table();

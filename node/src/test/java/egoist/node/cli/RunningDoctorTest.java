@@ -31,6 +31,7 @@ class RunningDoctorTest {
      */
     private String examined(long first, long second, long between) throws IOException {
         FakeNode node = new FakeNode(3);
+        node.lose(9, "nas");
         node.measured(new Measurements(
                 0,
                 Map.of(
@@ -66,5 +67,13 @@ class RunningDoctorTest {
     void reportsWhenRelayingGainsNothing() throws IOException {
         String found = examined(22_000, 10_000, 10_000); // a gain of 3.5 ms is too small for a relay to be used
         assertTrue(found.contains("nothing: the direct route is best to all 2 members"), found);
+    }
+
+    @Test
+    void namesTheLostMembers() throws IOException {
+        String found = examined(1, 1, 1);
+        assertTrue(
+                found.matches("(?s).*nas \\(\\w{8}\\) since 2026-01-01T00:00:00Z: it answers pings.*--forget.*"),
+                found);
     }
 }

@@ -32,4 +32,13 @@ class StatusTextTest {
         assertTrue(text.contains("not ready: it has found nobody to join yet; n3 refused this node"), text);
         assertTrue(text.contains("n3 refused this node: another overlay key; next attempt in 64 s"), text);
     }
+
+    @Test
+    void printsTheLatestLostMembers() {
+        String member = """
+                {"id": "0123456789", "name": "nas", "since": "2026-01-01T00:00:00Z", "text": "it does not answer"}""";
+        String text = text("{\"lost\": [" + (member + ",").repeat(11) + member + "]}");
+        assertTrue(text.contains("lost     nas (01234567) since 2026-01-01T00:00:00Z: it does not answer"), text);
+        assertTrue(text.contains("lost     and 2 more"), text);
+    }
 }

@@ -69,6 +69,13 @@ class MapPageTest {
                     browser.value("document.querySelectorAll('#events b').length")
                             .asInt(),
                     "text stays text");
+            assertTrue(browser.value("document.getElementById('lost').hidden").asBoolean());
+            node.lose(20, "<b>nas");
+            node.lose(21, "a-sensor-in-the-second-warehouse");
+            browser.await("document.querySelectorAll('#lost:not([hidden]) li').length === 2");
+            String lost = browser.value("document.querySelector('#lost li').textContent")
+                    .asString();
+            assertTrue(lost.matches("<b>nas since .*202[56].*: it answers pings over UDP.*"), lost);
             browser.picture(PICTURES.resolve("light.png"));
             String light = background(browser);
 

@@ -169,6 +169,7 @@ class ReferencePagesTest {
         FakeNode node = FakeNode.ring(6);
         node.measureRoutes(2, 4);
         node.carryMessages();
+        node.lose(9, "n9");
         try (StatusServer server = StatusServer.start(new Endpoint("127.0.0.1", 0), node, about, token)) {
             URI uri = URI.create("http://127.0.0.1:" + server.port() + path);
             return HttpClient.newHttpClient()

@@ -11,6 +11,7 @@ import egoist.protocol.message.Leaving;
 import egoist.protocol.overlay.Wiring;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,19 @@ public final class FakeNode implements NodeView {
     private int polls;
     private volatile TopicRules topicRules = TopicRules.NONE;
     private final FakeTopics topics = new FakeTopics();
+    private final List<LostMember> lost = new CopyOnWriteArrayList<>();
+
+    /** Lists a member as lost since the start of 2026. */
+    public void lose(int number, String name) {
+        Instant since = Instant.parse("2026-01-01T00:00:00Z");
+        String text = "it answers pings over UDP, but TCP to 192.0.2.9:61223 fails";
+        lost.add(new LostMember(id(number), name, "192.0.2.9:61223", since, LostMember.Cause.NO_TCP, text));
+    }
+
+    @Override
+    public List<LostMember> lostMembers() {
+        return lost;
+    }
 
     /** Lists a topic, and adds traffic from n1 and to n2. */
     public void carryMessages() {

@@ -11,6 +11,7 @@ import egoist.node.view.Carried;
 import egoist.node.view.Link;
 import egoist.node.view.LinkHealth;
 import egoist.node.view.LocalHealth;
+import egoist.node.view.LostMember;
 import egoist.node.view.Measurements;
 import egoist.node.view.Member;
 import egoist.node.view.NodeListener;
@@ -64,6 +65,11 @@ public final class LeavingView implements NodeView {
     @Override
     public List<Member> members() {
         return node.members();
+    }
+
+    @Override
+    public List<LostMember> lostMembers() {
+        return node.lostMembers();
     }
 
     @Override

@@ -265,6 +265,11 @@ public final class Examination {
             found(Verdict.NOTE, "reach", AddressNotes.HIDDEN_RELAY);
         }
         ReachNotes.warnings(node.status()).forEach(warning -> found(Verdict.NOTE, "reach", warning));
+        List<String> lost = ReachNotes.lost(node.status());
+        lost.forEach(member -> found(Verdict.NOTE, "lost", member));
+        if (!lost.isEmpty()) {
+            found(Verdict.NOTE, "lost", "if a member is gone for good, run 'egoist node members --forget NAME'");
+        }
         DegreeNotes.unreached(config.recipe(), node.status()).forEach(note -> found(Verdict.NOTE, "links", note));
     }
 

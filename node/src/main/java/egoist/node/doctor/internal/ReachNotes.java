@@ -9,6 +9,8 @@ import tools.jackson.databind.JsonNode;
 public final class ReachNotes {
     private static final int MAX_NAMES = 5;
 
+    private static final int MAX_LOST = 10;
+
     private ReachNotes() {}
 
     /** Returns one line on how other members reach the node; empty if the node's version does not report it. */
@@ -44,5 +46,23 @@ public final class ReachNotes {
         }
         int more = members.size() - names.size();
         return String.join(", ", names) + (more > 0 ? " and " + more + " more" : "");
+    }
+
+    /** Describes the members that the node has lost most recently. */
+    public static List<String> lost(JsonNode status) {
+        JsonNode lost = status.path("lost");
+        List<String> lines = new ArrayList<>();
+        for (JsonNode member : lost.valueStream().limit(MAX_LOST).toList()) {
+            lines.add("%s (%s) since %s: %s"
+                    .formatted(
+                            Texts.label(member),
+                            Texts.brief(member.path("id").asString()),
+                            member.path("since").asString(),
+                            member.path("text").asString()));
+        }
+        if (lost.size() > MAX_LOST) {
+            lines.add("and " + (lost.size() - MAX_LOST) + " more; 'egoist node status --format json' lists all");
+        }
+        return lines;
     }
 }

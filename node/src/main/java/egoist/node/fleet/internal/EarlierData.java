@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class EarlierData {
     /** The files that a node rewrites, apart from the store. Its stored time must never go back. */
     private static final String REWRITTEN =
-            "nodes|reach|names|unconfirmed|renewed\\.crt|renewals-issued\\.crt|revoked-.*\\.crl";
+            "nodes|contacts|reach|names|unconfirmed|renewed\\.crt|renewals-issued\\.crt|revoked-.*\\.crl";
 
     private static final String SET_ASIDE = "messages-earlier(-[0-9]+)?\\.db";
 

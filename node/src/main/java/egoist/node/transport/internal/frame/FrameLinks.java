@@ -1,5 +1,6 @@
 package egoist.node.transport.internal.frame;
 
+import egoist.node.Endpoint;
 import egoist.node.transport.internal.member.Callee;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,16 @@ public interface FrameLinks {
 
     /** Returns one open connection for each connected node. */
     List<? extends FrameLink> links();
+
+    /** Returns the open connection to a node that advertises an endpoint, or null. */
+    default @Nullable FrameLink linkTo(Endpoint endpoint) {
+        for (FrameLink link : links()) {
+            if (link.node().endpoints().contains(endpoint)) {
+                return link;
+            }
+        }
+        return null;
+    }
 
     /**
      * Starts a dial. Returns false, and never reports a result, if the connection limit is reached or no thread is

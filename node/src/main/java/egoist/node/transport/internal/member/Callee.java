@@ -10,14 +10,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param endpoint the endpoint that identifies the target in the log
  * @param node the expected node; null for any
+ * @param quiet whether a failure is expected, and so is counted but not logged
  */
-public record Callee(Endpoint endpoint, @Nullable KnownNode node) {
+public record Callee(Endpoint endpoint, @Nullable KnownNode node, boolean quiet) {
     public static Callee of(KnownNode node) {
-        return new Callee(node.endpoint(), node);
+        return new Callee(node.endpoint(), node, false);
     }
 
     public static Callee at(Endpoint endpoint) {
-        return new Callee(endpoint, null);
+        return new Callee(endpoint, null, false);
+    }
+
+    public Callee quietly() {
+        return new Callee(endpoint, node, true);
     }
 
     /**

@@ -10,6 +10,7 @@ import egoist.node.transport.internal.member.KnownNode;
 import egoist.protocol.message.Announcement;
 import egoist.protocol.message.DatabaseSync;
 import egoist.protocol.message.JoinReply;
+import egoist.protocol.message.JoinRequest;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.MessageCodec;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ public final class MessageSender {
     private final RosterSender roster;
     private final Snapshots snapshots;
     private final MessageCodec codec;
+    private final byte[] joinRequest;
 
     public MessageSender(
             LinkContext context, FrameLinks links, Outbound outbound, AnnouncementGate gate, Snapshots snapshots) {
@@ -35,6 +37,12 @@ public final class MessageSender {
         this.roster = new RosterSender(context.settings().bootstraps(), context.directory(), links);
         this.snapshots = snapshots;
         this.codec = new MessageCodec(context.directory(), gate.signer());
+        this.joinRequest = codec.encode(new JoinRequest(true));
+    }
+
+    /** Asks a node for its members on behalf of the peer. Any thread may call it. */
+    public void askForMembers(FrameLink link) {
+        link.send(Outgoing.of(joinRequest, "join_request"));
     }
 
     /** Called when the first connection to a node has opened. Any thread may call it. */

@@ -119,7 +119,7 @@ public final class RosterSender {
         FrameLink open = group == null
                 ? null
                 : group.stream()
-                        .flatMap(callee -> Stream.ofNullable(linkTo(callee.endpoint())))
+                        .flatMap(callee -> Stream.ofNullable(links.linkTo(callee.endpoint())))
                         .findFirst()
                         .orElse(null);
         if (group == null || open != null) {
@@ -142,15 +142,6 @@ public final class RosterSender {
                 result.done(null);
             }
         }
-    }
-
-    private @Nullable FrameLink linkTo(Endpoint endpoint) {
-        for (FrameLink link : links.links()) {
-            if (link.node().endpoints().contains(endpoint)) {
-                return link;
-            }
-        }
-        return null;
     }
 
     /**

@@ -1,0 +1,63 @@
+package egoist.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.node.view.LostMember;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real nodes merge their overlays, and report whom they have lost and why their links have changed. */
+class ApartTest {
+    @TempDir
+    private Path directory;
+
+    @Test
+    void overlaysThatShareOnlyARosterMergeAndThenTellACrashFromADeparture() throws Exception {
+        try (LocalOverlay overlay = new LocalOverlay(
+                directory, LocalOverlay.fast(3).with("drain", "300ms").with("ping", "1s"))) {
+            for (int number = 1; number <= 4; number++) {
+                List<Endpoint> bootstraps = List.of(overlay.endpoint(0), overlay.endpoint(number <= 2 ? 1 : 3));
+                overlay.start(overlay.settings(number)
+                        .withHidden(NodeSettings.Hidden.FALSE)
+                        .withBootstraps(bootstraps));
+            }
+            List<Node> nodes = overlay.members();
+            overlay.await(
+                    "two overlays",
+                    Await.DEADLINE,
+                    () -> nodes.stream().allMatch(node -> node.status().ready()));
+            overlay.bootstrap();
+            overlay.await(
+                    "one overlay",
+                    Await.DEADLINE,
+                    () -> nodes.stream().allMatch(node -> node.links().size() == 6));
+
+            Node first = nodes.get(0);
+            Node crashes = nodes.get(2);
+            Node leaves = nodes.get(3);
+            overlay.crash(crashes);
+            leaves.leave(Await.DEADLINE);
+            overlay.await(
+                    "the loss",
+                    Await.DEADLINE,
+                    () -> first.lostMembers().stream()
+                            .map(one -> one.name() + " " + one.cause())
+                            .toList()
+                            .equals(List.of("n3 " + LostMember.Cause.NO_ANSWER)));
+            assertTrue(first.status().ready());
+            assertLogged(overlay, "n1 .*=LINK_OPENED, peer=" + crashes.id() + ", reason=(choice|ring|start)");
+            assertLogged(overlay, "n1 .*=LINK_LOST, peer=" + crashes.id() + ", reason=timeout");
+            assertLogged(overlay, "n1 .*=LINK_(LOST|CLOSED), peer=" + leaves.id() + ", reason=departure");
+            assertTrue(first.forgetName("n3"));
+            assertEquals(List.of(), first.lostMembers());
+        }
+    }
+
+    private static void assertLogged(LocalOverlay overlay, String pattern) {
+        List<String> log = List.copyOf(overlay.log);
+        assertTrue(log.stream().anyMatch(line -> line.matches(".* " + pattern + ".*")), pattern + " in " + log);
+    }
+}
