@@ -147,7 +147,7 @@ record NodeSnapshot(
     }
 
     private static Member.Reach reach(GlobalId id, Reach reach, boolean hasRelay) {
-        if (reach.needsRelay(id)) {
+        if (reach.isApart(id)) {
             return hasRelay ? Member.Reach.BY_RELAY : Member.Reach.NO_RELAY;
         }
         return reach.callsBack(id) ? Member.Reach.CALLS_BACK : Member.Reach.DIRECT;
@@ -158,8 +158,10 @@ record NodeSnapshot(
         boolean hidden = transport.reach().isHidden(global);
         NodeTransport.@Nullable Card card = transport.card(id);
         boolean denied = state == Member.State.ALIVE && transport.denies(id);
-        Member.Reach reach = hidden ? reach(global, transport.reach(), hasRelay) : Member.Reach.DIRECT;
-        // A measurement from before both nodes were known to be hidden describes a route that cannot be used.
+        Member.Reach reach = hidden || state == Member.State.ALIVE
+                ? reach(global, transport.reach(), hasRelay)
+                : Member.Reach.DIRECT;
+        // A measurement between nodes that cannot connect describes a route that links and streams cannot use.
         boolean measured = reach == Member.Reach.DIRECT || reach == Member.Reach.CALLS_BACK;
         return new Member(
                 transport.text(id),

@@ -128,6 +128,14 @@ class HiddenMembersTest {
     }
 
     @Test
+    void aMemberThatWronglyCallsItselfOpenCallsBack() throws Exception {
+        Node vps = start(0, "");
+        Node campus = start(1, "campus", NodeSettings.Hidden.FALSE);
+        assertEchoes(forward(vps, campus, "nobody"));
+        await("calls back", () -> seen(vps, campus).orElseThrow().reach() == Member.Reach.CALLS_BACK);
+    }
+
+    @Test
     @Tag("live")
     void membersBehindOneNatConnectDirectly() throws Exception {
         Node vps = start(0, "");

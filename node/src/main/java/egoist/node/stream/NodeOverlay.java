@@ -79,6 +79,11 @@ final class NodeOverlay implements Overlay {
     }
 
     @Override
+    public boolean isApart(GlobalId member) {
+        return ground.legs().reach().isApart(member);
+    }
+
+    @Override
     public boolean needsRelay(GlobalId member) {
         return ground.legs().reach().needsRelay(member);
     }

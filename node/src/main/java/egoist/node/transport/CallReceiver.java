@@ -20,7 +20,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles received call-back requests: forwards those for a connected hidden member, and authenticates and limits those
+ * Handles received call-back requests: forwards those for a connected member, and authenticates and limits those
  * for this node. Thread-safe.
  */
 final class CallReceiver {
@@ -108,9 +108,12 @@ final class CallReceiver {
             return "call-rate";
         }
         KnownNode callee = directory.record(to);
-        FrameLink link = callee == null || !callee.isHidden() ? null : links.link(directory.local(to));
+        FrameLink link = callee == null || !callee.hasCallBacks() ? null : links.link(directory.local(to));
         if (link == null) {
-            return "call-no-connection";
+            // Only a via is expected to have a connection. Callers ask other members on the off chance.
+            boolean isVia = callee != null
+                    && callee.reach().vias().contains(directory.self().id());
+            return isVia ? "call-no-connection" : null;
         }
         if (link.owesRecord(from.local())) {
             // The callee needs the caller's key and addresses, and may not have met a caller that has just joined.
@@ -129,6 +132,12 @@ final class CallReceiver {
             from.send(LinkFrames.request(List.of(record.from())));
             return "call-forged";
         }
+        return takeAuthentic(caller, record);
+    }
+
+    /** Handles an authenticated record for this node. Returns the reason why it was rejected, or null. */
+    @Nullable
+    String takeAuthentic(KnownNode caller, ProbeRecord record) {
         Caller state = caller(caller.id());
         // The nonce is stored only within the rate limit, so that a flood cannot push other members' nonces out.
         if (!state.rate.tryTake(1)) {

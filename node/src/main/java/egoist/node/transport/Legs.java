@@ -13,9 +13,9 @@ import egoist.node.transport.internal.link.Connector;
 import egoist.node.transport.internal.link.HandshakeFailures;
 import egoist.node.transport.internal.link.LegSocket;
 import egoist.node.transport.internal.link.LinkContext;
-import egoist.node.transport.internal.member.HiddenPairs;
 import egoist.node.transport.internal.member.KnownNode;
 import egoist.node.transport.internal.member.NodeRecords;
+import egoist.node.transport.internal.member.Pairs;
 import egoist.node.transport.internal.member.ProbeKeys;
 import egoist.node.transport.internal.member.Sightings;
 import egoist.node.transport.internal.peer.OwnRecord;
@@ -46,8 +46,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Opens and accepts the TCP connections that carry streams ({@link Leg}s), on the same port as overlay links. {@link MessageLinks}
  * uses the same kind of connection. An incoming connection for which no {@link Taker} is set is closed without an
- * answer. A connection to a hidden member is dialled by that member, and is then used as if this node
- * had dialled it.
+ * answer. A member that cannot be dialled calls back, and its connection is then used as if this node had dialled it.
  *
  * @hidden
  */
@@ -428,13 +427,30 @@ public final class Legs {
     }
 
     private Socket connect(KnownNode node) throws IOException, InterruptedException {
-        HiddenPairs.Approach approach = reach.approach(node);
-        if (approach == HiddenPairs.Approach.NONE) {
-            throw new HiddenPairs.NoDirectRoute();
+        Pairs.Approach approach = reach.approach(node);
+        try {
+            return connect(node, approach);
+        } catch (IOException e) {
+            if (approach == Pairs.Approach.DIAL && reach.mayCallBack(node, isNotListening(e))) {
+                try {
+                    return connect(node, Pairs.Approach.CALL_BACK);
+                } catch (IOException unanswered) {
+                    e.addSuppressed(unanswered);
+                }
+            }
+            throw e;
+        }
+    }
+
+    private Socket connect(KnownNode node, Pairs.Approach approach) throws IOException, InterruptedException {
+        if (approach == Pairs.Approach.NONE) {
+            reach.failed(node, approach);
+            throw new Pairs.NoDirectRoute();
         }
         try {
-            if (approach == HiddenPairs.Approach.CALL_BACK) {
+            if (approach == Pairs.Approach.CALL_BACK) {
                 Socket answer = calls.awaitLeg(node.id());
+                reach.tried(node, approach, true);
                 // An emulated network delays the request and the TCP handshake elsewhere, but not the answering record.
                 Endpoint self = context.directory().self().endpoint();
                 TimeUnit.MICROSECONDS.sleep(context.settings().underlay().delayMicros(node.endpoint(), self));
@@ -444,9 +460,9 @@ public final class Legs {
             reach.accepted(node);
             return socket;
         } catch (IOException e) {
-            reach.tried(node, approach, false);
-            if (HiddenPairs.areHidden(context.directory().self(), node)) {
-                throw new HiddenPairs.NoDirectRoute();
+            reach.failed(node, approach);
+            if (Pairs.areHidden(context.directory().self(), node)) {
+                throw new Pairs.NoDirectRoute();
             }
             // A refusal may come from the member's NAT, so it does not show that the member has stopped.
             throw node.isHidden() && isNotListening(e) ? new IOException("it is hidden, and has no via yet", e) : e;
@@ -482,7 +498,7 @@ public final class Legs {
      */
     public static boolean willRepeat(IOException failure) {
         return isNotListening(failure)
-                || failure instanceof HiddenPairs.NoDirectRoute
+                || failure instanceof Pairs.NoDirectRoute
                 || LegRefused.in(failure) != null
                 || HandshakeFailures.willRepeat(failure);
     }
@@ -498,14 +514,14 @@ public final class Legs {
 
     /**
      * Connects to a member and disconnects at once. Returns whether the member's machine refused the connection, which
-     * means that the node is not running. A hidden member is not tested, because it cannot be dialled.
+     * means that the node is not running. A member that calls back is not tested, because it cannot be dialled.
      */
     public boolean refusesConnections(GlobalId member) {
-        if (reach.isHidden(member)) {
+        if (reach.isHidden(member) || reach.callsBack(member)) {
             return false;
         }
         try {
-            connect(record(member)).close();
+            connect(record(member), Pairs.Approach.DIAL).close();
             return false;
         } catch (IOException e) {
             return isNotListening(e);

@@ -20,9 +20,9 @@ import egoist.node.transport.internal.frame.ProbeRecord;
 import egoist.node.transport.internal.link.Connection;
 import egoist.node.transport.internal.link.LinkContext;
 import egoist.node.transport.internal.member.Directory;
-import egoist.node.transport.internal.member.HiddenPairs;
 import egoist.node.transport.internal.member.KnownNode;
 import egoist.node.transport.internal.member.LostMembers;
+import egoist.node.transport.internal.member.Pairs;
 import egoist.node.transport.internal.member.ProbeKeys;
 import egoist.node.transport.internal.member.Sightings;
 import egoist.node.transport.internal.peer.AnnouncementGate;
@@ -134,8 +134,9 @@ public class NodeTransport implements AutoCloseable {
         FrameLinks direct = links.frameLinks();
         int tag = ProbeRecord.tag(settings.overlay());
         this.reach = new Reach(context.directory(), direct, clock::nanos);
-        this.calls = new CallRequests(context.directory(), keys, tag, direct, this::sendFrame);
-        this.outbound = new Outbound(context.directory(), new ReachingLinks(direct, reach, calls, threads), clock);
+        this.calls = new CallRequests(context.directory(), keys, tag, direct, this::sendFrame, this::sendDatagram);
+        ReachingLinks reaching = new ReachingLinks(direct, reach, calls, threads);
+        this.outbound = new Outbound(context.directory(), reaching, clock);
         this.messages = new MessageSender(context, links.frameLinks(), outbound, gate, snapshots);
         RenewedRecords renewed = new RenewedRecords(direct, clock);
         this.own = new OwnRecord(
@@ -205,7 +206,7 @@ public class NodeTransport implements AutoCloseable {
             callReceiver.forget(before);
             revocations.forget(before);
         });
-        OwnReach ownReach = new OwnReach(context, reach, links, outbound, surroundings, own, pinger, calls);
+        OwnReach ownReach = new OwnReach(context, reach, reaching, links, outbound, surroundings, own, pinger, calls);
         Reconnector reconnector = new Reconnector(context.directory(), direct, clock::nanos);
         PeerConfig config = settings.peer().config();
         long halfEpochNanos = TimeUnit.MICROSECONDS.toNanos(config.rewiring().epochMicros() / 2);
@@ -231,6 +232,10 @@ public class NodeTransport implements AutoCloseable {
                                 redialler,
                                 lost,
                                 probes)::round);
+    }
+
+    private void sendDatagram(KnownNode to, ProbeRecord record) {
+        probes.send(to, record, ProbeRecord.BYTES, false);
     }
 
     private void sendFrame(int to, Outgoing frame) {
@@ -321,6 +326,12 @@ public class NodeTransport implements AutoCloseable {
                 case ProbeRecord.KEEP_MAPPING -> pinger.heardFrom(local, from, at);
                 case ProbeRecord.PONG -> pinger.ponged(local, from, probe, atNanos);
                 case ProbeRecord.PATH_ECHO -> delivery.message(local, new PathEcho(probe.nonce()));
+                case ProbeRecord.CALL_FOR_LINK, ProbeRecord.CALL_FOR_LEG -> {
+                    String refusal = callReceiver.takeAuthentic(from, probe);
+                    if (refusal != null) {
+                        context.refuse(from.id().toString(), refusal, "a call-back request was dropped");
+                    }
+                }
                 default -> chirper.arrived(local, probe, atNanos, bytes);
             }
         }
@@ -349,16 +360,18 @@ public class NodeTransport implements AutoCloseable {
         @Override
         public void connected(Connection connection) {
             KnownNode node = connection.node();
-            reach.tried(node, connection.dialled() ? HiddenPairs.Approach.DIAL : HiddenPairs.Approach.CALL_BACK, true);
+            reach.tried(node, connection.dialled() ? Pairs.Approach.DIAL : Pairs.Approach.CALL_BACK, true);
             calls.connected(node.id());
             revocations.connected(connection);
             sightings.seen(node.id());
             lost.tried(node.id(), true);
             messages.connected(connection);
             learned(node);
-            if (connection.dialled()
-                    && !node.roster()
-                    && context.directory().self().isHidden()) {
+            // After a failure the peer may have given the member up, or may be avoiding it for several epochs.
+            boolean recovered = reach.takeFailure(node);
+            boolean dialledOut =
+                    connection.dialled() && context.directory().self().isHidden();
+            if (!node.roster() && (recovered || dialledOut)) {
                 delivery.reached(connection.local());
             }
         }

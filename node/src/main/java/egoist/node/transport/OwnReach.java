@@ -16,12 +16,15 @@ import egoist.node.transport.internal.member.StoredReach;
 import egoist.node.transport.internal.peer.OwnRecord;
 import egoist.node.transport.internal.probe.Pinger;
 import egoist.node.view.NodeEvent;
+import egoist.node.view.Refusal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Keeps this node reachable: detects whether it is hidden, keeps its vias and its NAT's mappings, and publishes the
- * result in its record. Runs on the housekeeping thread.
+ * result in its record. It also starts the trials of failed connections. Runs on the housekeeping thread.
  */
 final class OwnReach implements ReachCheck.NodeState, Vias.Members {
     /** The seconds between a hidden node's datagrams to each open member. Many NATs forget a mapping after 30 s. */
@@ -32,6 +35,7 @@ final class OwnReach implements ReachCheck.NodeState, Vias.Members {
 
     private final LinkContext context;
     private final Reach reach;
+    private final ReachingLinks reaching;
     private final LinkTransport links;
     private final Outbound outbound;
     private final Surroundings surroundings;
@@ -44,6 +48,7 @@ final class OwnReach implements ReachCheck.NodeState, Vias.Members {
     OwnReach(
             LinkContext context,
             Reach reach,
+            ReachingLinks reaching,
             LinkTransport links,
             Outbound outbound,
             Surroundings surroundings,
@@ -52,6 +57,7 @@ final class OwnReach implements ReachCheck.NodeState, Vias.Members {
             CallRequests requests) {
         this.context = context;
         this.reach = reach;
+        this.reaching = reaching;
         this.links = links;
         this.outbound = outbound;
         this.surroundings = surroundings;
@@ -91,6 +97,18 @@ final class OwnReach implements ReachCheck.NodeState, Vias.Members {
         if (hidden) {
             keepMappings();
             tryHiddenMembers();
+        }
+        startTrials();
+    }
+
+    private void startTrials() {
+        // A member that has refused this node can be dialled, and would refuse on a connection of its own too.
+        Set<String> refusing = links.refusals().stream().map(Refusal::address).collect(Collectors.toSet());
+        for (KnownNode node : reach.failing()) {
+            if (!refusing.contains(node.endpoint().toString())) {
+                reaching.startTrial(
+                        node, pinger.answersDatagrams(context.directory().local(node.id())));
+            }
         }
     }
 

@@ -3,9 +3,9 @@ package egoist.node.transport;
 import egoist.node.identity.GlobalId;
 import egoist.node.transport.internal.frame.FrameLinks;
 import egoist.node.transport.internal.member.Directory;
-import egoist.node.transport.internal.member.HiddenPairs;
-import egoist.node.transport.internal.member.HiddenPairs.Approach;
 import egoist.node.transport.internal.member.KnownNode;
+import egoist.node.transport.internal.member.Pairs;
+import egoist.node.transport.internal.member.Pairs.Approach;
 import egoist.node.wire.StreamPong;
 import egoist.protocol.annotation.Internal;
 import java.net.InetAddress;
@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Knows how this node reaches each member. A member is <em>open</em> if others can dial it, and otherwise
- * <em>hidden</em>. A hidden member is asked to call back. Two hidden members that cannot connect need a relay.
+ * <em>hidden</em>. A member that this node cannot dial is asked to call back, whatever it states. Two members that
+ * cannot connect need a relay.
  * Thread-safe; no method blocks.
  *
  * @hidden
@@ -29,14 +30,14 @@ import org.jspecify.annotations.Nullable;
 public final class Reach {
     private final Directory directory;
     private final FrameLinks links;
-    private final HiddenPairs pairs;
+    private final Pairs pairs;
     /** The address from which each via receives this node's datagrams. */
     private final Map<GlobalId, InetSocketAddress> observed = new ConcurrentHashMap<>();
 
     Reach(Directory directory, FrameLinks links, LongSupplier nanoClock) {
         this.directory = directory;
         this.links = links;
-        this.pairs = new HiddenPairs(nanoClock);
+        this.pairs = new Pairs(nanoClock);
     }
 
     /** Returns whether a member, or this node itself, states that it cannot be dialled. */
@@ -71,9 +72,13 @@ public final class Reach {
 
     /** Returns whether this node and the member are both hidden, and their latest attempt to connect failed. */
     public boolean needsRelay(GlobalId member) {
+        return directory.self().isHidden() && isHidden(member) && isApart(member);
+    }
+
+    /** Returns whether the latest attempts to connect to a member failed both ways. It may also have stopped. */
+    public boolean isApart(GlobalId member) {
         KnownNode node = directory.record(member);
-        KnownNode self = directory.self();
-        return node != null && HiddenPairs.areHidden(self, node) && pairs.areApart(self, node) && !isConnected(node);
+        return node != null && pairs.areApart(directory.self(), node) && !isConnected(node);
     }
 
     /** Returns whether a relay can connect to an exit. A relay of an older version cannot ask for a call-back. */
@@ -109,11 +114,27 @@ public final class Reach {
     /** Returns how to get a new connection to a node. */
     Approach approach(KnownNode node) {
         KnownNode self = directory.self();
-        if (HiddenPairs.areHidden(self, node)) {
-            return pairs.approach(self, node);
+        if (node.id().equals(self.id()) || !node.hasCallBacks() || node.roster()) {
+            return Approach.DIAL;
         }
-        boolean canBeAsked = node.isHidden() && (!node.reach().vias().isEmpty() || isConnected(node));
-        return canBeAsked && !node.id().equals(self.id()) ? Approach.CALL_BACK : Approach.DIAL;
+        boolean lacksVia = node.isHidden() && node.reach().vias().isEmpty() && !isConnected(node);
+        return lacksVia && !self.isHidden() ? Approach.DIAL : pairs.approach(self, node);
+    }
+
+    /**
+     * Returns whether a stream should wait for a call-back from an open member that it has just failed to dial.
+     *
+     * @param refused whether the dial was refused, which more often means a stopped node than a firewall
+     */
+    boolean mayCallBack(KnownNode node, boolean refused) {
+        KnownNode self = directory.self();
+        if (self.isHidden()
+                || node.isHidden()
+                || !node.hasCallBacks()
+                || node.id().equals(self.id())) {
+            return false;
+        }
+        return refused ? isConnected(node) && !pairs.wasDialled(self, node) : !isApart(node.id());
     }
 
     /**
@@ -122,7 +143,7 @@ public final class Reach {
      */
     boolean isUnproven(KnownNode node) {
         KnownNode self = directory.self();
-        return HiddenPairs.areHidden(self, node) && !pairs.canConnect(self, node) && !isConnected(node);
+        return Pairs.areHidden(self, node) && !pairs.canConnect(self, node) && !isConnected(node);
     }
 
     /** Returns whether messages to a node are dropped, because there is no connection and none can be made now. */
@@ -132,18 +153,40 @@ public final class Reach {
 
     /** Records the result of an attempt to connect to a node. */
     void tried(KnownNode node, Approach approach, boolean connected) {
-        KnownNode self = directory.self();
-        if (HiddenPairs.areHidden(self, node)) {
-            pairs.tried(self, node, approach, connected);
+        pairs.tried(directory.self(), node, approach, connected);
+    }
+
+    /** Records that an approach did not give a connection that was needed, and plans a trial of the other. */
+    void failed(KnownNode node, Approach approach) {
+        if (approach != Approach.NONE) {
+            tried(node, approach, false);
         }
+        pairs.planTrials(directory.self(), node, approach);
+    }
+
+    /** Returns whether an attempt to connect to a node has failed since the previous call. */
+    boolean takeFailure(KnownNode node) {
+        return pairs.takeFailure(directory.self(), node);
+    }
+
+    /** Returns the members for which a trial may be due. */
+    List<KnownNode> failing() {
+        return pairs.failing().stream()
+                .filter(id -> !id.equals(directory.self().id()))
+                .map(directory::record)
+                .filter(Objects::nonNull)
+                .filter(node -> node.hasCallBacks() && !node.roster())
+                .toList();
+    }
+
+    /** Returns the approach whose trial is due, or {@link Approach#NONE}. */
+    Approach dueTrial(KnownNode node, boolean answersPings) {
+        return pairs.dueTrial(directory.self(), node, answersPings || isConnected(node));
     }
 
     /** Records that a stream connection was made at one of a node's addresses. */
     void accepted(KnownNode node) {
-        KnownNode self = directory.self();
-        if (HiddenPairs.areHidden(self, node)) {
-            pairs.accepted(self, node);
-        }
+        pairs.accepted(directory.self(), node);
     }
 
     /** Discards the state of a node whose local id is being given to another node. */

@@ -1,21 +1,27 @@
 package egoist.node.transport;
 
 import egoist.node.NodeThreads;
+import egoist.node.identity.GlobalId;
 import egoist.node.transport.internal.call.CallRequests;
 import egoist.node.transport.internal.frame.FrameLink;
 import egoist.node.transport.internal.frame.FrameLinks;
 import egoist.node.transport.internal.member.Callee;
-import egoist.node.transport.internal.member.HiddenPairs.Approach;
 import egoist.node.transport.internal.member.KnownNode;
+import egoist.node.transport.internal.member.Pairs.Approach;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Gets connections to open and hidden members alike, by dialling or by asking for a call-back. */
 final class ReachingLinks implements FrameLinks {
+    private static final int MAX_TRIALS = 8;
+
     private final FrameLinks direct;
     private final Reach reach;
     private final CallRequests requests;
     private final NodeThreads threads;
+    private final Set<GlobalId> onTrial = ConcurrentHashMap.newKeySet();
 
     ReachingLinks(FrameLinks direct, Reach reach, CallRequests requests, NodeThreads threads) {
         this.direct = direct;
@@ -42,7 +48,11 @@ final class ReachingLinks implements FrameLinks {
         }
         Approach approach = reach.approach(node);
         DialResult recorded = link -> {
-            reach.tried(node, approach, link != null);
+            if (!leadsTo(link, node)) {
+                reach.failed(node, approach);
+            } else if (approach == Approach.DIAL) {
+                reach.tried(node, approach, true);
+            }
             result.done(link);
         };
         return switch (approach) {
@@ -53,6 +63,46 @@ final class ReachingLinks implements FrameLinks {
                 yield true;
             }
         };
+    }
+
+    private static boolean leadsTo(@Nullable FrameLink link, KnownNode node) {
+        return link != null && link.node().id().equals(node.id());
+    }
+
+    /**
+     * Starts the trial that is due for a member, if any. A failed attempt does not wait for its trial, because that
+     * would delay the detection of every crash.
+     */
+    void startTrial(KnownNode node, boolean answersPings) {
+        if (onTrial.size() >= MAX_TRIALS || !onTrial.add(node.id())) {
+            return;
+        }
+        boolean started = switch (reach.dueTrial(node, answersPings)) {
+            case DIAL ->
+                direct.dial(
+                        Callee.of(node).quietly(), false, link -> endTrial(node, Approach.DIAL, leadsTo(link, node)));
+            case CALL_BACK -> threads.begin("await call", () -> tryCallBack(node));
+            case NONE -> false;
+        };
+        if (!started) {
+            onTrial.remove(node.id());
+        }
+    }
+
+    private void tryCallBack(KnownNode node) {
+        boolean called = false;
+        try {
+            called = requests.callsBack(node.id());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            endTrial(node, Approach.CALL_BACK, called);
+        }
+    }
+
+    private void endTrial(KnownNode node, Approach approach, boolean connected) {
+        reach.tried(node, approach, connected);
+        onTrial.remove(node.id());
     }
 
     private void awaitCall(KnownNode node, DialResult result) {

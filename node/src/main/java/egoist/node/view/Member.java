@@ -70,11 +70,11 @@ public record Member(
     public enum Reach {
         /** This node dials the member. */
         DIRECT,
-        /** The member is hidden, and dials this node on request. */
+        /** This node cannot dial the member, which dials this node on request. */
         CALLS_BACK,
-        /** Both nodes are hidden, and streams between them go through a relay. */
+        /** Neither node can dial the other, and streams between them go through a relay. */
         BY_RELAY,
-        /** Both nodes are hidden, and no live member offers to relay streams between them. */
+        /** Neither node can dial the other, and no live member offers to relay streams between them. */
         NO_RELAY;
 
         /** Returns the words that users see, such as {@code calls back}. */

@@ -106,8 +106,36 @@ class CallBacksTest {
         assertEquals(List.of("call-forged"), first.rejected);
         Member stranger = rig.add();
         caller.wire(stranger).send(frame(caller));
-        assertEquals(List.of("call-no-connection"), stranger.rejected);
+        assertEquals(List.of(), stranger.rejected);
+        nas.stop();
+        caller.wire(second).send(frame(caller));
+        assertEquals(List.of("call-no-connection"), second.rejected);
         assertEquals(List.of(), nas.calls);
+    }
+
+    @Test
+    void anOpenMemberIsAskedThroughAConnectedMemberThatCanForward() {
+        nas.publish(Reachability.OPEN);
+        second.allCalls = false;
+        caller.wire(second.publish(Reachability.OPEN));
+        caller.wire(first);
+        request();
+        assertEquals(1, nas.calls.size());
+        assertEquals(List.of(), caller.wire(second).sent);
+    }
+
+    @Test
+    void aMemberWhoseViasAreOutOfReachIsAskedByDatagram() {
+        first.stop();
+        second.stop();
+        nas.receivesDatagrams = true;
+        request().send(true);
+        assertEquals(1, nas.calls.size());
+
+        nas.allCalls = false;
+        nas.publish(Reachability.OPEN);
+        request();
+        assertEquals(1, nas.calls.size(), "an older version would report the datagram as malformed");
     }
 
     @Test

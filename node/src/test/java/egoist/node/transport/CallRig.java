@@ -93,16 +93,21 @@ public final class CallRig {
         private final byte[] probeKey = keys.publicKey();
         private final Map<Integer, Wire> wires = new TreeMap<>();
         final Directory directory = new Directory(record(Reachability.OPEN, "192.0.2." + id.high(), 0), 64);
-        public final CallRequests requests = new CallRequests(directory, keys, TAG, this, this::sendOrDial);
+        public final CallRequests requests =
+                new CallRequests(directory, keys, TAG, this, this::sendOrDial, this::sendDatagram);
         final CallReceiver receiver = new CallReceiver(directory, keys, TAG, this, this, () -> nanos);
         final Reach reach = new Reach(directory, this, () -> nanos);
         public final List<Call> calls = new ArrayList<>();
         final List<String> rejected = new ArrayList<>();
         boolean running = true;
+        boolean receivesDatagrams;
+        boolean allCalls = true;
 
         private KnownNode record(Reachability stated, String host, long issued) {
             SignedRecord signed = SignedRecord.newBuilder()
-                    .setPayload(stated.writeTo(NodeRecord.newBuilder()).build().toByteString())
+                    .setPayload(stated.writeTo(NodeRecord.newBuilder().setAllCalls(allCalls))
+                            .build()
+                            .toByteString())
                     .build();
             return new KnownNode(
                     id, new byte[32], probeKey, "n" + id.high(), new Endpoint(host, 1), issued, false, signed);
@@ -139,6 +144,13 @@ public final class CallRig {
         void stop() {
             running = false;
             members.forEach(member -> member.wires.remove(member.directory.local(id)));
+        }
+
+        private void sendDatagram(KnownNode node, ProbeRecord record) {
+            Member to = members.get((int) node.id().high() - 1);
+            if (to.receivesDatagrams) {
+                to.receiver.takeAuthentic(self(), record);
+            }
         }
 
         private void sendOrDial(int local, Outgoing frame) {

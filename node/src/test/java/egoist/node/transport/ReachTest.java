@@ -6,17 +6,21 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import egoist.node.Effort;
 import egoist.node.address.Names;
 import egoist.node.transport.CallRig.Member;
 import egoist.node.transport.internal.member.AddressBook;
-import egoist.node.transport.internal.member.HiddenPairs.Approach;
+import egoist.node.transport.internal.member.Pairs.Approach;
 import egoist.node.transport.internal.member.Reachability;
 import egoist.node.wire.NodeRecord;
 import egoist.node.wire.SignedRecord;
 import egoist.node.wire.StreamPong;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** Checks how a node decides to reach open and hidden members, and at which addresses. */
@@ -48,6 +52,53 @@ class ReachTest {
         assertEquals(Approach.CALL_BACK, rig.add().reach.approach(nas.self()));
         assertEquals(Approach.DIAL, nas.reach.approach(nas.self()));
         assertFalse(vps.reach.needsRelay(nas.id));
+    }
+
+    /** One attempt is made each second, while the firewall and the records change at random. */
+    @Test
+    void aPairFindsTheApproachThatWorksWhateverItsRecordsState() {
+        for (int seed = 0; seed < Effort.cases(200, 20_000); seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            laptop.reach.forget(nas.id);
+            for (int change = 0; change < 8; change++) {
+                for (Member member : List.of(laptop, nas)) {
+                    member.publish(random.nextBoolean() ? Reachability.OPEN : Reachability.hidden(List.of(vps.id)));
+                }
+                Set<Approach> working = EnumSet.of(Approach.DIAL, Approach.CALL_BACK);
+                working.removeIf(approach -> random.nextBoolean());
+                boolean answersPings = random.nextBoolean();
+                for (int left = 15 + random.nextInt(60); left > 0; left--) {
+                    attempt(working, answersPings);
+                }
+                assertEquals(!working.isEmpty(), working.contains(approach()), "seed " + seed);
+                assertEquals(working.isEmpty(), laptop.reach.isApart(nas.id), "seed " + seed);
+            }
+        }
+    }
+
+    private void attempt(Set<Approach> working, boolean answersPings) {
+        if (working.contains(approach())) {
+            laptop.reach.tried(nas.self(), approach(), true);
+        } else {
+            laptop.reach.failed(nas.self(), approach());
+        }
+        rig.advanceSeconds(1);
+        Approach trial = laptop.reach.dueTrial(nas.self(), answersPings);
+        if (trial != Approach.NONE) {
+            laptop.reach.tried(nas.self(), trial, working.contains(trial));
+        }
+    }
+
+    @Test
+    void anOpenMemberIsDialledAgainWhenItsFirewallHasGone() {
+        nas.publish(Reachability.OPEN);
+        for (int second = 0; second < 3600; second++) {
+            attempt(Set.of(Approach.CALL_BACK), true);
+            assertEquals(Approach.CALL_BACK, approach());
+        }
+        rig.advanceSeconds(600);
+        attempt(Set.of(Approach.CALL_BACK, Approach.DIAL), true);
+        assertEquals(Approach.DIAL, approach());
     }
 
     @Test

@@ -34,7 +34,7 @@ public final class ReachNotes {
         }
         JsonNode stranded = status.path("withoutRelay");
         if (!stranded.isEmpty()) {
-            warnings.add("streams cannot reach " + names(stranded) + ", also hidden; set relay: all on an open member");
+            warnings.add("streams cannot reach " + names(stranded) + " directly; set relay: all on an open member");
         }
         return warnings;
     }

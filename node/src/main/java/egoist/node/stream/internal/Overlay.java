@@ -29,6 +29,11 @@ public interface Overlay {
      */
     long relayRate(GlobalId member);
 
+    /** Returns whether the latest attempts to connect to that member directly have failed, whoever dialled. */
+    default boolean isApart(GlobalId member) {
+        return needsRelay(member);
+    }
+
     /** Returns whether this node and that member are both hidden, so that only a relay can connect them. */
     default boolean needsRelay(GlobalId member) {
         return false;

@@ -133,8 +133,8 @@ final class RouteSelector implements CircuitPool.Listener {
         long now = overlay.nanos();
         markInUse(id, now);
         markActive(id, now);
-        if (overlay.needsRelay(id)) {
-            // The direct route comes last, because it fails at once unless a new attempt is due.
+        if (overlay.isApart(id)) {
+            // The direct route comes last, because it will probably fail again.
             return Stream.concat(relayedRoutes(id, now).stream(), Stream.of(Way.DIRECT))
                     .map(route -> attempt(id, route))
                     .toList();

@@ -15,11 +15,14 @@ import egoist.node.transport.internal.socket.Sockets;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,16 +31,21 @@ import org.jspecify.annotations.Nullable;
  * <p>A request travels over an open connection to the callee, or else through the callee's vias. It is repeated each
  * second on all of these paths, because a NAT may have dropped a connection that still looks open. Each copy has a
  * nonce of its own and the number of the request, so the callee can distinguish a copy from a replay.
+ *
+ * <p>An open callee has no vias, and those of a hidden one may be out of reach. The request then also travels as a
+ * datagram, and through a few connected members, which may have a connection to the callee.
  */
 public final class CallRequests {
     private static final int ATTEMPTS = 5;
     private static final long ATTEMPT_MILLIS = 1000;
+    private static final int FORWARDERS_PER_ATTEMPT = 3;
 
     private final Directory directory;
     private final ProbeKeys keys;
     private final int tag;
     private final FrameLinks links;
     private final FrameSender outbound;
+    private final BiConsumer<KnownNode, ProbeRecord> datagrams;
     private final Nonces nonces = new Nonces();
     private final Map<Long, Request> pending = new ConcurrentHashMap<>();
 
@@ -112,6 +120,23 @@ public final class CallRequests {
                     frames(node, type, number).forEach(frame -> outbound.send(local, frame));
                 }
             }
+            if (!isCheck() && (again || node.reach().vias().isEmpty())) {
+                sendWithoutVias(node);
+            }
+        }
+
+        private void sendWithoutVias(KnownNode node) {
+            if (node.takesAllCalls()) {
+                datagrams.accept(node, record(type, number));
+            }
+            List<FrameLink> others = new ArrayList<>(links.links());
+            others.removeIf(link -> link.node().id().equals(callee)
+                    || node.reach().vias().contains(link.node().id()));
+            Collections.shuffle(others);
+            others.stream()
+                    .filter(link -> link.node().takesAllCalls())
+                    .limit(FORWARDERS_PER_ATTEMPT)
+                    .forEach(link -> frames(node, type, number).forEach(link::send));
         }
 
         private void await() throws InterruptedException {
@@ -134,7 +159,14 @@ public final class CallRequests {
      *
      * @param outbound sends a frame to a via, and dials the via if necessary
      */
-    public CallRequests(Directory directory, ProbeKeys keys, int tag, FrameLinks links, FrameSender outbound) {
+    public CallRequests(
+            Directory directory,
+            ProbeKeys keys,
+            int tag,
+            FrameLinks links,
+            FrameSender outbound,
+            BiConsumer<KnownNode, ProbeRecord> datagrams) {
+        this.datagrams = datagrams;
         this.directory = directory;
         this.keys = keys;
         this.tag = tag;
@@ -151,8 +183,13 @@ public final class CallRequests {
     /** Returns the frame that carries a record of that type to a node, or no frame if the node has no valid key. */
     public List<Outgoing> frames(KnownNode to, byte type, long number) {
         byte[] key = keys.with(to);
-        ProbeRecord record = new ProbeRecord(type, directory.self().id(), nonces.next(), number, 0);
-        return key == null ? List.of() : List.of(LinkFrames.callMe(to.id(), record.encode(tag, key)));
+        return key == null
+                ? List.of()
+                : List.of(LinkFrames.callMe(to.id(), record(type, number).encode(tag, key)));
+    }
+
+    private ProbeRecord record(byte type, long number) {
+        return new ProbeRecord(type, directory.self().id(), nonces.next(), number, 0);
     }
 
     /** Registers a request without sending it. The caller must close it. */
@@ -176,7 +213,7 @@ public final class CallRequests {
         }
         Socket socket = request.socket;
         if (socket == null) {
-            throw new SocketTimeoutException("it is hidden and did not call back");
+            throw new SocketTimeoutException("it cannot be dialled and did not call back");
         }
         return socket;
     }
@@ -191,6 +228,15 @@ public final class CallRequests {
             }
         }
         return links.link(local);
+    }
+
+    /** Asks a node to dial this one, even if the two are connected, and returns whether it did. */
+    public boolean callsBack(GlobalId callee) throws InterruptedException {
+        boolean connected = links.link(directory.local(callee)) != null;
+        try (Request request = open(callee, connected ? ProbeRecord.CALL_FOR_CHECK : ProbeRecord.CALL_FOR_LINK)) {
+            request.await();
+            return request.state == State.ANSWERED;
+        }
     }
 
     /** Ends the requests for a link connection to a node that has just connected. */

@@ -61,7 +61,7 @@ public record ProbeRecord(byte type, GlobalId from, long nonce, long t1, long t2
     public static final byte NOT_RELAYING = 20;
 
     // The following types belong to call-backs. In them, t1 holds the number of the request. All but ANSWER travel in
-    // a CallMe frame.
+    // a CallMe frame, and the first two also as datagrams.
 
     /** Asks the receiver to dial a link connection to the sender. */
     public static final byte CALL_FOR_LINK = 21;

@@ -57,7 +57,7 @@ public final class Dialler {
 
     /**
      * Dials a node and reserves a slot in the quota of its IP address. Returns null without dialling during the
-     * back-off after a refusal, and also if a dial between two hidden nodes fails.
+     * back-off after a refusal, and also if a speculative dial to a hidden node fails.
      *
      * @throws IOException if no node answers, or the node refuses this one
      */
@@ -74,7 +74,7 @@ public final class Dialler {
             return connection;
         } catch (IOException e) {
             if (callee.isSpeculative(context.directory().self())) {
-                context.counters().handshake("both-hidden");
+                context.counters().handshake(context.directory().self().isHidden() ? "both-hidden" : "hidden");
                 return null;
             }
             if (HandshakeFailures.willRepeat(e)) {

@@ -128,7 +128,7 @@ public final class AddressBook implements AutoCloseable {
     public List<InetSocketAddress> toCall(KnownNode self, KnownNode node) throws InterruptedException {
         List<InetSocketAddress> all = new ArrayList<>(toCall(node));
         Set<InetSocketAddress> own = advertised(self);
-        if (HiddenPairs.areHidden(self, node) || !own.containsAll(all)) {
+        if (Pairs.areHidden(self, node) || !own.containsAll(all)) {
             all.removeAll(own);
         }
         return all;

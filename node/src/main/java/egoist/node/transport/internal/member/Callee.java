@@ -26,11 +26,12 @@ public record Callee(Endpoint endpoint, @Nullable KnownNode node, boolean quiet)
     }
 
     /**
-     * Returns whether the dial is from one hidden node to another. It is expected to fail, and may reach an unrelated
-     * machine that has the same private address.
+     * Returns whether the dial is to a hidden node that is normally reached in another way. It is expected to fail, and
+     * may reach an unrelated machine that has the same private address.
      */
     public boolean isSpeculative(KnownNode self) {
-        return node != null && HiddenPairs.areHidden(self, node);
+        return node != null
+                && (Pairs.areHidden(self, node) || !node.reach().vias().isEmpty());
     }
 
     /** Returns the addresses to dial, in order of preference. */

@@ -131,6 +131,15 @@ public record KnownNode(
         return reach.kind() != Reachability.Kind.UNSTATED;
     }
 
+    /** Returns whether the node accepts call-back requests as datagrams, and forwards those for open members. */
+    public boolean takesAllCalls() {
+        try {
+            return NodeRecord.parseFrom(signed.getPayload()).getAllCalls();
+        } catch (InvalidProtocolBufferException e) {
+            return false;
+        }
+    }
+
     /** Returns the preferred endpoint. */
     public Endpoint endpoint() {
         return endpoints.get(0);

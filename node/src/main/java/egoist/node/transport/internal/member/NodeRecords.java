@@ -192,6 +192,7 @@ public final class NodeRecords {
                 .setRenewalRole(renewalRole())
                 .setRetainingRun(retainingRun)
                 .setVersion(Version.text())
+                .setAllCalls(true)
                 .addAllFurther(
                         endpoints.stream().skip(1).map(NodeRecords::address).toList())
                 .setCarries(stated.kind() == Reachability.Kind.HIDDEN ? withoutRelaying(carries) : carries)

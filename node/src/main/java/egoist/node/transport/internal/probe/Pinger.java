@@ -337,11 +337,8 @@ public final class Pinger {
         if (misses >= MISSES_BEFORE_STREAM && node != null) {
             context.addresses().fails(node);
         }
-        if (misses == MISSES_BEFORE_STREAM
-                && node != null
-                && (node.isHidden() || context.directory().self().isHidden())) {
-            // A firewall that hides a node often blocks UDP too. The peer would declare the node dead before its next
-            // regular ping takes the connection.
+        if (misses == MISSES_BEFORE_STREAM && node != null) {
+            // If only UDP is blocked, the peer would declare the node dead before its next ping takes the connection.
             pingOnConnection(flight.to, new Ping(context.clock().micros()));
         }
     }

@@ -207,6 +207,7 @@ public final class ProbeSocket implements AutoCloseable {
             case ProbeRecord.PING -> "ping";
             case ProbeRecord.PONG -> "pong";
             case ProbeRecord.PATH_ECHO -> "path_echo";
+            case ProbeRecord.CALL_FOR_LINK, ProbeRecord.CALL_FOR_LEG -> "call_me";
             case ProbeRecord.KEEP_MAPPING -> "keep_mapping";
             default -> "chirp";
         };
@@ -339,7 +340,9 @@ public final class ProbeSocket implements AutoCloseable {
                     ProbeRecord.PONG,
                     ProbeRecord.CHIRP,
                     ProbeRecord.PATH_ECHO,
-                    ProbeRecord.KEEP_MAPPING -> true;
+                    ProbeRecord.KEEP_MAPPING,
+                    ProbeRecord.CALL_FOR_LINK,
+                    ProbeRecord.CALL_FOR_LEG -> true;
             default -> false;
         };
     }
