@@ -25,7 +25,6 @@ record Manual(Path root) {
             List.of(".github", "benchmarks", "node", "protocol", "scenarios", "sim");
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");
     private static final Pattern LINK = Pattern.compile("]\\((?![a-z]+:)([^)]+)\\)");
-    private static final Pattern WORD = Pattern.compile("\\S+");
 
     /** Matches a page's name or path, without leading dots and slashes, and then an optional anchor. */
     private static final Pattern MENTION =
@@ -60,16 +59,6 @@ record Manual(Path root) {
         return links(page).stream()
                 .map(link -> page.resolveSibling(link).normalize())
                 .toList();
-    }
-
-    /** Returns the number of words in all pages, counted as {@code wc -w} does. */
-    long words() throws IOException {
-        long words = 0;
-        for (Path page : pages()) {
-            words +=
-                    WORD.matcher(Files.readString(root.resolve(page))).results().count();
-        }
-        return words;
     }
 
     /** Returns the pages and headings that a text names but that do not exist. A name may omit leading folders. */

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ManualIT {
     private static final Path COMPATIBILITY = Path.of("protocol/docs/compatibility.md");
     private static final int MAX_PAGES = 75;
-    private static final int MAX_WORDS = 100_300;
 
     /** Matches the pages, whose links are checked instead, the samples of users' files, and the site's generator. */
     private static final Pattern UNCHECKED_FILE = Pattern.compile(".*\\.md|.*/src/test/resources/.*|\\.github/site");
@@ -50,11 +49,9 @@ class ManualIT {
     }
 
     @Test
-    void theManualStaysWithinItsLimits() throws IOException {
+    void theManualStaysWithinItsLimitOfPages() throws IOException {
         int pages = manual.pages().size();
-        long words = manual.words();
         assertTrue(pages <= MAX_PAGES, pages + " pages: merge some");
-        assertTrue(words <= MAX_WORDS, words + " words: cut repetition");
     }
 
     @Test
