@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The overlays that versions 0.4 (c128a94) and 0.5 (1feff4f7) founded keep working. */
+/** The overlays that versions 0.4 (c128a94), 0.5 (1feff4f7) and 0.8 (482cc6a0) founded keep working. */
 @Timeout(600)
 class StoredFleetTest {
     @TempDir
@@ -115,6 +115,21 @@ class StoredFleetTest {
                         "the retained message",
                         () -> doors.poll(Duration.ofSeconds(1)) instanceof TopicMessage message
                                 && message.text().equals("open"),
+                        server::status);
+            }
+        }
+    }
+
+    @Test
+    void theStoreOfTheServerKeepsItsRetainedMessage() throws Exception {
+        StoredNode.copy("482cc6a0", folder);
+        try (Node server = start("server", address)) {
+            server.follow(TopicRules.parse("meter/# from all"));
+            try (Subscription units = server.topics().subscribe(List.of("meter/unit"), CatchUp.RETAINED)) {
+                Await.until(
+                        "the retained message",
+                        () -> units.poll(Duration.ofSeconds(1)) instanceof TopicMessage message
+                                && message.text().equals("kWh"),
                         server::status);
             }
         }

@@ -112,6 +112,15 @@ class StoredFilesTest {
         assertTrue(egoist("replay", journal.toString()).contains("identical"));
     }
 
+    @Test
+    void resultsWithAHistoryAreComparedByAUsersMeasure() throws IOException {
+        Path results = copy("482cc6a0/results-measured");
+        String out = egoist("compare", results.toString());
+        assertTrue(out.matches("(?s).*lowest.degree.*") && out.contains("close-random"), out);
+        egoist("report", results.toString());
+        assertTrue(Files.readString(results.resolve("report.html")).contains("lowest-degree"));
+    }
+
     /** Returns the mean cost in milliseconds by policy and k. */
     private static Map<String, Double> costs(Path results) throws IOException {
         return ResultFolder.open(results).summary().stream()
