@@ -3,6 +3,7 @@ package egoist.node;
 import egoist.config.InvalidProgramException;
 import egoist.node.transport.Reporter;
 import egoist.node.view.Announced;
+import egoist.node.view.FlightEvents;
 import egoist.node.view.Member;
 import egoist.node.view.Namesakes;
 import egoist.node.view.NodeEvent;
@@ -24,7 +25,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * of the node.
  */
 final class Announcer implements Reporter {
-    private final CopyOnWriteArrayList<NodeListener> listeners = new CopyOnWriteArrayList<>();
+    private final CopyOnWriteArrayList<NodeListener> listeners =
+            new CopyOnWriteArrayList<>(List.of(new FlightEvents()));
 
     private final Problems problems = new Problems(this::happened);
     private final RepeatedWarnings repeated = new RepeatedWarnings(System::nanoTime);

@@ -19,7 +19,6 @@ import egoist.node.transport.WallClock;
 import egoist.node.view.Access;
 import egoist.node.view.Announced;
 import egoist.node.view.Carried;
-import egoist.node.view.FlightEvents;
 import egoist.node.view.Link;
 import egoist.node.view.LinkHealth;
 import egoist.node.view.LocalHealth;
@@ -79,7 +78,6 @@ public final class Node implements NodeView, AutoCloseable {
             Runnable releaseData)
             throws IOException {
         announcer.add(listener);
-        announcer.add(new FlightEvents());
         this.settings = settings;
         this.releaseData = releaseData;
         this.config = settings.peer().config();
@@ -111,8 +109,7 @@ public final class Node implements NodeView, AutoCloseable {
                     announcer::decided,
                     this::failed);
             driver.addDeliveriesWith(machine::withDeliveries);
-            driver.reportLinksTo(
-                    link -> announcer.links().report(link.kind(), transport.text(link.other()), link.cause()));
+            driver.reportLinksTo(snapshots::linkChanged);
             this.survey = new Survey(transport, driver);
             toDriver.connect(driver, survey);
             transport.reuse(snapshots::isUnknown);

@@ -7,6 +7,7 @@ import egoist.node.transport.NodeTransport;
 import egoist.node.transport.WallClock;
 import egoist.node.view.NodeStatus;
 import egoist.protocol.PeerConfig;
+import egoist.protocol.overlay.OverlayEvent;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -58,6 +59,11 @@ final class SnapshotKeeper {
             take();
             machine.flush();
         }
+    }
+
+    /** Keeps a change that the peer reports for the next snapshot. Must be called on the peer's thread. */
+    void linkChanged(OverlayEvent change) {
+        announcer.links().report(change.kind(), transport.text(change.other()), change.cause());
     }
 
     private NodeSnapshot take() {

@@ -43,15 +43,12 @@ import egoist.protocol.Bootstrap;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.message.Message;
-import egoist.protocol.message.PathEcho;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -163,7 +160,7 @@ public class NodeTransport implements AutoCloseable {
                 new Enforcement(context.reporter(), own, outbound, links));
         Surroundings surroundings = new Surroundings(context, LocalNetwork.KERNEL, links, outbound, own);
         try {
-            this.probes = new ProbeSocket(context, keys, ports.udp(), new Datagrams(), legs.datagrams()::receive);
+            this.probes = new ProbeSocket(context, keys, ports.udp(), legs.datagrams()::receive);
         } catch (IOException e) {
             context.deadlines().close();
             context.addresses().close();
@@ -209,8 +206,7 @@ public class NodeTransport implements AutoCloseable {
         OwnReach ownReach = new OwnReach(context, reach, reaching, links, outbound, surroundings, own, pinger, calls);
         Reconnector reconnector = new Reconnector(context.directory(), direct, clock::nanos);
         PeerConfig config = settings.peer().config();
-        long halfEpochNanos = TimeUnit.MICROSECONDS.toNanos(config.rewiring().epochMicros() / 2);
-        this.lost = new LostMembers(context.directory(), settings.dataDirectory(), clock, halfEpochNanos);
+        this.lost = new LostMembers(context.directory(), settings.dataDirectory(), clock, config);
         Redialler redialler = new Redialler(
                 context.directory(),
                 direct,
@@ -220,18 +216,9 @@ public class NodeTransport implements AutoCloseable {
                 clock::nanos,
                 delivery::reached,
                 messages::askForMembers);
-        this.housekeeper = threads.standing(
-                "housekeeping",
-                new Housekeeping(
-                                context,
-                                secrets,
-                                surroundings,
-                                outbound,
-                                ownReach,
-                                reconnector,
-                                redialler,
-                                lost,
-                                probes)::round);
+        Housekeeping work = new Housekeeping(
+                context, secrets, surroundings, outbound, ownReach, reconnector, redialler, lost, probes);
+        this.housekeeper = threads.standing("housekeeping", work::round);
     }
 
     private void sendDatagram(KnownNode to, ProbeRecord record) {
@@ -290,7 +277,8 @@ public class NodeTransport implements AutoCloseable {
     public void start() {
         links.start();
         legs.datagrams().connect(probes);
-        probes.start();
+        probes.start(new ProbeDispatch(
+                context, outbound, revocations, pinger, chirper, callReceiver, delivery, this::learned));
         housekeeper.start();
     }
 
@@ -306,39 +294,6 @@ public class NodeTransport implements AutoCloseable {
         switch (message.kind()) {
             case PING, PONG, CHIRP, PATH_ECHO -> probeSender.send(to, message);
             default -> messages.send(to, message);
-        }
-    }
-
-    private final class Datagrams implements ProbeSocket.Receiver {
-        @Override
-        public void probe(KnownNode from, InetSocketAddress at, ProbeRecord probe, long atNanos, int bytes) {
-            int local = context.directory().local(from.id());
-            if (local < 0) {
-                return;
-            }
-            outbound.alive(local);
-            revocations.heardFrom(local);
-            switch (probe.type()) {
-                case ProbeRecord.PING -> {
-                    pinger.heardFrom(local, from, at);
-                    pinger.pinged(local, at, probe, atNanos);
-                }
-                case ProbeRecord.KEEP_MAPPING -> pinger.heardFrom(local, from, at);
-                case ProbeRecord.PONG -> pinger.ponged(local, from, probe, atNanos);
-                case ProbeRecord.PATH_ECHO -> delivery.message(local, new PathEcho(probe.nonce()));
-                case ProbeRecord.CALL_FOR_LINK, ProbeRecord.CALL_FOR_LEG -> {
-                    String refusal = callReceiver.takeAuthentic(from, probe);
-                    if (refusal != null) {
-                        context.refuse(from.id().toString(), refusal, "a call-back request was dropped");
-                    }
-                }
-                default -> chirper.arrived(local, probe, atNanos, bytes);
-            }
-        }
-
-        @Override
-        public void introduced(KnownNode node) {
-            learned(node);
         }
     }
 

@@ -76,7 +76,8 @@ class RediallerTest {
 
     private void start(int... bootstraps) {
         WallClock clock = new WallClock(() -> seconds * 1000, 0, () -> TimeUnit.SECONDS.toNanos(seconds));
-        lost = new LostMembers(directory, data, clock, TimeUnit.SECONDS.toNanos(30));
+        lost = new LostMembers(
+                directory, data, clock, PeerRecipe.bestResponse(2).config());
         redialler = new Redialler(
                 directory,
                 links,

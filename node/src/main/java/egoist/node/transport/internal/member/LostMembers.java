@@ -7,6 +7,7 @@ import egoist.node.transport.internal.TransportClock;
 import egoist.node.view.LostMember;
 import egoist.node.view.LostMember.Cause;
 import egoist.node.view.Refusal;
+import egoist.protocol.PeerConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +39,9 @@ public final class LostMembers {
     private final Directory directory;
     private final Path file;
     private final TransportClock clock;
+    /** How long a loss must last to be listed. Joins and repairs leave members without a path briefly. */
     private final long graceNanos;
+
     private final Set<String> expected = new HashSet<>();
     private final Map<String, Loss> losses = new HashMap<>();
     /** Guards {@link #saved}. It is a lock of its own, so that the peer's thread never waits for the disk. */
@@ -49,16 +52,12 @@ public final class LostMembers {
 
     private record Loss(long sinceSeconds, long noticedNanos, boolean dialFailed) {}
 
-    /**
-     * Loads the members of the previous run, which are lost until they are found again.
-     *
-     * @param graceNanos how long a loss must last to be listed; joins and repairs leave members without a path briefly
-     */
-    public LostMembers(Directory directory, Path dataDirectory, TransportClock clock, long graceNanos) {
+    /** Loads the members of the previous run, which are lost until they are found again. */
+    public LostMembers(Directory directory, Path dataDirectory, TransportClock clock, PeerConfig config) {
         this.directory = directory;
         this.file = dataDirectory.resolve(FILE);
         this.clock = clock;
-        this.graceNanos = graceNanos;
+        this.graceNanos = TimeUnit.MICROSECONDS.toNanos(config.rewiring().epochMicros() / 2);
         try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
             lines.filter(line -> line.matches("[0-9a-f]{32}( [0-9]{1,12})?")).forEach(this::load);
         } catch (IOException | UncheckedIOException e) {

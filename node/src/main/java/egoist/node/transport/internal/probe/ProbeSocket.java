@@ -25,6 +25,7 @@ import java.nio.channels.Selector;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.DelayQueue;
 import java.util.concurrent.Delayed;
@@ -64,7 +65,7 @@ public final class ProbeSocket implements AutoCloseable {
 
     private final LinkContext context;
     private final ProbeKeys keys;
-    private final Receiver receiver;
+    private volatile @Nullable Receiver receiver;
     private final UdpPort socket;
     private final Selector selector;
     private final FlowReceiver flows;
@@ -99,13 +100,11 @@ public final class ProbeSocket implements AutoCloseable {
         String receive(InetSocketAddress from, byte type, byte[] bytes, int length);
     }
 
-    public ProbeSocket(
-            LinkContext context, ProbeKeys keys, DatagramChannel socket, Receiver receiver, FlowReceiver flows)
+    public ProbeSocket(LinkContext context, ProbeKeys keys, DatagramChannel socket, FlowReceiver flows)
             throws IOException {
         this.context = context;
         this.keys = keys;
         this.socket = new UdpPort(socket, this::register);
-        this.receiver = receiver;
         this.tag = ProbeRecord.tag(context.settings().overlay());
         this.flows = flows;
         this.selector = Selector.open();
@@ -140,7 +139,8 @@ public final class ProbeSocket implements AutoCloseable {
         }
     }
 
-    public void start() {
+    public void start(Receiver probes) {
+        receiver = probes;
         followAddresses();
         reader.start();
         if (context.settings().underlay() != Underlay.REAL) {
@@ -330,7 +330,7 @@ public final class ProbeSocket implements AutoCloseable {
             return "udp-mac";
         }
         context.counters().received(kind(probe), length);
-        receiver.probe(from, at, probe, nowNanos, length);
+        Objects.requireNonNull(receiver).probe(from, at, probe, nowNanos, length);
         return null;
     }
 
@@ -370,7 +370,7 @@ public final class ProbeSocket implements AutoCloseable {
             KnownNode node = context.verifier().check(signed, context.clock().latestMicros());
             context.counters().received("introduction", length);
             if (context.directory().accept(node)) {
-                receiver.introduced(node);
+                Objects.requireNonNull(receiver).introduced(node);
             }
             return null;
         } catch (com.google.protobuf.InvalidProtocolBufferException e) {

@@ -1,0 +1,60 @@
+package egoist.node.transport;
+
+import egoist.node.transport.internal.admission.RevocationExchange;
+import egoist.node.transport.internal.frame.Outbound;
+import egoist.node.transport.internal.frame.ProbeRecord;
+import egoist.node.transport.internal.link.LinkContext;
+import egoist.node.transport.internal.member.KnownNode;
+import egoist.node.transport.internal.probe.Chirper;
+import egoist.node.transport.internal.probe.Pinger;
+import egoist.node.transport.internal.probe.ProbeSocket;
+import egoist.protocol.message.PathEcho;
+import java.net.InetSocketAddress;
+import java.util.function.Consumer;
+
+/**
+ * Passes each authenticated datagram to the part of the transport that handles its type.
+ *
+ * @param learned receives the new records that arrive with datagrams
+ */
+record ProbeDispatch(
+        LinkContext context,
+        Outbound outbound,
+        RevocationExchange revocations,
+        Pinger pinger,
+        Chirper chirper,
+        CallReceiver callReceiver,
+        Delivery delivery,
+        Consumer<KnownNode> learned)
+        implements ProbeSocket.Receiver {
+    @Override
+    public void probe(KnownNode from, InetSocketAddress at, ProbeRecord probe, long atNanos, int bytes) {
+        int local = context.directory().local(from.id());
+        if (local < 0) {
+            return;
+        }
+        outbound.alive(local);
+        revocations.heardFrom(local);
+        switch (probe.type()) {
+            case ProbeRecord.PING -> {
+                pinger.heardFrom(local, from, at);
+                pinger.pinged(local, at, probe, atNanos);
+            }
+            case ProbeRecord.KEEP_MAPPING -> pinger.heardFrom(local, from, at);
+            case ProbeRecord.PONG -> pinger.ponged(local, from, probe, atNanos);
+            case ProbeRecord.PATH_ECHO -> delivery.message(local, new PathEcho(probe.nonce()));
+            case ProbeRecord.CALL_FOR_LINK, ProbeRecord.CALL_FOR_LEG -> {
+                String refusal = callReceiver.takeAuthentic(from, probe);
+                if (refusal != null) {
+                    context.refuse(from.id().toString(), refusal, "a call-back request was dropped");
+                }
+            }
+            default -> chirper.arrived(local, probe, atNanos, bytes);
+        }
+    }
+
+    @Override
+    public void introduced(KnownNode node) {
+        learned.accept(node);
+    }
+}
