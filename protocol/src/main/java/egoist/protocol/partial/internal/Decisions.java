@@ -141,6 +141,11 @@ final class Decisions {
         return table.count(PartnerTable.OPEN) < self.config.degree() - unused;
     }
 
+    /** Returns whether a slot is free because the policy does not want it. */
+    boolean hasUnusedSlot() {
+        return unused > 0 && table.count(PartnerTable.OPEN) < self.config.degree();
+    }
+
     private int maxAttempts() {
         return self.config.degree() + SPARE_ATTEMPTS;
     }

@@ -97,15 +97,19 @@ final class Linker {
         }
     }
 
-    /** Opens a donated link. If all links are in use, it replaces the donated or else the most expensive one. */
-    void donate(int peer, long height) {
+    /**
+     * Opens a donated link. It replaces an earlier one, or else the most expensive link if all are in use.
+     *
+     * @param additional whether it takes a slot that the policy leaves unused, and so replaces nothing
+     */
+    void donate(int peer, long height, boolean additional) {
         int worst = -1;
         for (int row = 0; row < table.size(); row++) {
             if (table.has(row, OPEN) && !table.has(worst, DONATED)) {
                 worst = worst < 0 || table.has(row, DONATED) || table.cost(row) > table.cost(worst) ? row : worst;
             }
         }
-        if (table.has(worst, DONATED) || table.count(OPEN) >= self.config.degree()) {
+        if ((table.has(worst, DONATED) && !additional) || table.count(OPEN) >= self.config.degree()) {
             table.set(worst, REPLACED);
         }
         self.rewirings++;

@@ -199,7 +199,7 @@ public final class PartialPeer implements OverlayPeer {
                 && roots.needsLinkTo(shuffle.roots(), self.bothWays, now)
                 && mayDonateTo(from)) {
             decisions.cancel();
-            linker.donate(from, decisions.height());
+            linker.donate(from, decisions.height(), decisions.hasUnusedSlot());
             donatedEpochs = 0;
         }
         decisions.decideIfDue();
@@ -208,7 +208,9 @@ public final class PartialPeer implements OverlayPeer {
     private boolean mayDonateTo(int peer) {
         return !linker.isOpening()
                 && !table.has(table.find(peer), PartnerTable.CARRYING)
-                && (table.count(PartnerTable.DONATED) == 0 || self.random.nextInt(REDONATION_ODDS) == 0);
+                && (table.count(PartnerTable.DONATED) == 0
+                        || decisions.hasUnusedSlot()
+                        || self.random.nextInt(REDONATION_ODDS) == 0);
     }
 
     private void answer(int from, Survey survey) {

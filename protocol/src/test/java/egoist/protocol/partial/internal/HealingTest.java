@@ -3,9 +3,15 @@ package egoist.protocol.partial.internal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.protocol.ArbitraryPolicy;
+import egoist.protocol.ArbitraryPolicy.Choice;
 import egoist.protocol.Effort;
+import egoist.protocol.PeerConfig;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.ForwardingPolicy;
 import java.util.Arrays;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +31,12 @@ class HealingTest {
             "k-closest",
             PartialWorld.LOWEST_BUDGET,
             "close-random 0.57");
+
+    /**
+     * The sum of the design's steps: a silent partner is dropped, the roster introduces the sides, a root expires, and the new
+     * roots stay unchanged for a minute.
+     */
+    private static final int DESIGN_SECONDS = 20 + 300 + 120 + 60;
 
     static IntStream seeds() {
         return IntStream.range(0, Integer.getInteger("egoist.healing.seeds", Effort.cases(10, 500)));
@@ -69,6 +81,39 @@ class HealingTest {
             boolean opening = !peer.chosen().equals(peer.wiring());
             assertTrue(opening || peer.wiring().size() <= world.degree(id), policy + ", seed " + seed);
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void anyPolicyWithTheRingReconnectsInTheTimeOfTheDesign(int seed) {
+        SplittableRandom random = new SplittableRandom(seed).split();
+        int peers = 2 + random.nextInt(29);
+        WiringPolicy policy = random.nextBoolean()
+                ? PartialWorld.policy(POLICIES.get(seed % POLICIES.size()))
+                : ArbitraryPolicy.of(Choice.values()[seed % Choice.values().length], random.nextBoolean());
+        // The design needs two links. With one, any choice can split the overlay again before the roots have settled.
+        int k = (policy.linkUse() == WiringPolicy.LinkUse.BOTH_WAYS ? 4 : 2) + random.nextInt(5);
+        PeerConfig config = PartialWorld.config(policy, k);
+        PartialWorld world =
+                new PartialWorld(peers, seed, id -> config).joinAll().run(20);
+        for (int steps = random.nextInt(4); steps > 0; steps--) {
+            int[] sides = random.ints(peers + 1, 0, 3).toArray();
+            double[] draws = random.doubles((peers + 1L) * (peers + 1)).toArray();
+            double cut = random.nextDouble(2);
+            world.passes =
+                    (from, to) -> sides[from + 1] == sides[to + 1] || draws[(from + 1) * (peers + 1) + to + 1] > cut;
+            random.ints(random.nextInt(peers), 0, peers).forEach(world::join);
+            world.run(1 + random.nextInt(400));
+        }
+        world.passes = (from, to) -> true;
+        int seconds = 20;
+        for (world.run(seconds); seconds < DESIGN_SECONDS && world.parts() > 1; seconds += 10) {
+            world.run(10);
+        }
+        assertEquals(
+                1,
+                world.parts(),
+                "seed " + seed + ", " + peers + " peers, k = " + k + ", " + ForwardingPolicy.unwrap(policy));
     }
 
     @Test
