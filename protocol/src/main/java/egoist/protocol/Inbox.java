@@ -35,6 +35,7 @@ final class Inbox implements MessageHandler {
     private final LinkRequests requests;
     private final PathProber pathProber;
     private final Joining joining;
+    private final SplitWatch splitWatch;
 
     Inbox(
             Environment environment,
@@ -44,7 +45,8 @@ final class Inbox implements MessageHandler {
             Partners partners,
             LinkRequests requests,
             PathProber pathProber,
-            Joining joining) {
+            Joining joining,
+            SplitWatch splitWatch) {
         this.environment = environment;
         this.membership = membership;
         this.prober = prober;
@@ -53,6 +55,7 @@ final class Inbox implements MessageHandler {
         this.requests = requests;
         this.pathProber = pathProber;
         this.joining = joining;
+        this.splitWatch = splitWatch;
     }
 
     @Override
@@ -126,6 +129,7 @@ final class Inbox implements MessageHandler {
     @Override
     public void onDatabaseSync(int from, DatabaseSync message) {
         linkState.onSync(from, message);
+        splitWatch.onAnswer(from);
     }
 
     /**

@@ -27,6 +27,7 @@ final class Joining {
     private final LinkProber prober;
     private final View view;
     private final Rewirer rewirer;
+    private final boolean heals;
 
     private boolean answered;
     private long answeredMicros;
@@ -47,6 +48,7 @@ final class Joining {
         this.prober = prober;
         this.view = view;
         this.rewirer = rewirer;
+        this.heals = context.heals();
         this.pauseMicros = config.retryMicros();
     }
 
@@ -113,6 +115,13 @@ final class Joining {
             environment.send(Bootstrap.ID, new JoinRequest(false));
         }
         environment.wake(Timer.JOIN, jittered(config.retryMaxMicros()));
+    }
+
+    /** Asks a member that was dead or unknown for its members, because it may belong to another part of a split overlay. */
+    void reached(int member) {
+        if (heals && !membership.alive(member)) {
+            environment.send(member, new JoinRequest(true));
+        }
     }
 
     void onJoinReply(JoinReply reply) {

@@ -154,6 +154,11 @@ final class LinkProber {
         }
     }
 
+    /** Returns whether a member is restarting, or has not answered since a lost ping or a call of {@link #verify}. */
+    boolean inDoubt(int id) {
+        return restarts.awaited(id) || (membership.distant(id) ? membership.suspected(id) : lostOnce.get(id));
+    }
+
     /**
      * Checks a member that has no in-links and so may be dead. Schedules an extra ping if the regular one could be
      * more than a period away.

@@ -49,8 +49,11 @@ final class Links {
          * closes such a link itself.
          */
         byte kept;
-        /** Number of keep-alives from the partner that have been missed since the last one arrived. */
+        /** Number of keep-alives from the partner that have been missed since the last one arrived; negative in a grace period. */
         int misses;
+
+        /** When the partner last sent a keep-alive, or opened or accepted a link. */
+        long heardMicros;
         /**
          * Number of consecutive keep-alives from the partner whose digest of the link-state database differed from
          * this peer's.

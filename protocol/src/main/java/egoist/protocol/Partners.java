@@ -47,6 +47,8 @@ final class Partners {
     /** Whether in-links end when their opener denies them. Released built-in policies keep them, and so their results. */
     private final boolean checksInLinks;
 
+    private final boolean heals;
+
     private long ticks;
 
     Partners(
@@ -72,6 +74,7 @@ final class Partners {
         this.linkState = linkState;
         this.own = own;
         this.news = news;
+        this.heals = context.heals();
         this.checksInLinks = DeclaredPolicy.declaration(
                         context.config().policy().forPeer(self),
                         context.config().degree())
@@ -116,6 +119,15 @@ final class Partners {
         environment.send(link.partner, new LinkOpen(link.ownDonated, digest()));
     }
 
+    /** Keeps an open link as an ordinary one. The partner must know, or it would miss the frequent keep-alives. */
+    void endDonation(Link link) {
+        boolean was = link.ownDonated;
+        link.ownDonated = false;
+        if (was && heals) {
+            ask(link);
+        }
+    }
+
     /** Closes this peer's link to a partner. */
     void close(Link link, Cause cause) {
         if (link.own == Own.OPEN) {
@@ -142,7 +154,11 @@ final class Partners {
         link.incoming = true;
         link.incomingDonated = open.donated();
         link.denied = 0;
-        link.misses = 0;
+        heardOn(link);
+        if (heals && open.donated() && config.donatedMicros() > 0) {
+            // The opener changes to the shorter period only when its pending timer fires, up to a long period from now.
+            link.misses -= (int) Math.min(Integer.MAX_VALUE, config.keepAliveMicros() / config.donatedMicros());
+        }
         links.changed();
         environment.send(from, new LinkAccept(digest()));
         own.partnerGained();
@@ -193,7 +209,7 @@ final class Partners {
         }
         Announcement known = database.live(from);
         link.partnerEpoch = known == null ? 0 : known.epoch();
-        link.misses = 0;
+        heardOn(link);
         if (link.own == Own.OPENING) {
             link.opening(environment.nowMicros());
             link.own = Own.OPEN;
@@ -277,9 +293,22 @@ final class Partners {
         }
         if (link.own == Own.NONE) {
             dropIncoming(link);
+        } else if (heals && link.own == Own.OPEN && environment.nowMicros() - link.heardMicros > maxSilenceMicros()) {
+            // The partner answers pings, but those may take another transport than the link.
+            news.linkSilent(link);
         } else {
             prober.verify(link.partner);
         }
+    }
+
+    private void heardOn(Link link) {
+        link.misses = 0;
+        link.heardMicros = environment.nowMicros();
+    }
+
+    /** Returns the time in which the keep-alives of a failed partner are missed, and pings confirm its failure. */
+    private long maxSilenceMicros() {
+        return (config.misses() + 1) * config.keepAliveMicros() + 3 * prober.currentTimeoutMicros();
     }
 
     /** Returns whether too many keep-alives are missing on the link with that peer. */
@@ -312,7 +341,7 @@ final class Partners {
             return;
         }
         if (link.own != Own.NONE || sign.linked()) {
-            link.misses = 0;
+            heardOn(link);
         }
         // A partner that has crashed and restarted answers on this peer's own link, so its earlier link never falls
         // silent.

@@ -53,6 +53,7 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
     private final DistantWatch distantWatch;
     private final PathProber pathProber;
     private final Rewirer rewirer;
+    private final SplitWatch splitWatch;
     private final LinkRequests requests;
     private final Joining joining;
     private final Departure departure;
@@ -104,11 +105,15 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
         this.distantWatch = new DistantWatch(environment, membership, prober, view);
         this.pathProber = new PathProber(context, database, links, membership, prober, view, suspects);
         OwnFacts facts = new OwnFacts(context, database, links, membership, prober, partners);
-        this.rewirer = new Rewirer(context, database, links, membership, prober, own, partners, orphans, view, facts);
+        ConnectingLinks connecting = new ConnectingLinks(context, links, view);
+        this.rewirer = new Rewirer(
+                context, database, links, membership, prober, own, partners, orphans, view, facts, connecting);
+        this.splitWatch = new SplitWatch(context, database, links, membership, prober, view, connecting, rewirer);
         this.requests = new LinkRequests(context, partners, facts, rewirer);
         this.joining = new Joining(context, links, membership, prober, view, rewirer);
         this.departure = new Departure(context, links, linkState, own, partners, this);
-        this.inbox = new Inbox(environment, membership, prober, linkState, partners, requests, pathProber, joining);
+        this.inbox = new Inbox(
+                environment, membership, prober, linkState, partners, requests, pathProber, joining, splitWatch);
     }
 
     /** Starts joining the overlay. Must be called first, and at most once. */
@@ -183,12 +188,16 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
                 partners.tick();
                 pathProber.tick();
                 rewirer.decideIfDue();
+                splitWatch.tick();
                 departure.tick();
             }
             case KEEP_ALIVE -> partners.keepAlive();
             case ANNOUNCE -> own.tick();
             case FLOOD -> linkState.sendHeldBack();
-            case REWIRE -> rewirer.tick();
+            case REWIRE -> {
+                splitWatch.nextEpoch();
+                rewirer.tick();
+            }
             case EXPIRE -> {
                 linkState.expire();
                 membership.expire();
@@ -234,6 +243,7 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
         if (links.all().isEmpty()) {
             linkState.wantAll();
         }
+        joining.reached(member);
         rewirer.forget(member);
         membership.heardFrom(member);
         if (prober.cost(member) < 0) {
@@ -362,6 +372,12 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
     @Override
     void linkLost(Links.Link link, boolean refused) {
         rewirer.lost(link, refused);
+    }
+
+    @Override
+    void linkSilent(Links.Link link) {
+        rewirer.avoid(link.partner);
+        partners.gone(link.partner);
     }
 
     @Override

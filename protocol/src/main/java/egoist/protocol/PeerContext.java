@@ -1,6 +1,8 @@
 package egoist.protocol;
 
 import egoist.protocol.policy.internal.DeclaredPolicy;
+import egoist.protocol.policy.internal.ForwardingPolicy;
+import egoist.protocol.policy.internal.WithoutHealing;
 import java.util.random.RandomGenerator;
 
 /**
@@ -10,6 +12,11 @@ import java.util.random.RandomGenerator;
  * @param random the peer's random generator
  */
 record PeerContext(int id, PeerConfig config, Environment environment, RandomGenerator random, Counters counters) {
+    /** Returns false only while a journal of version 0.8 or earlier is replayed. */
+    boolean heals() {
+        return ForwardingPolicy.find(config.policy(), WithoutHealing.class) == null;
+    }
+
     /** Returns whether the policy may come to read more inputs, as when a node takes a corrected script. */
     boolean inputsMayChange() {
         return config.ring() != RingOrder.BY_ID && DeclaredPolicy.wraps(config.policy());

@@ -60,6 +60,9 @@ abstract sealed class PeerNews permits Peer {
      */
     abstract void linkLost(Link link, boolean refused);
 
+    /** An open out-link has carried nothing for too long, although its far end is not suspected. */
+    abstract void linkSilent(Link link);
+
     /** This peer has left the overlay. */
     abstract void left();
 }

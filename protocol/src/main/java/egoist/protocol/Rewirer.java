@@ -6,17 +6,13 @@ import egoist.protocol.Links.Link;
 import egoist.protocol.Links.Own;
 import egoist.protocol.overlay.IdSet;
 import egoist.protocol.overlay.LinkStateDatabase;
-import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.OverlayEvent;
 import egoist.protocol.overlay.OverlayEvent.Cause;
 import egoist.protocol.overlay.RandomSample;
-import egoist.protocol.overlay.StrongConnectivity;
 import egoist.protocol.overlay.Wiring;
-import egoist.protocol.policy.LinkAcceptance;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.Reads.Input;
-import egoist.protocol.policy.RingDonation;
 import egoist.protocol.policy.WiringCost;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
@@ -52,6 +48,7 @@ final class Rewirer {
     private final Orphans orphans;
     private final View view;
     private final OwnFacts facts;
+    private final ConnectingLinks connecting;
 
     private final IdSet refused = new IdSet();
     private final DecisionThrottle pace;
@@ -94,7 +91,8 @@ final class Rewirer {
             Partners partners,
             Orphans orphans,
             View view,
-            OwnFacts facts) {
+            OwnFacts facts,
+            ConnectingLinks connecting) {
         this.self = context.id();
         this.config = context.config();
         this.environment = context.environment();
@@ -109,6 +107,7 @@ final class Rewirer {
         this.orphans = orphans;
         this.view = view;
         this.facts = facts;
+        this.connecting = connecting;
         this.pace = new DecisionThrottle(config.rewiring().decisionPauseMicros());
     }
 
@@ -247,7 +246,11 @@ final class Rewirer {
         return view.freeze(refused, chosen, memory, seed);
     }
 
-    /** Applies the result of {@link #decide}, and returns true, or applies a wiring imposed by the driver. */
+    /**
+     * Changes the links to a wiring from the driver.
+     *
+     * @return true if the wiring answers a call of {@link #decide}, and false if the driver has imposed it
+     */
     boolean adopt(Wiring answer) {
         WiringProblem problem = pending;
         pending = null;
@@ -255,18 +258,15 @@ final class Rewirer {
         wanted = next;
         if (problem != null) {
             memory = config.policy().remember(problem, answer);
-            next = keepConnected(problem, next);
+            next = connecting.withRing(problem, chosen, next);
             if (Replacement.isDue(chosen, database)) {
                 next = Replacement.of(problem, chosen, next, database);
             } else if (config.ignoresNoise() && isNoise(problem, next)) {
                 next = chosen;
             }
+            next = keepingPaths(next);
         }
-        if (!next.equals(chosen) && !own.draining()) {
-            counters.rewirings++;
-            counters.linksChanged += next.linksNotIn(chosen);
-            moveTo(next, false);
-        }
+        change(next);
         if (again) {
             again = false;
             decide();
@@ -326,42 +326,22 @@ final class Rewirer {
         return rest;
     }
 
-    /**
-     * Applies the ring rule (EGOIST, CoNEXT 2008, section 3.2). If the links that peers chose for themselves do not
-     * make the overlay strongly connected, this peer replaces its most expensive link with a donated link to its
-     * successor on the ring of ids. The test ignores donated links, so that all peers with the same view reach the
-     * same result. A donated link is kept as long as the successor stays the same.
-     */
-    private Wiring keepConnected(WiringProblem problem, Wiring answer) {
-        if (!LinkAcceptance.donates(config.policy(), self)) {
-            return answer;
+    /** Returns the wiring with those of the open links that are the last path to some member. */
+    private Wiring keepingPaths(Wiring next) {
+        if (!connecting.keepsPaths() || links.wiring().linksNotIn(next) == 0) {
+            return next;
         }
-        int successor = RingDonation.successor(problem);
-        boolean given = successor >= 0 && donatedTo(successor);
-        return given || (view.isComplete(problem) && !connected(problem, answer))
-                ? RingDonation.donate(problem, answer)
-                : answer;
+        // The overlay may have changed while the policy was running, so its problem cannot be used.
+        return connecting.rescues(freeze(0)).keepingPaths(links.wiring(), next);
     }
 
-    private boolean donatedTo(int partner) {
-        for (int i = 0; i < chosen.size(); i++) {
-            if (chosen.neighbour(i) == partner) {
-                return chosen.donated(i);
-            }
+    /** Changes the links, unless this peer is leaving. */
+    void change(Wiring next) {
+        if (!next.equals(chosen) && !own.draining()) {
+            counters.rewirings++;
+            counters.linksChanged += next.linksNotIn(chosen);
+            moveTo(next, false);
         }
-        return false;
-    }
-
-    private boolean connected(WiringProblem problem, Wiring answer) {
-        Overlay selfish = view.selfish(problem.members(), problem.overlay().peers());
-        selfish.clear(self);
-        for (int i = 0; i < answer.size(); i++) {
-            if (answer.neighbour(i) < selfish.peers()) {
-                selfish.add(self, answer.neighbour(i), 0);
-            }
-        }
-        return new StrongConnectivity()
-                .stronglyConnected(selfish, LinkAcceptance.reachable(config.policy(), problem.members()));
     }
 
     private void moveTo(Wiring next, boolean drawn) {
@@ -392,6 +372,13 @@ final class Rewirer {
             return;
         }
         unsettled = false;
+        if (failed > 0 && connecting.keepsPaths()) {
+            // The choice may have relied on a link that did not open.
+            chosen = keepingPaths(chosen);
+            for (int i = 0; i < chosen.size(); i++) {
+                partners.open(chosen.neighbour(i), chosen.donated(i), false);
+            }
+        }
         keepInPlaceOfTheFailed();
         for (Link link : links.copy()) {
             if (link.own == Own.OPEN && !chosen.contains(link.partner)) {
@@ -412,7 +399,7 @@ final class Rewirer {
             partners.close(link, wanted.contains(link.partner) && chosen.hasDonated() ? Cause.RING : Cause.CHOICE);
         } else if (link.kept == 0) {
             link.kept = 1;
-            link.ownDonated = false;
+            partners.endDonation(link);
         }
     }
 
@@ -430,7 +417,7 @@ final class Rewirer {
             if (best == null) {
                 return;
             }
-            best.ownDonated = false;
+            partners.endDonation(best);
             chosen = chosen.with(best.partner);
         }
     }
@@ -461,6 +448,11 @@ final class Rewirer {
         } else if (urgent) {
             decideSoon();
         }
+    }
+
+    /** Treats a peer as if it had refused a link. */
+    void avoid(int id) {
+        refused.set(id);
     }
 
     /** Makes all peers that refused a link candidates again. Used when this peer has no links at all. */

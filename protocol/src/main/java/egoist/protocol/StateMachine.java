@@ -38,7 +38,7 @@ public interface StateMachine {
 
     /**
      * Reports that the driver has opened a new connection to a member, which therefore runs. Nobody can dial a hidden
-     * peer, so this may be its only news of a member's return.
+     * peer, so this may be its only news of a member's return. A node also dials the members that it has lost.
      */
     default void reached(int member) {}
 

@@ -1,18 +1,32 @@
 package egoist.protocol;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.protocol.policy.internal.InLinkLimit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.jgrapht.Graph;
+import org.jgrapht.graph.DefaultEdge;
+import org.jgrapht.graph.Multigraph;
+import org.jgrapht.graph.SimpleDirectedGraph;
+import org.jgrapht.traverse.BreadthFirstIterator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Within 10 s of the return of any one member, every member has links and gets the new messages of every other. */
+/**
+ * Within 10 s of the return of any one member, every member has links and gets the new messages of every other. Within
+ * two epochs of the end of any {@link RandomHistory}, an overlay that can be connected is connected.
+ */
 class AbsenceTest {
     private static final int RECOVERY_SECONDS = 10;
+    private static final int TWO_EPOCHS_SECONDS = 120;
     private static final int[] ABSENCES = {1, 60, 3600};
 
     enum Exit {
@@ -59,6 +73,91 @@ class AbsenceTest {
                     faults(new Case(members, open, random.nextBoolean(), absent, exit, ABSENCES[seed / 3 % 3], seed)));
         }
         assertEquals(List.of(), faults);
+    }
+
+    static IntStream seeds() {
+        Integer only = Integer.getInteger("egoist.history.seed");
+        return only == null ? IntStream.range(0, Effort.cases(24, 2000)) : IntStream.of(only);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void anOverlayThatCanBeConnectedBecomesConnected(int seed) {
+        RandomHistory history = new RandomHistory(seed);
+        NodeWorld world = history.run();
+        world.peers.run(TWO_EPOCHS_SECONDS);
+        assertEquals(List.of(), missingPaths(history, world), history.toString());
+
+        Graph<Integer, DefaultEdge> links = workingLinks(world, history.bothWays);
+        long sent = world.peers.now();
+        for (int round = 0; round < RECOVERY_SECONDS; round++) {
+            links.vertexSet().forEach(world::publish);
+            world.peers.run(1);
+        }
+        for (int source : links.vertexSet()) {
+            assertTrue(world.peers.peer(source).chosen().size() <= history.degree, history + ": too many links");
+            for (int member : reached(links, source)) {
+                assertTrue(world.latest(member, source) >= sent, history + ": " + member + " has nothing of " + source);
+            }
+        }
+    }
+
+    /**
+     * Returns the pairs that could link, but have no path. If only some pairs can link, finding a connected overlay within
+     * the limits is NP-hard. A path may then be missing if its start has no link to spare, or its end accepts no more.
+     */
+    static List<String> missingPaths(RandomHistory history, NodeWorld world) {
+        Graph<Integer, DefaultEdge> links = workingLinks(world, history.bothWays);
+        Set<Integer> running = links.vertexSet();
+        boolean allCanLink = running.stream()
+                .allMatch(one -> running.stream().allMatch(other -> one.equals(other) || world.canConnect(one, other)));
+        boolean excusable =
+                !allCanLink && (!history.bothWays || history.degree == 1 || history.maxInLinks < InLinkLimit.NONE);
+        List<String> missing = new ArrayList<>();
+        for (int from : running) {
+            Set<Integer> reached = reached(links, from);
+            if (!excusable || hasSpareLink(history, world, from)) {
+                running.stream()
+                        .filter(to -> !reached.contains(to) && (world.canFind(from, to) || world.canFind(to, from)))
+                        .filter(to ->
+                                !excusable || world.peers.peer(to).status().inLinks().length < history.maxInLinks)
+                        .forEach(to -> missing.add(from + " to " + to));
+            }
+        }
+        return missing;
+    }
+
+    private static boolean hasSpareLink(RandomHistory history, NodeWorld world, int member) {
+        int needed = 0;
+        for (int neighbour : world.peers.peer(member).wiring().toArray()) {
+            Graph<Integer, DefaultEdge> rest = workingLinks(world, history.bothWays);
+            if (rest.removeEdge(member, neighbour) != null
+                    && !reached(rest, member).contains(neighbour)) {
+                needed++;
+            }
+        }
+        return needed < history.degree;
+    }
+
+    /** Returns the links that both ends hold, and that the network carries. */
+    private static Graph<Integer, DefaultEdge> workingLinks(NodeWorld world, boolean bothWays) {
+        Graph<Integer, DefaultEdge> links =
+                bothWays ? new Multigraph<>(DefaultEdge.class) : new SimpleDirectedGraph<>(DefaultEdge.class);
+        IntStream.of(world.peers.alive()).forEach(links::addVertex);
+        for (int to : world.peers.alive()) {
+            for (int from : world.peers.peer(to).status().inLinks()) {
+                if (world.runs(from) && world.peers.peer(from).wiring().contains(to) && world.canConnect(from, to)) {
+                    links.addEdge(from, to);
+                }
+            }
+        }
+        return links;
+    }
+
+    private static Set<Integer> reached(Graph<Integer, DefaultEdge> links, int start) {
+        Set<Integer> reached = new TreeSet<>();
+        new BreadthFirstIterator<>(links, start).forEachRemaining(reached::add);
+        return reached;
     }
 
     /** Returns an overlay at the moment at which its absent member returns. */

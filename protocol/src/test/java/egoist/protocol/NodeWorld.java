@@ -13,8 +13,15 @@ import egoist.protocol.forwarding.internal.Spreader;
 import egoist.protocol.message.JoinRequest;
 import egoist.protocol.message.LinkClose;
 import egoist.protocol.message.Message;
+import egoist.protocol.message.PathEcho;
+import egoist.protocol.message.Ping;
+import egoist.protocol.message.Pong;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -26,6 +33,24 @@ final class NodeWorld {
     /** The longest time between two dials of a hidden node that has no connection. */
     private static final long REDIAL_MICROS = 3 * SECOND;
 
+    /** A node dials {@link #LOST_PER_SEARCH} of the members that it has lost at this interval. */
+    private static final long SEARCH_MICROS = 5 * SECOND;
+
+    private static final int LOST_PER_SEARCH = 4;
+
+    /** What a firewall drops on the way from one member to another. */
+    enum Traffic {
+        UDP,
+        /** A connection needs both directions, so it fails whichever end has dialled. */
+        TCP,
+        /** New connections only. The other end can still call back. */
+        DIALS
+    }
+
+    record Cut(int from, int to, Traffic traffic) {}
+
+    final Set<Cut> cuts = new HashSet<>();
+
     final TinyWorld peers;
 
     /** The bytes of the spreaders' packets, by the name of their type. */
@@ -35,14 +60,24 @@ final class NodeWorld {
     private final ForwardingRule rule;
     private final Node[] nodes;
 
+    /** By member, the bootstrap addresses and the members that it has stored, which outlast a restart. */
+    private final BitSet[] stored;
+
     NodeWorld(int members, int open, PeerConfig config, long seed) {
+        this(members, open, open, config, seed);
+    }
+
+    /** Creates a world in which only the first {@code bootstraps} members are known to all in advance. */
+    NodeWorld(int members, int open, int bootstraps, PeerConfig config, long seed) {
         this.peers = new TinyWorld(members, config, seed);
         this.open = open;
         this.rule = ForwardingRules.registry().get("tree").create(Map.of());
         this.nodes = new Node[members];
-        peers.cut((from, to) -> !connect(from, to));
+        this.stored = new BitSet[members];
         for (int id = 0; id < members; id++) {
             int self = id;
+            stored[id] = new BitSet();
+            stored[id].set(0, bootstraps);
             peers.lens(id, environment -> nodes[self] = new Node(self, environment));
         }
     }
@@ -50,13 +85,14 @@ final class NodeWorld {
     void start(int id) {
         peers.join(id);
         nodes[id].redial();
+        nodes[id].later(SEARCH_MICROS, nodes[id]::search);
     }
 
     /** Ends a process. Its partners notice that their connections are closed. */
     void kill(int id) {
         peers.crash(id);
         for (int other : peers.alive()) {
-            if (id < open || other < open) {
+            if (canConnect(id, other) && !peers.paused(other)) {
                 peers.peer(other).receive(id, new LinkClose(true));
                 peers.peer(other).receive(id, new LinkClose(false));
             }
@@ -79,10 +115,36 @@ final class NodeWorld {
         return nodes[member].latest[source];
     }
 
+    private boolean isCut(int one, int other, Traffic traffic) {
+        return cuts.contains(new Cut(one, other, traffic)) || cuts.contains(new Cut(other, one, traffic));
+    }
+
+    private boolean canDial(int from, int to) {
+        return to < open && !isCut(from, to, Traffic.TCP) && !cuts.contains(new Cut(from, to, Traffic.DIALS));
+    }
+
+    boolean canConnect(int one, int other) {
+        return canDial(one, other) || canDial(other, one);
+    }
+
+    /** Returns whether a member has the address of another, and can dial it. */
+    boolean canFind(int from, int to) {
+        return from != to && stored[from].get(to) && canDial(from, to);
+    }
+
+    /** Pings travel as datagrams, or else over a connection, like all other messages. */
+    private boolean passes(int from, int to, Message message) {
+        boolean datagram = message instanceof Ping || message instanceof Pong || message instanceof PathEcho;
+        return connect(from, to) || (datagram && from < open && to < open && !isCut(from, to, Traffic.UDP));
+    }
+
     /** Returns whether a packet passes, after dialling or calling back if that is necessary and possible. */
     private boolean connect(int from, int to) {
-        if (from < open == to < open) {
-            return from < open;
+        if (!canConnect(from, to)) {
+            return false;
+        }
+        if (from < open && to < open) {
+            return true;
         }
         Node hidden = nodes[Math.max(from, to)];
         int server = Math.min(from, to);
@@ -106,6 +168,7 @@ final class NodeWorld {
 
         private boolean reachedAny;
         private long wakeMicros;
+        private int searched;
 
         Node(int id, Environment world) {
             this.id = id;
@@ -118,7 +181,7 @@ final class NodeWorld {
         }
 
         void later(long delayMicros, Runnable action) {
-            peers.at(peers.now() + delayMicros, () -> {
+            peers.at(id, peers.now() + delayMicros, () -> {
                 if (runs()) {
                     action.run();
                 }
@@ -126,7 +189,7 @@ final class NodeWorld {
         }
 
         IntStream servers() {
-            return IntStream.range(0, open).filter(other -> other != id && NodeWorld.this.runs(other));
+            return IntStream.range(0, open).filter(other -> canFind(id, other) && NodeWorld.this.runs(other));
         }
 
         boolean isConnected() {
@@ -146,12 +209,29 @@ final class NodeWorld {
             }
         }
 
+        /** Stores the live members, and dials the next few of the stored ones that are not among them. */
+        void search() {
+            int[] members = peers.peer(id).status().members();
+            Arrays.stream(members).forEach(stored[id]::set);
+            int[] lost = stored[id].stream()
+                    .filter(other -> other < open && Arrays.binarySearch(members, other) < 0)
+                    .toArray();
+            for (int i = 0; i < Math.min(LOST_PER_SEARCH, lost.length); i++) {
+                int other = lost[searched++ % lost.length];
+                if (canDial(id, other) && NodeWorld.this.runs(other) && !peers.paused(other)) {
+                    dial(nodes[other]);
+                }
+            }
+            later(SEARCH_MICROS, this::search);
+        }
+
         void dial(Node server) {
+            stored[id].set(server.id);
             server.callers[id] = this;
             later(0, () -> peers.peer(id).reached(server.id));
             if (!server.reachedAny) {
                 server.reachedAny = true;
-                server.later(0, () -> server.world.send(id, new JoinRequest(true)));
+                server.later(0, () -> server.send(id, new JoinRequest(true)));
             }
         }
 
@@ -173,11 +253,13 @@ final class NodeWorld {
         @Override
         public void send(int to, Message message) {
             if (to != Bootstrap.ID) {
-                world.send(to, message);
+                if (passes(id, to, message)) {
+                    world.send(to, message);
+                }
             } else {
                 servers().limit(1).forEach(server -> {
                     reachedAny = true;
-                    world.send(server, message);
+                    send(server, message);
                 });
             }
         }

@@ -40,6 +40,7 @@ final class TinyWorld {
     private int @Nullable [][] delays;
     private final int[] incarnations;
     private final Peer[] peers;
+    private final long[] pausedUntil;
     private final Bootstrap bootstrap;
     private final Map<Integer, UnaryOperator<Environment>> lenses = new HashMap<>();
     private final List<String> log = new ArrayList<>();
@@ -59,6 +60,7 @@ final class TinyWorld {
         this.y = random.doubles(ids).toArray();
         this.incarnations = new int[ids];
         this.peers = new Peer[ids];
+        this.pausedUntil = new long[ids];
         this.bootstrap = new Bootstrap(new World(Bootstrap.ID, 0), random.split());
         bootstrap.start();
     }
@@ -92,7 +94,7 @@ final class TinyWorld {
                 return;
             }
             boolean roster = id == Bootstrap.ID || to == Bootstrap.ID;
-            at(now + (roster ? ROSTER_MICROS : delayMicros(id, to)), () -> deliver(id, to, message));
+            at(to, now + (roster ? ROSTER_MICROS : delayMicros(id, to)), () -> deliver(id, to, message));
         }
 
         @Override
@@ -100,7 +102,7 @@ final class TinyWorld {
             if (delayMicros < 0) {
                 throw new AssertionError(timer + " in " + delayMicros);
             }
-            at(now + delayMicros, () -> {
+            at(id, now + delayMicros, () -> {
                 if (alive()) {
                     if (id == Bootstrap.ID) {
                         bootstrap.expire(timer);
@@ -115,7 +117,7 @@ final class TinyWorld {
         @Override
         public void solve(WiringProblem problem) {
             Wiring answer = config.policy().choose(problem);
-            at(now + DECISION_MICROS, () -> {
+            at(id, now + DECISION_MICROS, () -> {
                 if (alive()) {
                     peers[id].adopt(answer);
                 }
@@ -130,6 +132,26 @@ final class TinyWorld {
 
     void at(long micros, Runnable action) {
         queue.add(new Event(micros, sequence++, action));
+    }
+
+    /** Schedules an input of a peer, which waits while that peer is paused. */
+    void at(int id, long micros, Runnable action) {
+        at(micros, () -> {
+            if (paused(id)) {
+                at(id, pausedUntil[id], action);
+            } else {
+                action.run();
+            }
+        });
+    }
+
+    /** Suspends a peer's process. */
+    void pause(int id, int seconds) {
+        pausedUntil[id] = now + seconds * SECOND;
+    }
+
+    boolean paused(int id) {
+        return id >= 0 && id < peers.length && now < pausedUntil[id];
     }
 
     private void deliver(int from, int to, Message message) {

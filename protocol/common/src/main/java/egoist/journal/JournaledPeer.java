@@ -69,6 +69,15 @@ public final class JournaledPeer implements Machine, StateMachine {
      */
     static final String RING_LINE = "ring optional";
 
+    /**
+     * Header key: the peer opens rescue links across a split overlay, and ends silent links. Journals up to commit 482cc6a0
+     * lack it.
+     */
+    static final String HEALING = "healing";
+
+    /** The line with {@link #HEALING}. It is the third line of a journal without a header. */
+    static final String HEALING_LINE = HEALING + " on";
+
     /** Prefix of a journal line that records a peer's position on the ring, the circular order of all peers. */
     static final String PLACE = "place ";
 
@@ -141,6 +150,7 @@ public final class JournaledPeer implements Machine, StateMachine {
         lines.accept(DISTANT_MEMBERS + " known");
         lines.accept(NOISE + " paths");
         lines.accept(LINK_LIMITS_LINE);
+        lines.accept(HEALING_LINE);
         recipe.protocol().forEach((key, value) -> lines.accept("protocol." + key + " " + value));
         lines.accept("begin");
     }
@@ -155,6 +165,7 @@ public final class JournaledPeer implements Machine, StateMachine {
         if (!hasHeader) {
             lines.accept(LINK_LIMITS_LINE);
             lines.accept(RING_LINE);
+            lines.accept(HEALING_LINE);
         }
         input("start", peer::start);
     }

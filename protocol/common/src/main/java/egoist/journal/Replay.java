@@ -15,6 +15,7 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.Arrivals;
 import egoist.protocol.policy.internal.ForwardingPolicy;
+import egoist.protocol.policy.internal.WithoutHealing;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -102,6 +103,9 @@ public final class Replay {
         if (!replay.skip(JournaledPeer.RING_LINE)) {
             recorded = recorded.withPolicy(new WithOwnRing(recorded.policy()), recorded.degree());
         }
+        if (!replay.skip(JournaledPeer.HEALING_LINE)) {
+            recorded = recorded.withPolicy(new WithoutHealing(recorded.policy()), recorded.degree());
+        }
         return replay.run(new JournaledPeer(id, seed, recorded, world, replay::write), world, recorded);
     }
 
@@ -136,7 +140,8 @@ public final class Replay {
         written.clear();
         String difference = null;
         while (difference == null) {
-            // A node also reads positions and biases between two inputs, as for the partners of its messages.
+            // Lines with positions on the ring and biases can also precede an input. The node logs them whenever it
+            // reads them from its peer, for example to list the partners that forward published messages.
             String input = readRecordedValues();
             inputLine = line;
             String outputs = readRecordedValues();
@@ -216,7 +221,8 @@ public final class Replay {
     private void write(String entry) {
         if (!isRecordedValue(entry)
                 && !entry.equals(JournaledPeer.LINK_LIMITS_LINE)
-                && !entry.equals(JournaledPeer.RING_LINE)) {
+                && !entry.equals(JournaledPeer.RING_LINE)
+                && !entry.equals(JournaledPeer.HEALING_LINE)) {
             written.add(entry);
         }
     }
@@ -262,6 +268,9 @@ public final class Replay {
                         own.open(OwnPolicy.read(policy, header)).entry().create(parameters);
         if (!header.containsKey(JournaledPeer.LINK_LIMITS)) {
             made = new WithoutRefusals(made);
+        }
+        if (!header.containsKey(JournaledPeer.HEALING)) {
+            made = new WithoutHealing(made);
         }
         return new PeerRecipe(
                 Integer.parseInt(required(header, "degree")),

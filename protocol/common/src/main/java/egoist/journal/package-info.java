@@ -16,6 +16,7 @@
  * distant-members known
  * noise paths
  * link-limits enforced
+ * healing on
  * protocol.ping 2s
  * begin
  * 1763815000000000 0.35 start

@@ -5,6 +5,7 @@ import egoist.protocol.overlay.PathSums;
 import egoist.protocol.overlay.ShortestPaths;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.internal.CompactReader;
+import egoist.protocol.policy.internal.SeeksAllPaths;
 import java.util.Arrays;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -17,7 +18,7 @@ import java.util.stream.IntStream;
  * <p>The search swaps one link at a time. Ties go to the smallest id of the entering peer, then of the leaving peer,
  * so the result depends only on the problem. Reaching one more target outweighs any reduction of path costs.
  */
-public final class BestResponse implements WiringPolicy, CompactReader {
+public final class BestResponse implements WiringPolicy, CompactReader, SeeksAllPaths {
     private static final int[] NONE = {};
 
     private final SearchRule rule;

@@ -1,13 +1,14 @@
 package egoist.protocol.policy;
 
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.internal.SeeksAllPaths;
 import java.util.List;
 
 /**
  * HybridBR (EGOIST, CoNEXT 2008, section 3.3): some links are donated to bidirectional rings over the members in order of id, so
  * that the overlay remains connected under churn. The others are a best response given the donated ones.
  */
-public final class HybridBestResponse implements WiringPolicy {
+public final class HybridBestResponse implements WiringPolicy, SeeksAllPaths {
     private final int donated;
     private final int[] offsets;
     private final SearchRule rule;

@@ -1,6 +1,7 @@
 package egoist.protocol.policy;
 
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.internal.SeeksAllPaths;
 import java.util.Arrays;
 
 /**
@@ -8,7 +9,7 @@ import java.util.Arrays;
  * 2011, section VIII), by single swaps from the current wiring to a local optimum. On a tie, the smaller sum wins. It
  * computes the full matrix of path costs, so it is suitable for hundreds of peers.
  */
-public final class MinMaxBestResponse implements WiringPolicy {
+public final class MinMaxBestResponse implements WiringPolicy, SeeksAllPaths {
     @Override
     public Wiring choose(WiringProblem problem) {
         HopTable table = new HopTable(problem);

@@ -1,13 +1,14 @@
 package egoist.protocol.policy;
 
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.internal.SeeksAllPaths;
 import egoist.protocol.random.SplitMix64;
 
 /**
  * The local search of the original client: in each epoch, one random link is replaced by the best one, if that is a gain. Missing
  * links are added first.
  */
-public final class OneSwapBestResponse implements WiringPolicy {
+public final class OneSwapBestResponse implements WiringPolicy, SeeksAllPaths {
     private static final int[] NONE = {};
 
     private final ThreadLocal<SwapEngine> engine = ThreadLocal.withInitial(SwapEngine::new);

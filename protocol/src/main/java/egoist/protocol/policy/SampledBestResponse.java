@@ -5,6 +5,7 @@ import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.RandomSample;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.internal.CompactReader;
+import egoist.protocol.policy.internal.SeeksAllPaths;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  * <p>Sampling does not make an epoch linear, because each candidate still needs a search of the whole overlay. In a
  * large game, these searches take nine tenths of a decision.
  */
-public final class SampledBestResponse implements WiringPolicy, CompactReader {
+public final class SampledBestResponse implements WiringPolicy, CompactReader, SeeksAllPaths {
     private final int sample;
     private final int drawn;
     private final int radius;

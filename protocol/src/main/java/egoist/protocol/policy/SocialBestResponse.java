@@ -2,6 +2,7 @@ package egoist.protocol.policy;
 
 import egoist.protocol.overlay.SortedLinks;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.internal.SeeksAllPaths;
 import java.util.Arrays;
 import java.util.Locale;
 
@@ -13,7 +14,7 @@ import java.util.Locale;
  * <p>Ties go to the smallest id of the entering peer, then of the leaving peer. All pairs of peers have the same
  * weight, regardless of preferences.
  */
-public final class SocialBestResponse implements WiringPolicy {
+public final class SocialBestResponse implements WiringPolicy, SeeksAllPaths {
     /** Maximum number of peers for which sums over all pairs fit 64 bits. */
     static final int MAX_PEERS = 2000;
 

@@ -4,6 +4,7 @@ import egoist.protocol.overlay.SortedLinks;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.SeeksAllPaths;
 import java.util.Arrays;
 
 /**
@@ -17,7 +18,7 @@ import java.util.Arrays;
  * number of targets without any flow takes priority over the objective. Among wirings with the same least flow, the
  * larger sum wins.
  */
-public final class BroadcastBestResponse implements WiringPolicy {
+public final class BroadcastBestResponse implements WiringPolicy, SeeksAllPaths {
     private final FlowTable.Objective objective;
 
     private BroadcastBestResponse(FlowTable.Objective objective) {

@@ -10,6 +10,7 @@ import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.LandmarkRule;
+import egoist.protocol.policy.internal.SeeksAllPaths;
 import egoist.protocol.policy.internal.UnenforcedReads;
 import java.util.List;
 
@@ -29,7 +30,7 @@ import java.util.List;
  */
 @UnenforcedReads
 public record BoundedBestResponse(int landmarks, int probes, int limit, double epsilon, double redundancy)
-        implements WiringPolicy, LandmarkRule {
+        implements WiringPolicy, LandmarkRule, SeeksAllPaths {
     /** The limit that lets a peer accept 2.5 links for each link that it opens. */
     public static final int BY_DEGREE = -1;
 
