@@ -44,12 +44,12 @@ public final class Nearest {
         return of(wrong, names).map(near -> "did you mean '" + near + "'?");
     }
 
-    /** Returns that question as the last clause of a message, or an empty string. */
+    /** Returns {@code ; did you mean 'NAME'?} for the end of a message, or an empty string if no name is near. */
     public static String clause(String wrong, Collection<String> names) {
         return question(wrong, names).map(question -> "; " + question).orElse("");
     }
 
-    /** Returns that question, if there is one, and then all names. */
+    /** Returns the {@link #question}, if a name is near, followed by a list of all names. */
     public static String choices(String wrong, Collection<String> names) {
         return question(wrong, names).map(question -> question + " ").orElse("") + "there are "
                 + String.join(", ", names);

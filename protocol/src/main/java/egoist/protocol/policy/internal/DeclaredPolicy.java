@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds a policy to its declaration: it hides all other inputs, and derives the answers that drivers would
- * otherwise ask the policy's author for.
+ * Wraps a policy that declares its inputs with {@link WiringPolicy#reads}. The wrapper hides all other inputs from it, and derives
+ * methods such as {@link #observesDeliveries} and {@link #choosesFirstLinks} from the declaration, so that the policy need not have them.
  *
  * @param weighted whether the sources of assumed messages are drawn by their weights
  */

@@ -89,8 +89,8 @@ public final class DecisionTrap {
 
         @Override
         public Wiring choose(WiringProblem problem) {
-            // With partial views every peer has the id 0 in its own problems, but its ties always have its number as
-            // their seed.
+            // The user names a peer by its number in the run. With partial views, problem.self() is always 0.
+            // The seed for breaking ties equals the peer's number in every mode, so it identifies the peer.
             long number = problem.ties();
             boolean repeated = Objects.equals(seeds.put(number, problem.seed()), problem.seed());
             int count = counts.merge(number, repeated ? 0 : 1, Integer::sum);
