@@ -8,6 +8,9 @@ from typing import Any
 unit = "digits per sample"
 better = "more"
 
+# A float has 16 digits, and a variance is a square.
+ALL_DIGITS = 32
+
 
 def measure(history: Any) -> float | None:
     """How fast the variance of random values falls if, at each sample after the warm-up, each peer takes the mean of its own and its neighbours'."""
@@ -22,7 +25,10 @@ def measure(history: Any) -> float | None:
         }
         after = pvariance(values.values())
         if after == 0:
-            return None
+            # The values are equal in all their digits. New ones show how the later samples mix.
+            digits += ALL_DIGITS
+            values = {peer: random.gauss(0, 1) for peer in values}
+            continue
         digits += math.log10(before / after)
         # Rescaling keeps the differences from drowning in rounding errors.
         mean = sum(values.values()) / len(values)

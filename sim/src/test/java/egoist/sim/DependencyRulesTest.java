@@ -14,6 +14,8 @@ import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.network.VivaldiCosts;
@@ -23,6 +25,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -151,6 +155,24 @@ class DependencyRulesTest {
                 .dependOnClassesThat()
                 .resideInAPackage("org.snakeyaml..")
                 .because("scenarios are read by egoist.config"));
+    }
+
+    @Test
+    void anAnswerIsComputedFirstAndThenRendered() {
+        Pattern parts = Pattern.compile("egoist\\.sim\\.report\\.(compare\\.[\\w.]+|ResultTable)");
+        SliceAssignment byFile = new SliceAssignment() {
+            @Override
+            public SliceIdentifier getIdentifierOf(JavaClass type) {
+                Matcher file = parts.matcher(type.getName());
+                return file.lookingAt() ? SliceIdentifier.of(file.group()) : SliceIdentifier.ignore();
+            }
+
+            @Override
+            public String getDescription() {
+                return "the files of the answer";
+            }
+        };
+        check(SlicesRuleDefinition.slices().assignedFrom(byFile).should().beFreeOfCycles());
     }
 
     @Test

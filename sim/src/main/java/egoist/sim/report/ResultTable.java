@@ -61,16 +61,16 @@ public final class ResultTable {
                         Stream.concat(ResultNotes.of(rows).stream(), notes.stream())
                                 .distinct()
                                 .toList(),
-                        Verdict.of(rows, answered));
+                        Answer.verdicts(rows, answered));
             case CSV -> ResultFiles.summary(axes(rows), rows);
             case JSON -> json(rows, notes.isEmpty() ? Map.of() : Map.of("notes", notes));
-            case MARKDOWN -> markdown(rows, Verdict.of(rows, answered)) + AnswerTable.belowMarkdown(notes);
+            case MARKDOWN -> markdown(rows, Answer.verdicts(rows, answered)) + AnswerTable.belowMarkdown(notes);
         };
     }
 
     /** Formats the rows for a terminal, without a legend or notes. */
     public static String bare(List<Summary.Row> rows, List<Answer.Setting> answered) {
-        return TerminalTable.of(rows, Verdict.of(rows, answered)).text();
+        return TerminalTable.of(rows, Answer.verdicts(rows, answered)).text();
     }
 
     static List<String> axes(List<Summary.Row> rows) {

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.fail;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.Effort;
 import egoist.sim.report.Numbers;
-import egoist.sim.report.compare.Comparison;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.AnswerText;
+import egoist.sim.report.compare.internal.Difference;
 import egoist.sim.report.compare.internal.Verdict;
 import egoist.sim.report.html.HtmlReport;
 import egoist.sim.report.plot.LatexTable;
@@ -136,9 +136,9 @@ class AnswerPropertiesTest {
             for (Answer answer : List.of(
                     Answer.of(written, question, 0.05, tolerance),
                     Answer.ofDifferences(written, question, 0.05, tolerance))) {
-                Comparison.Row lead = answer.entries().findFirst().orElseThrow().change();
+                Difference lead = answer.entries().findFirst().orElseThrow().change();
                 if (lead != null) {
-                    boolean significant = lead.verdict() == Comparison.Verdict.BETTER;
+                    boolean significant = lead.verdict() == Difference.Verdict.BETTER;
                     assertEquals(significant, entry(answer, "v0").verdict() == Verdict.WORSE, "seed " + seed);
                     seen.add(significant);
                 }

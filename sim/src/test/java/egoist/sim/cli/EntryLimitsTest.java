@@ -69,7 +69,7 @@ class EntryLimitsTest {
         assertTrue(ringLinks("ringed") > 0 && ringLinks("closest") > 0);
         assertTrue(
                 text.matches(
-                        ".*the ring holds up to [0-9.]+ % of the links of (closest|ringed), [0-9.]+ % of the links of (ringed|closest)\\. .*"),
+                        ".*a ring [a-z ]+ takes up to [0-9.]+ % of the links of (closest|ringed), [0-9.]+ % of the links of (ringed|closest)\\. .*"),
                 text);
     }
 

@@ -124,7 +124,7 @@ class FairComparisonsTest {
                 .expect(ExitCodes.OK);
         String notes = ResultFolder.open(folder).manifest().path("policy_notes").toString();
         for (String text : List.of(run.out(), notes)) {
-            assertTrue(text.contains("differ in what a peer knows"), text);
+            assertTrue(text.contains("A peer knows mo"), text);
             assertFalse(text.contains("close-random") || text.contains("differ in direction"), text);
         }
     }

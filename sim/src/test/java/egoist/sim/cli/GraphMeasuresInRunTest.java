@@ -19,7 +19,7 @@ class GraphMeasuresInRunTest {
     private static final String SCENARIO = """
         peers: 16
         k: 1..2
-        seeds: 3
+        seeds: 4
         policies: [k-regular, full-mesh]
         game: {epochs: 2}
         groups:

@@ -44,11 +44,15 @@ class ShortAnswerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"k: 4\n", "k: [2, 3, 4]\n", "k: 2..6\n", "k: 2..6\ncompare: {by: path-cost}\n"})
-    void atMostTenLinesFollowTheTable(String settings) throws IOException {
+    void onlyAFewWholeSentencesFollowTheTable(String settings) throws IOException {
         String scenario = GAME + settings
                 + "policies: [best-response, k-closest, {policy: k-closest, ring: false, as: apart}, perigee-subset, scramble]";
         List<String> lines = belowTable(run(scenario).expect(0).out());
-        assertTrue(lines.size() <= 10 && lines.stream().allMatch(line -> line.length() <= 100), lines::toString);
+        assertTrue(
+                lines.stream().filter(line -> !line.startsWith(" ")).count() <= 10
+                        && lines.stream()
+                                .allMatch(line -> line.length() <= 100 && !line.matches(".*(\\.\\.\\.|Warning.*)")),
+                lines::toString);
         assertTrue(
                 lines.get(0).startsWith("note: ")
                         && !lines.get(lines.size() - 1).startsWith("note: "),
@@ -97,11 +101,26 @@ class ShortAnswerTest {
                                 + "k: [2, 3, 4]\npolicies: [k-closest, perigee-subset, best-response, gossipsub, bitcoin]")
                         .expect(0)
                         .out()));
-        for (String note :
-                List.of("differ in links", "the ring holds up to", "k = 2, 3, 4 is too small for perigee-subset.")) {
+        for (String note : List.of(
+                "differ in links",
+                "a ring that keeps all peers connected takes up to",
+                "k = 2, 3, 4 is too small for perigee-subset.")) {
             assertTrue(notes.contains(note), note + " in " + notes);
         }
-        assertTrue(notes.indexOf("the ring holds") < notes.indexOf("Warning"), notes);
+        assertTrue(notes.indexOf("a ring that keeps all peers connected takes") < notes.indexOf("is too small"), notes);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"game: {epochs: 4}|game.epochs", "mode: protocol, join-over: 10s, warmup: 2m, duration: 6m|warmup"
+            })
+    void aCostThatStillFallsIsNamedWithTheSettingToRaise(String length, String key) throws IOException {
+        String out = flat(run("{peers: 40, k: 3, seeds: 4, " + length
+                        + ", policies: [k-regular, {policy: sampled-best-response, sample: 3, epsilon: 0, as: slow}]}")
+                .expect(0)
+                .out());
+        assertTrue(out.matches(".*the cost has not settled \\(raise '" + key + "[^)]*\\) with slow .*"), out);
     }
 
     @Test
@@ -149,11 +168,14 @@ class ShortAnswerTest {
     void aNoteDescribesTheSettingsThatAreShown() throws IOException {
         String all = run(GAME + "k: [2, 12]\npolicies: [best-response, k-closest, perigee-subset]", "--details")
                 .out();
-        assertTrue(all.contains("the ring holds up to") && all.contains("k = 2 is too small"), all);
+        assertTrue(
+                all.contains("a ring that keeps all peers connected takes up to") && all.contains("k = 2 is too small"),
+                all);
         String some = Run.egoist("compare", folder + "/r", "--where", "k=12", "--details")
                 .expect(0)
                 .out();
-        assertFalse(some.contains("the ring holds up to") || some.contains("k = 2 "), some);
+        assertFalse(
+                some.contains("a ring that keeps all peers connected takes up to") || some.contains("k = 2 "), some);
         String others = Run.egoist("compare", folder + "/r", "--where", "policy!=perigee-subset", "--details")
                 .out();
         assertFalse(others.contains("too small") || others.contains("differ in direction"), others);

@@ -4,6 +4,7 @@ import egoist.protocol.annotation.Internal;
 import egoist.sim.report.Interval;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.Changes;
+import egoist.sim.report.compare.internal.Difference;
 import egoist.sim.report.compare.internal.ModeChoice;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
@@ -157,7 +158,21 @@ public record Comparison(
             ResultColumn quantity,
             double level,
             double tolerance) {
-        return Changes.paired(values, references, quantity, level, tolerance);
+        return of(quantity, Changes.paired(values, references, quantity, level, tolerance));
+    }
+
+    static Comparison of(ResultColumn quantity, Changes changes) {
+        List<Row> rows = changes.rows().stream()
+                .map(row -> new Row(
+                        row.treatment(),
+                        row.meanA(),
+                        row.meanB(),
+                        row.difference(),
+                        row.relative(),
+                        row.pValue(),
+                        Verdict.valueOf(row.verdict().name())))
+                .toList();
+        return new Comparison(quantity, rows, changes.onlyA(), changes.onlyB(), changes.sameSeed());
     }
 
     private static Question question(ResultFolder run, ResultColumn quantity, String among, String against) {
@@ -167,8 +182,7 @@ public record Comparison(
     /** Returns the tests of an answer. There are none if the quantity has no value, or a mode or group does not exist. */
     private static Comparison of(ResultColumn quantity, Supplier<Answer> answer) {
         try {
-            Comparison tests = answer.get().differences();
-            return new Comparison(quantity, tests.rows, tests.onlyA, tests.onlyB, tests.sameSeed);
+            return of(quantity, answer.get().differences());
         } catch (Question.InvalidException e) {
             if (String.valueOf(e.getMessage()).startsWith("there is no policy")) {
                 throw e;
@@ -190,8 +204,6 @@ public record Comparison(
     /** Returns whether side B is significantly worse than side A, or leaves out more, for any policy in any setting. */
     public boolean regressed() {
         return rows.stream()
-                .anyMatch(row -> row.verdict == Verdict.WORSE
-                        || row.verdict == Verdict.DELIVERS_LESS
-                        || row.verdict == Verdict.INCOMPLETE);
+                .anyMatch(row -> Difference.Verdict.valueOf(row.verdict.name()).isRegression());
     }
 }

@@ -9,6 +9,7 @@ import egoist.sim.report.compare.internal.AnswerText;
 import egoist.sim.report.compare.internal.BriefNotes;
 import egoist.sim.report.internal.Table;
 import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.FolderNames;
 import egoist.sim.result.internal.Outcomes;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -42,11 +43,7 @@ public final class ComparisonTable {
 
         /** Names two results folders by their last path elements, or by their whole paths if those are equal. */
         public static Names of(Path a, Path b) {
-            Path lastA = a.toAbsolutePath().normalize().getFileName();
-            Path lastB = b.toAbsolutePath().normalize().getFileName();
-            return lastA == null || lastB == null || lastA.equals(lastB)
-                    ? new Names(a.toString(), b.toString())
-                    : new Names(lastA.toString(), lastB.toString());
+            return new Names(FolderNames.beside(a, b), FolderNames.beside(b, a));
         }
     }
 
@@ -75,7 +72,7 @@ public final class ComparisonTable {
 
     /** @param details whether a terminal gets the whole notes, instead of one line of each */
     public static String of(Answer answer, Names names, Format format, boolean explained, boolean details) {
-        Comparison tests = answer.differences();
+        Comparison tests = Comparison.of(answer.outcome(), answer.differences());
         AnswerTable whole = new AnswerTable(answer);
         Table<Comparison.Row> csv = csv(tests);
         if (explained) {
@@ -107,7 +104,7 @@ public final class ComparisonTable {
      * @param cutOff tells whether side A of a row, or else side B, is only a lower bound
      */
     private static String text(
-            Comparison comparison, Names names, Format format, BiPredicate<Comparison.Row, Boolean> cutOff) {
+            Comparison comparison, Names names, Format format, BiPredicate<Treatment, Boolean> cutOff) {
         List<String> units = comparison.rows().stream()
                 .map(row -> unit(comparison, row.treatment()))
                 .distinct()
@@ -120,8 +117,8 @@ public final class ComparisonTable {
         table.add("n", row -> row.treatment().peers());
         table.add("k", row -> row.treatment().degree());
         table.addLeft("policy", row -> row.treatment().policy() + place(row.treatment()));
-        table.add(names.a + unit, row -> (cutOff.test(row, true) ? "over " : "") + decimals(row.meanA()));
-        table.add(names.b + unit, row -> (cutOff.test(row, false) ? "over " : "") + decimals(row.meanB()));
+        table.add(names.a + unit, row -> (cutOff.test(row.treatment(), true) ? "over " : "") + decimals(row.meanA()));
+        table.add(names.b + unit, row -> (cutOff.test(row.treatment(), false) ? "over " : "") + decimals(row.meanB()));
         table.add("difference" + unit, row -> decimals(row.difference().mean()));
         table.add("+-95 %", row -> decimals(row.difference().halfWidth()));
         table.add("change %", row -> Numbers.fixed(row.relative() * 100, 2));

@@ -81,7 +81,7 @@ final class ReportData {
                         folder.manifest(),
                         summary.stream().mapToInt(Summary.Row::peers).max().orElse(0)));
         Map<Treatment, Verdict> verdicts =
-                Verdict.of(summary, byCost.map(Answer::settings).orElse(List.of()));
+                Answer.verdicts(summary, byCost.map(Answer::settings).orElse(List.of()));
         data.put(
                 "summary",
                 summary.stream()

@@ -24,6 +24,7 @@ final class KnowledgeNotes {
     /** Returns the notes. With partial views they name the search that each policy is given. */
     static List<String> of(Scenario scenario) {
         Map<String, TreeSet<String>> labels = new TreeMap<>();
+        TreeMap<Integer, TreeSet<String>> byExtent = new TreeMap<>();
         TreeSet<String> undeclared = new TreeSet<>();
         for (Scenario.Chosen<WiringPolicy> policy : scenario.everyPolicy()) {
             WiringPolicy made = policy.made();
@@ -46,6 +47,12 @@ final class KnowledgeNotes {
                                 text + (scores ? ", and " + Knowledge.DELIVERIES : "") + further(own),
                                 key -> new TreeSet<>())
                         .add(policy.label());
+                int extent = scenario.partialViews() && knows != Knowledge.LANDMARKS
+                        ? extent(Discovery.of(made, degree))
+                        : extent(knows);
+                boolean extra = scores || !further(own).isEmpty();
+                byExtent.computeIfAbsent(2 * extent + (extra ? 1 : 0), key -> new TreeSet<>())
+                        .add(policy.label());
             }
             if (scenario.partialViews() && policy.selection().program() != null && !own.isDeclared()) {
                 undeclared.add(policy.label());
@@ -56,12 +63,38 @@ final class KnowledgeNotes {
             notes.add(labels.entrySet().stream()
                     .sorted(Comparator.comparing(group -> group.getValue().first()))
                     .map(group -> " " + String.join(", ", group.getValue()) + ": " + group.getKey())
-                    .collect(Collectors.joining(";", "The policies differ in what a peer knows.", ".")));
+                    .collect(Collectors.joining(";", whoKnowsMore(byExtent), ".")));
         }
         undeclared.forEach(label -> notes.add(
                 label + " does not declare what it reads, so its candidates and its control traffic include a search"
                         + " for the nearest peers and their links. Declare 'reads' to select the search."));
         return notes;
+    }
+
+    private static String whoKnowsMore(TreeMap<Integer, TreeSet<String>> byExtent) {
+        String most = String.join(", ", byExtent.lastEntry().getValue());
+        String least = String.join(", ", byExtent.firstEntry().getValue());
+        return switch (byExtent.size()) {
+            case 1 -> "A peer knows about as much, but not the same, with " + most + ".";
+            case 2 -> "A peer knows more with " + most + " than with " + least + ".";
+            default -> "A peer knows most with " + most + ", and least with " + least + ".";
+        };
+    }
+
+    /** Ranks knowledge by the part of the network that it covers: none, a few links, all of the peer's own, or others' too. */
+    private static int extent(Knowledge knows) {
+        return switch (knows) {
+            case MEMBERS, FILE -> 0;
+            case SAMPLED_COSTS, DELIVERIES -> 1;
+            case OWN_COSTS, COORDINATES -> 2;
+            case DELIVERIES_AND_OWN_COSTS, LANDMARKS -> 3;
+            case LINK_STATE -> 4;
+            case ALL_COSTS, MESH -> 5;
+        };
+    }
+
+    private static int extent(Discovery search) {
+        return search.measures() ? 1 + (search.kept() > 0 ? 1 : 0) + (search.links() ? 1 : 0) : 0;
     }
 
     private static Knowledge knowledge(Reads reads) {

@@ -5,6 +5,7 @@ import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.DeclaredPolicy;
 import egoist.protocol.policy.internal.InLinkLimit;
+import egoist.protocol.policy.internal.RingSetting;
 import egoist.sim.group.internal.Group;
 import egoist.sim.group.internal.GroupShare;
 import egoist.sim.network.internal.Stakes;
@@ -50,8 +51,24 @@ public final class PolicyNotes {
                     "The policies differ in direction: both ways with " + bothWays
                             + ". Such a link counts twice, so a peer opens half as many. The others open k links and use them one way.");
         }
+        String choosing = labels(
+                scenario, policy -> knowledge(policy) != Knowledge.MESH && choosesStart(scenario, policy.made()));
+        String given = labels(
+                scenario, policy -> knowledge(policy) != Knowledge.MESH && !choosesStart(scenario, policy.made()));
+        if (!choosing.isEmpty() && !given.isEmpty()) {
+            notes.add("The policies differ in their start: peers choose their first links only with " + choosing
+                    + ". The others are given theirs, and a measure that includes the warm-up counts those links too.");
+        }
         notes.addAll(KnowledgeNotes.of(scenario));
         return notes;
+    }
+
+    private static boolean choosesStart(Scenario scenario, WiringPolicy policy) {
+        if (scenario.simulated()) {
+            return scenario.partialViews() || policy.choosesFirstLinks();
+        }
+        boolean grows = scenario.game().start().equals("joins") && RingSetting.isSelfish(policy);
+        return scenario.game().predecessorName(List.of(policy)).isEmpty() && (grows || policy.choosesFirstLinks());
     }
 
     /** Returns the warnings that a policy cannot work as intended in a scenario. They stand beside every answer. */
@@ -155,8 +172,8 @@ public final class PolicyNotes {
                         + "; mostLinks limits links in every mode.");
             }
             if (limit != TwoWayLinks.ANY_LINKS && limit <= k) {
-                notes.add("Warning: at k = " + k + " the limit of " + limit + " links fills every peer of "
-                        + policy.label() + ", so links can hardly move from their random start.");
+                notes.add("at k = " + k + " the limit of " + limit + " links fills every peer of " + policy.label()
+                        + ", so links can hardly move from their random start.");
             }
             if (limit != TwoWayLinks.ANY_LINKS
                     && scenario.simulated()
@@ -171,8 +188,8 @@ public final class PolicyNotes {
                     .forEach(opened -> policy.made()
                             .degreeWarning(opened)
                             .ifPresent(warning -> notes.add(
-                                    "Warning: k = " + k + " is too small for " + policy.label() + ". A peer that opens "
-                                            + opened + (opened == 1 ? " link " : " links ") + warning + ".")));
+                                    "k = " + k + " is too small for " + policy.label() + ". A peer that opens " + opened
+                                            + (opened == 1 ? " link " : " links ") + warning + ".")));
         }
     }
 
@@ -210,7 +227,7 @@ public final class PolicyNotes {
         WiringPolicy made = policy.made();
         int most = opened + InLinkLimit.withFullView(made, opened);
         if (most > made.mostLinks(opened)) {
-            notes.add("Warning: in mode protocol, peers of " + policy.label() + " can have " + most
+            notes.add("in mode protocol, peers of " + policy.label() + " can have " + most
                     + " links, which exceeds their limit. With fewer, no" + " newcomer would find room.");
         }
     }

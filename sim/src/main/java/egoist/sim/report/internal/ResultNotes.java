@@ -63,7 +63,7 @@ public final class ResultNotes {
                 .collect(Collectors.joining(", "));
         return taken.isEmpty()
                 ? List.of()
-                : List.of("the ring holds up to " + taken
+                : List.of("a ring that keeps all peers connected takes up to " + taken
                         + ". Some peers were unreachable without it. These are the shares in the worst setting; see "
                         + Measured.RING_LINKS + " in measures.csv. 'ring: false' in a policy's entry turns it off");
     }

@@ -2,11 +2,11 @@ package egoist.sim.report.plot;
 
 import egoist.sim.report.Interval;
 import egoist.sim.report.Numbers;
-import egoist.sim.report.compare.Comparison;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.AnswerTable;
 import egoist.sim.report.compare.internal.AnswerText;
 import egoist.sim.report.compare.internal.BriefNotes;
+import egoist.sim.report.compare.internal.Difference;
 import egoist.sim.report.compare.internal.ReachCurves;
 import egoist.sim.report.compare.internal.TradeOff;
 import egoist.sim.report.compare.internal.Verdict;
@@ -95,7 +95,7 @@ record AnswerDrawing(Answer answer, Answer.Setting setting, boolean change) impl
     }
 
     private Interval bar(Answer.Entry entry) {
-        Comparison.Row test = entry.change();
+        Difference test = entry.change();
         if (!change) {
             return entry.mean();
         }
@@ -118,7 +118,7 @@ record AnswerDrawing(Answer answer, Answer.Setting setting, boolean change) impl
                                 + " (t-tests, Holm's correction); unclear: not significantly")
                         : new AnswerTable(answer).verdicts());
         remarks.replaceAll(verdict -> verdict.replace("* best", "best"));
-        BriefNotes.of(new AnswerText(answer).notes(), Integer.MAX_VALUE).lines().forEach(remarks::add);
+        remarks.addAll(BriefNotes.lines(new AnswerText(answer).notes()));
         List<String> notes =
                 Paragraphs.wrapped(remarks, Math.max(100, width / 5)).lines().toList();
         double noteHeight = Math.min(FONT_SIZE + 1, 0.3 * height / notes.size());

@@ -38,7 +38,7 @@ public final class LatexTable {
         List<Summary.Row> rows = folder.summary();
         Optional<Answer> byCost = Answer.byCost(folder);
         Map<Treatment, Verdict> verdicts =
-                Verdict.of(rows, byCost.map(Answer::settings).orElse(List.of()));
+                Answer.verdicts(rows, byCost.map(Answer::settings).orElse(List.of()));
         List<String> dimensions = SweepMap.dimensions(rows);
         boolean metrics = rows.stream().map(Summary.Row::metric).distinct().count() > 1;
         Map<String, Function<Summary.Row, Interval>> figures = new LinkedHashMap<>();

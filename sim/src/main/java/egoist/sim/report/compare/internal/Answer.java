@@ -1,10 +1,10 @@
 package egoist.sim.report.compare.internal;
 
 import egoist.sim.report.Interval;
-import egoist.sim.report.compare.Comparison;
-import egoist.sim.report.compare.ComparisonTable;
+import egoist.sim.report.Summary;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.FolderNames;
 import egoist.sim.report.results.internal.ObservationTable;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Limit;
@@ -12,7 +12,6 @@ import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.Question;
 import egoist.sim.sweep.Condition;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -31,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The answer to a question. It is computed from the result files alone, so it needs no new run.
+ * The answer to a question: a ranking with its margins and its doubts. It is computed from the result files alone, so it needs no
+ * new run.
  *
  * @param changes the tests against the question's reference, or against the leaders if it has none
  * @param common the values that all settings share
@@ -41,7 +41,7 @@ public record Answer(
         Question question,
         List<Setting> settings,
         Map<String, String> common,
-        Comparison changes,
+        Changes changes,
         double level,
         double tolerance,
         List<String> limits) {
@@ -54,6 +54,13 @@ public record Answer(
     public record Setting(Map<String, String> at, List<Entry> entries) {
         public String metric() {
             return entries.get(0).treatment().metric();
+        }
+
+        /** Returns the entries that cast a doubt on the lead, from best to worst. */
+        public List<Entry> casting(Doubt doubt) {
+            return entries.stream()
+                    .filter(entry -> entry.doubts.contains(doubt))
+                    .toList();
         }
 
         /** Returns where the axis of a chart ends. Very wide intervals are cut off, so that they do not flatten the bars. */
@@ -83,20 +90,24 @@ public record Answer(
      * @param mean {@link Interval#NONE} unless every seed has a value
      * @param change its test in {@link Answer#changes}, if both sides are complete
      * @param excused whether it is ranked although it delivers less than another
+     * @param margin how the first entry of its setting differs from it
+     * @param doubts the doubts that it casts on the lead of that first entry
      */
     public record Entry(
             Candidate candidate,
             String name,
             Interval mean,
             Verdict verdict,
-            Comparison.@Nullable Row change,
-            boolean excused) {
+            @Nullable Difference change,
+            boolean excused,
+            Margin margin,
+            Set<Doubt> doubts) {
         public Treatment treatment() {
             return candidate.treatment();
         }
 
         public boolean competes() {
-            return !verdict.isOfMesh() && verdict != Verdict.INCOMPLETE && verdict != Verdict.DELIVERS_LESS;
+            return verdict.competes();
         }
     }
 
@@ -170,12 +181,14 @@ public record Answer(
 
     /** Compares run B with run A along the axis of the folders. Of the question, {@code among} and {@code against} do not apply. */
     public static Answer between(ResultFolder a, ResultFolder b, Question question, double level, double tolerance) {
-        ComparisonTable.Names names = ComparisonTable.Names.of(a.directory(), b.directory());
+        String nameA = FolderNames.beside(a.directory(), b.directory());
+        String nameB = FolderNames.beside(b.directory(), a.directory());
         Question ofEach = question.with("among", Question.POLICY).with("against", "");
         List<Candidate> candidates = new ArrayList<>();
-        List<String> limits = new ArrayList<>(ModeChoice.notes(a, b));
+        List<String> limits = new ArrayList<>(MeasureVersions.notes(a, b, question.by()));
+        limits.addAll(ModeChoice.notes(a, b));
         for (boolean first : new boolean[] {true, false}) {
-            String name = first ? names.a() : names.b() + (names.b().equals(names.a()) ? " again" : "");
+            String name = first ? nameA : nameB + (nameB.equals(nameA) ? " again" : "");
             ObservationTable observations = read(first ? a : b, ofEach);
             List<Candidate> own = ModeChoice.only(
                             first ? ModeChoice.of(a, b) : ModeChoice.of(b, a), selected(observations, ofEach))
@@ -196,7 +209,7 @@ public record Answer(
                 (treatment, seeds) -> worldsA.pairing(worldsB, treatment, seeds));
         return of(
                         candidates,
-                        question.with("among", ComparedAxis.FOLDER.name()).with("against", names.a()),
+                        question.with("among", ComparedAxis.FOLDER.name()).with("against", nameA),
                         judge,
                         worldsA.sameSeed(worldsB),
                         true)
@@ -261,14 +274,14 @@ public record Answer(
                         at, aligned(treatments.stream().map(all::get).toList(), judge, limits)));
         List<Judge.Pair> references = Changes.pairs(all.keySet(), bySetting.values(), question);
         Ranking ranking = Ranking.of(bySetting.values(), axis, judge, references, differences);
-        Comparison changes = Changes.of(references, bySetting.values(), question, judge, ranking, sameSeed);
-        Map<Treatment, Comparison.Row> rows = new HashMap<>();
+        Changes changes = Changes.of(references, bySetting.values(), question, judge, ranking, sameSeed);
+        Map<Treatment, Difference> rows = new HashMap<>();
         changes.rows().forEach(row -> rows.put(row.treatment(), row));
         rows.values()
                 .removeIf(row -> Set.of(
-                                Comparison.Verdict.INCOMPLETE,
-                                Comparison.Verdict.REFERENCE_INCOMPLETE,
-                                Comparison.Verdict.CUT_OFF)
+                                Difference.Verdict.INCOMPLETE,
+                                Difference.Verdict.REFERENCE_INCOMPLETE,
+                                Difference.Verdict.CUT_OFF)
                         .contains(row.verdict()));
         // Against a lower bound, only a lead says anything.
         bySetting.values().stream()
@@ -279,22 +292,24 @@ public record Answer(
                                         : axis.value(each.treatment()).equals(question.against()))))
                 .flatMap(List::stream)
                 .forEach(each -> rows.computeIfPresent(
-                        each.treatment(), (key, row) -> row.verdict() == Comparison.Verdict.BETTER ? row : null));
+                        each.treatment(), (key, row) -> row.verdict() == Difference.Verdict.BETTER ? row : null));
 
         List<Setting> settings = new ArrayList<>();
-        bySetting.forEach((at, setting) -> settings.add(new Setting(
-                at,
-                setting.stream()
-                        .sorted(Ranking.bestFirst(judge.outcome()))
-                        .map(each -> new Entry(
-                                each,
-                                axis.value(each.treatment()),
-                                each.values().result(),
-                                ranking.verdicts().getOrDefault(each.treatment(), Verdict.NONE),
-                                rows.get(each.treatment()),
-                                ranking.excused().contains(each.treatment())))
-                        .sorted(Comparator.comparing(entry -> !entry.competes()))
-                        .toList())));
+        bySetting.forEach((at, setting) -> {
+            Lead lead = new Lead(setting, ranking, judge);
+            List<Entry> entries = lead.order().stream()
+                    .map(each -> new Entry(
+                            each,
+                            axis.value(each.treatment()),
+                            each.values().result(),
+                            ranking.verdict(each),
+                            rows.get(each.treatment()),
+                            ranking.excused().contains(each.treatment()),
+                            lead.over(each, rows),
+                            lead.doubts(each)))
+                    .toList();
+            settings.add(new Setting(at, entries));
+        });
         Map<String, String> common = new LinkedHashMap<>(settings.get(0).at);
         settings.forEach(setting -> common.entrySet().retainAll(setting.at.entrySet()));
         return new Answer(question, settings, common, changes, judge.level(), judge.tolerance(), List.copyOf(limits));
@@ -336,7 +351,7 @@ public record Answer(
 
     /** Returns whether a value is significantly worse than the reference, or cannot win although the reference can. */
     public boolean hasWorse() {
-        return changes.regressed()
+        return changes.rows().stream().anyMatch(row -> row.verdict().isRegression())
                 || rivalsOf(Entry::competes).anyMatch(entry -> !entry.competes() && !entry.verdict.isOfMesh())
                 || rivalsOf(reference -> reference.competes() && !reference.candidate.cutOff())
                         .anyMatch(entry -> entry.verdict == Verdict.CUT_OFF);
@@ -347,7 +362,7 @@ public record Answer(
         return entries()
                         .anyMatch(entry -> entry.competes()
                                 && entry.change != null
-                                && entry.change.verdict() == Comparison.Verdict.BETTER)
+                                && entry.change.verdict() == Difference.Verdict.BETTER)
                 || rivalsOf(reference -> !reference.competes() && !reference.verdict.isOfMesh())
                         .anyMatch(Entry::competes);
     }
@@ -361,7 +376,7 @@ public record Answer(
     }
 
     /** Returns the tests. If two runs or two named groups are compared, their axis is left out. */
-    public Comparison differences() {
+    public Changes differences() {
         ComparedAxis axis = new ComparedAxis(question.among());
         boolean twoSides = axis.equals(ComparedAxis.FOLDER)
                 || (axis.name().equals(Question.GROUP) && !question.group().isEmpty());
@@ -369,8 +384,9 @@ public record Answer(
     }
 
     /** Returns a test of whether the reference of a row of {@link #differences}, or else its own side, was cut off. */
-    public BiPredicate<Comparison.Row, Boolean> cutOffSides() {
-        List<Comparison.Row> shown = differences().rows();
+    public BiPredicate<Treatment, Boolean> cutOffSides() {
+        List<Treatment> shown =
+                differences().rows().stream().map(Difference::treatment).toList();
         Set<Treatment> references = rivalsOf(reference -> reference.candidate.cutOff())
                 .map(Entry::treatment)
                 .collect(Collectors.toSet());
@@ -395,6 +411,15 @@ public record Answer(
                                 true,
                                 false)
                         .settings;
+    }
+
+    /** Returns the verdict on the cost of each policy of a summary, which is that of an answer where one has ranked it. */
+    public static Map<Treatment, Verdict> verdicts(List<Summary.Row> rows, List<Setting> answered) {
+        Map<Treatment, Map<Integer, Double>> costs = new LinkedHashMap<>();
+        rows.forEach(row -> costs.put(Verdict.treatment(row), row.bySeed(ResultColumn.COST)));
+        return Stream.concat(ofCosts(costs).stream(), answered.stream())
+                .flatMap(setting -> setting.entries().stream())
+                .collect(Collectors.toMap(Entry::treatment, Entry::verdict, (own, given) -> given));
     }
 
     /** Returns the settings if this answer ranks policies by their cost. A table of costs beside it must then show the same verdicts. */

@@ -1,7 +1,6 @@
 package egoist.sim.report.compare.internal;
 
 import egoist.sim.report.Numbers;
-import egoist.sim.report.compare.Comparison;
 import egoist.sim.report.internal.Paragraphs;
 import egoist.sim.report.internal.Table;
 import egoist.sim.result.internal.Outcomes;
@@ -62,7 +61,7 @@ public final class AnswerTable {
                 .filter(mean -> mean > 0)
                 .sorted()
                 .toArray();
-        int decimals = means.length == 0 ? 0 : AnswerText.decimals(means[means.length / 4], units.contains("") ? 4 : 3);
+        int decimals = means.length == 0 ? 0 : Margin.decimals(means[means.length / 4], units.contains("") ? 4 : 3);
         columns.put(
                 units.size() > 1 || units.contains("") ? "mean" : "mean (" + units.get(0) + ")",
                 entry -> (entry.candidate().cutOff() && entry.mean().count() > 0
@@ -71,7 +70,7 @@ public final class AnswerTable {
                         + (units.size() > 1 ? " " + unit(entry) : ""));
     }
 
-    private void addTest(String heading, Function<Comparison.Row, String> cell) {
+    private void addTest(String heading, Function<Difference, String> cell) {
         add(
                 heading,
                 entry -> Optional.ofNullable(entry.change())
@@ -175,7 +174,7 @@ public final class AnswerTable {
         }
         beside.forEach(column -> lines.add(column.heading + ": " + column.meaning));
         if (columns.containsKey("change %")) {
-            boolean paired = answer.changes().rows().stream().allMatch(Comparison.Row::paired);
+            boolean paired = answer.changes().rows().stream().allMatch(Difference::paired);
             lines.add("change: against "
                     + (question.against().isEmpty() ? "the first row of the setting" : question.against())
                     + (columns.containsKey("p")
@@ -214,17 +213,13 @@ public final class AnswerTable {
                                 : closing(List.of()));
     }
 
-    /** Returns the few lines below a table: one for each note, including the given ones, and then the answer. */
+    /** Returns the few lines below a table: a sentence for each note, including the given ones, and then the answer. */
     public String closing(List<String> more) {
-
         List<String> notes = Stream.of(text.notesOnValues(), answer.limits(), more)
                 .flatMap(List::stream)
                 .toList();
-        String sentences =
-                text.closing(BriefNotes.MAX_LINES - BriefNotes.lines(notes).size());
-        return BriefNotes.of(
-                        notes, BriefNotes.MAX_LINES - (int) sentences.lines().count())
-                + sentences;
+        return BriefNotes.of(notes)
+                + text.closing(BriefNotes.MAX_NOTES - BriefNotes.lines(notes).size());
     }
 
     /** Returns the sentences of the answer as the last paragraphs of a Markdown text. */

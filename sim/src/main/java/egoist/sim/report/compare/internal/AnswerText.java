@@ -3,10 +3,10 @@ package egoist.sim.report.compare.internal;
 import egoist.sim.application.Applications;
 import egoist.sim.messages.internal.MessageLoad;
 import egoist.sim.report.Numbers;
-import egoist.sim.report.compare.Comparison;
 import egoist.sim.report.internal.Paragraphs;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.Trend;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.Question;
 import egoist.sim.sweep.Point;
@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -68,7 +67,7 @@ public record AnswerText(Answer answer) {
                 ? answer.outcome().title()
                 : Outcomes.titleForGroups(answer.outcome());
         boolean penalty = answer.entries().anyMatch(entry -> entry.candidate().mean(Beside.NO_PATH) > 0);
-        return (Treatment.widerIsBetter(metric)
+        return (Treatment.widerIsBetter(metric) && !title.startsWith("value of ")
                         ? title.replace("cost", "bandwidth")
                         : title + (penalty ? " with penalty" : ""))
                 + (group.isEmpty() ? "" : " (group " + group + ")");
@@ -136,7 +135,13 @@ public record AnswerText(Answer answer) {
     /** Returns the notes on the compared values, which matter more than those on the run. */
     List<String> notesOnValues() {
         List<String> notes = new ArrayList<>();
-        note(notes, entry -> entry.candidate().mean(Beside.NO_PATH) > 0, "some pairs have no path with ");
+        note(notes, entry -> entry.candidate().paths().missingPercent() > 0, "some pairs have no path with ");
+        for (boolean inGame : new boolean[] {true, false}) {
+            note(
+                    notes,
+                    entry -> trend(entry).change() != 0 && trend(entry).inGame() == inGame,
+                    "the cost has not settled (raise " + length(inGame) + ") with ");
+        }
         note(
                 notes,
                 entry -> entry.candidate().mean(Beside.NO_PATH) > 0
@@ -188,7 +193,25 @@ public record AnswerText(Answer answer) {
         boolean clear = answer.entries().anyMatch(entry -> entry.verdict() == Verdict.BEST);
         return (clear ? "" : "There is no clear winner. ") + "Of "
                 + answer.settings().size() + " settings, "
-                + (parts.isEmpty() ? "none has a single leader" : String.join("; ", parts)) + "." + smallestLead();
+                + (parts.isEmpty() ? "none has a single leader" : String.join("; ", parts)) + "." + smallestLead()
+                + firstDoubts();
+    }
+
+    /** States each doubt that no note states, for the first setting that has it. */
+    private String firstDoubts() {
+        StringBuilder text = new StringBuilder();
+        for (Doubt doubt : List.of(Doubt.BEST_PATHS, Doubt.UNSETTLED)) {
+            List<Answer.Setting> affected = answer.settings().stream()
+                    .filter(setting -> !setting.casting(doubt).isEmpty())
+                    .toList();
+            if (!affected.isEmpty()) {
+                text.append(affected.size() > 1 ? " In " + affected.size() + " settings, such as " : " With ")
+                        .append(label(affected.get(0)))
+                        .append(":")
+                        .append(doubt(affected.get(0), doubt));
+            }
+        }
+        return text.toString();
     }
 
     /** Returns a sentence on the significant lead that is smallest, with its interval. */
@@ -196,12 +219,12 @@ public record AnswerText(Answer answer) {
         return answer.settings().stream()
                 .filter(setting -> setting.entries().get(0).verdict() == Verdict.BEST
                         && setting.entries().get(1).competes()
-                        && unrankedRunnerUp(setting).isEmpty())
-                .min(Comparator.comparingDouble(setting -> Math.abs(
-                        new Margin(setting.entries().get(0), setting.entries().get(1)).percent())))
+                        && hasPlainMargin(setting))
+                .min(Comparator.comparingDouble(
+                        setting -> Math.abs(setting.entries().get(1).margin().percent())))
                 .map(setting -> " The smallest clear lead is that of "
                         + name(setting.entries().get(0)) + " with " + label(setting) + ": "
-                        + margin(setting.entries().get(0), setting.entries().get(1)) + ".")
+                        + margin(setting.entries().get(1)) + ".")
                 .orElse("");
     }
 
@@ -217,28 +240,38 @@ public record AnswerText(Answer answer) {
     }
 
     private String leadOverRivals(List<Answer.Setting> led) {
-        long clear = led.stream()
+        List<Answer.Setting> clear = led.stream()
                 .filter(setting -> setting.entries().get(0).verdict() == Verdict.BEST)
-                .count();
+                .toList();
         List<Double> percents = led.stream()
-                .filter(setting -> unrankedRunnerUp(setting).isEmpty())
+                .filter(AnswerText::hasPlainMargin)
                 .map(Answer.Setting::entries)
                 .filter(entries -> !entries.get(1).candidate().cutOff())
-                .map(entries -> Math.abs(new Margin(entries.get(0), entries.get(1)).percent()))
+                .map(entries -> Math.abs(entries.get(1).margin().percent()))
                 .filter(Double::isFinite)
                 .sorted()
                 .toList();
-        List<String> margins =
-                percents.stream().map(percent -> rounded(percent, 2)).distinct().toList();
+        List<String> margins = percents.stream()
+                .map(percent -> Margin.rounded(percent, 2))
+                .distinct()
+                .toList();
         String by = margins.isEmpty()
                 ? ""
                 : ", by " + margins.get(0) + (margins.size() > 1 ? " to " + margins.get(margins.size() - 1) : "") + " %"
                         + (percents.size() < led.size() ? " in " + percents.size() + " of them" : "");
-        if (clear == led.size()) {
-            return " is significantly best in " + clear + by;
+        if (clear.size() == led.size()) {
+            return " is significantly best in " + where(clear) + by;
         }
-        return " leads in " + led.size() + by
-                + (clear == 0 ? " (not significantly)" : " (significantly in " + clear + ")");
+        return " leads in " + where(led) + by
+                + (clear.isEmpty() ? " (not significantly)" : ", and significantly in " + where(clear));
+    }
+
+    /** Counts some settings, and names them unless they are all. */
+    private String where(List<Answer.Setting> some) {
+        return some.size()
+                + (some.size() == answer.settings().size()
+                        ? ""
+                        : " (" + SettingNames.of(some, answer.settings()) + ")");
     }
 
     private static boolean hasOneLeader(Answer.Setting setting) {
@@ -277,10 +310,11 @@ public record AnswerText(Answer answer) {
             return names(entries.stream().filter(entry -> entry.verdict() == Verdict.CANNOT_DIFFER))
                     + " cannot differ: " + result + "." + caveats(setting);
         }
-        Answer.Entry next = entries.get(1);
+        List<Answer.Entry> unbeaten = setting.casting(Doubt.UNBEATEN);
+        Answer.Entry next = unbeaten.isEmpty() ? entries.get(1) : unbeaten.get(0);
         long tied = tied(setting);
         if (tied > 1) {
-            return names(entries.stream().limit(tied)) + " are tied: " + result + "." + reference(setting)
+            return names(entries.stream().limit(tied)) + " are tied: " + result + "." + reference(setting, next)
                     + caveats(setting);
         }
         String standing = switch (leader.verdict()) {
@@ -291,33 +325,45 @@ public record AnswerText(Answer answer) {
                         ? " leads, but either not significantly or within the tolerance: "
                         : " leads, but not significantly: ";
         };
-        String open = (label(setting).isEmpty() ? "There" : "there") + " is no clear winner. ";
-        String beaten = names(entries.stream().filter(entry -> entry.verdict() == Verdict.WORSE));
-        String margin = unrankedRunnerUp(setting).isEmpty() ? ", " + margin(leader, next) : "";
-        return (leader.verdict() == Verdict.UNCLEAR ? open : "") + name(leader) + standing
-                + result + margin + "." + reference(setting)
-                + (leader.verdict() == Verdict.UNCLEAR
-                                && answer.tolerance() == 0
-                                && !margin.isEmpty()
-                                && new Margin(leader, next).excludesZero()
-                        ? " Unlike the test, that interval ignores the other comparisons."
-                        : "")
-                + (leader.verdict() == Verdict.UNCLEAR && !beaten.isEmpty()
-                        ? " It is significantly better than " + beaten + "."
-                        : "")
+        String lead = name(leader) + standing + result + (hasPlainMargin(setting) ? ", " + margin(next) : "") + "."
+                + reference(setting, next);
+        return (leader.verdict() == Verdict.UNCLEAR
+                        ? (label(setting).isEmpty() ? "There" : "there") + " is no clear winner. " + lead
+                                + rivals(setting, next)
+                        : lead)
                 + caveats(setting);
     }
 
+    /** Says whom an unclear leader has beaten and whom not, after the sentence has given its margin over one unbeaten rival. */
+    private String rivals(Answer.Setting setting, Answer.Entry compared) {
+        StringBuilder text = new StringBuilder();
+        if (answer.tolerance() == 0
+                && hasPlainMargin(setting)
+                && compared.margin().excludesZero()) {
+            text.append(
+                    compared.doubts().contains(Doubt.SAME_IN_FEW_SEEDS)
+                            ? " All seeds show this same difference, but so few can agree by chance."
+                            : " Unlike the test, that interval ignores the other comparisons.");
+        }
+        List<Answer.Entry> unbeaten = setting.casting(Doubt.UNBEATEN);
+        if (unbeaten.size() > (hasPlainMargin(setting) ? 1 : 0)) {
+            text.append(" Its lead over ").append(names(unbeaten.stream())).append(" is unclear.");
+        }
+        String beaten = names(setting.entries().stream().filter(entry -> entry.verdict() == Verdict.WORSE));
+        return text + (beaten.isEmpty() ? "" : " It is significantly better than " + beaten + ".");
+    }
+
     /** Compares the leader with the question's reference, unless the sentence has done so. */
-    private String reference(Answer.Setting setting) {
+    private String reference(Answer.Setting setting, Answer.Entry compared) {
         Answer.Entry leader = setting.entries().get(0);
-        Comparison.Row test = leader.change();
+        Difference test = leader.change();
         return test == null || test.difference().mean() == 0
                 ? ""
                 : setting.entries().stream()
-                        .skip(unrankedRunnerUp(setting).isEmpty() ? 2 : 1)
+                        .skip(1)
+                        .filter(entry -> !entry.equals(compared) || !hasPlainMargin(setting))
                         .filter(entry -> entry.name().equals(answer.question().against()))
-                        .map(entry -> " That is " + margin(leader, entry)
+                        .map(entry -> " That is " + margin(entry)
                                 + switch (test.verdict()) {
                                     case BETTER, WORSE -> ", which is significant.";
                                     case SAME -> ", which is not significant.";
@@ -326,34 +372,59 @@ public record AnswerText(Answer answer) {
                         .collect(Collectors.joining());
     }
 
-    /** Returns the best value that is not ranked but ahead of the second that is. A lead over that second would then mislead. */
-    private Optional<Answer.Entry> unrankedRunnerUp(Answer.Setting setting) {
-        double sign = Outcomes.moreIsBetter(answer.outcome(), setting.metric()) ? -1 : 1;
-        ToDoubleFunction<Answer.Entry> loss =
-                entry -> sign * entry.candidate().values().average();
-        double second = setting.entries().stream()
-                .filter(Answer.Entry::competes)
-                .limit(2)
-                .mapToDouble(loss)
-                .max()
-                .orElse(Double.NaN);
-        return setting.entries().stream()
-                .filter(entry -> !entry.competes() && !entry.verdict().isOfMesh() && loss.applyAsDouble(entry) < second)
-                .min(Comparator.comparingDouble(loss));
+    /** A margin over a ranked rival would mislead if a value that is not ranked lies ahead of that rival. */
+    private static boolean hasPlainMargin(Answer.Setting setting) {
+        return setting.casting(Doubt.UNRANKED_AHEAD).isEmpty();
     }
 
-    /** States the leader's shortfall, and names a runner-up that is not ranked. */
     private String caveats(Answer.Setting setting) {
-        Answer.Entry leader = setting.entries().get(0);
+        return Stream.of(Doubt.values())
+                .filter(doubt -> !setting.casting(doubt).isEmpty())
+                .map(doubt -> doubt(setting, doubt))
+                .collect(Collectors.joining());
+    }
 
-        boolean shortfall = leader.excused() || leader.candidate().mean(Beside.DELIVERED) < 100 - Judge.LARGE_SHORTFALL;
-        return (shortfall ? " With " + name(leader) + ", " + delivered(leader) + "." : "")
-                + unrankedRunnerUp(setting)
-                        .map(entry -> entry.verdict() == Verdict.INCOMPLETE
-                                ? " With " + name(entry) + " it may be as good, but some seeds have no value."
-                                : " With " + name(entry) + " it is " + amount(entry) + ", but only " + delivered(entry)
-                                        + ".")
-                        .orElse("");
+    /** Returns the sentence on a doubt that a setting has, with a space before it. */
+    private String doubt(Answer.Setting setting, Doubt doubt) {
+        Answer.Entry leader = setting.entries().get(0);
+        Answer.Entry first = setting.casting(doubt).get(0);
+        String all = names(setting.casting(doubt).stream());
+        return switch (doubt) {
+            // These belong to the margin, and stand beside it.
+            case UNBEATEN, SAME_IN_FEW_SEEDS -> "";
+            case SHORTFALL -> " With " + all + ", " + delivered(first) + ".";
+            case DISCONNECTED -> " With " + all + ", " + missing(first) + " of the pairs have no path.";
+            case UNRANKED_AHEAD ->
+                first.verdict() == Verdict.INCOMPLETE
+                        ? " With " + all + " it may be as good, but some seeds have no value."
+                        : " With " + name(first) + " it is " + amount(first) + ", but only " + delivered(first) + ".";
+            case NO_VALUE -> " With " + all + " it may be better, but no seed has a value.";
+            case BEST_PATHS ->
+                " Missing paths decide this order: " + all + " has the "
+                        + (first.treatment().widerIsBetter() ? "widest" : "shortest") + " paths, " + pathCost(first)
+                        + " against " + pathCost(leader) + ", but " + missing(first)
+                        + " of its pairs have none, against " + missing(leader) + ".";
+            case UNSETTLED ->
+                " The order may still change, because the cost with " + all + " has not settled; raise "
+                        + length(trend(first).inGame()) + ".";
+        };
+    }
+
+    private static Trend trend(Answer.Entry entry) {
+        return entry.candidate().paths().trend();
+    }
+
+    /** Names the settings that give a cost time to settle. */
+    private static String length(boolean inGame) {
+        return inGame ? "'game.epochs'" : "'warmup' and 'duration'";
+    }
+
+    private static String missing(Answer.Entry entry) {
+        return Margin.rounded(entry.candidate().paths().missingPercent(), 2) + " %";
+    }
+
+    private String pathCost(Answer.Entry entry) {
+        return (Margin.rounded(entry.candidate().paths().cost(), 3) + " " + unit(entry)).strip();
     }
 
     private static String delivered(Answer.Entry entry) {
@@ -368,8 +439,9 @@ public record AnswerText(Answer answer) {
                 + (delivered < 100 ? " (" + Numbers.fixed(delivered, 2) + " % delivered)" : "");
     }
 
-    private String margin(Answer.Entry one, Answer.Entry other) {
-        return new Margin(one, other).text(unit(one)) + " than with " + name(other) + " (" + amount(other) + ")";
+    private String margin(Answer.Entry other) {
+        return other.margin().text(unit(other), other.candidate().cutOff()) + " than with " + name(other) + " ("
+                + amount(other) + ")";
     }
 
     /** Lists the distinct names of some entries. A long list ends with the number of the rest. */
@@ -395,20 +467,11 @@ public record AnswerText(Answer answer) {
     private String amount(Answer.Entry entry) {
         String unit = unit(entry);
         return ((entry.candidate().cutOff() ? "over " : "")
-                        + rounded(entry.mean().mean(), unit.isEmpty() ? 4 : 3) + " " + unit)
+                        + Margin.rounded(entry.mean().mean(), unit.isEmpty() ? 4 : 3) + " " + unit)
                 .strip();
     }
 
     private String unit(Answer.Entry entry) {
-        return Outcomes.unit(answer.outcome(), entry.treatment().metric()).replace("1/", "per ");
-    }
-
-    /** Rounds to a number of significant digits, but keeps all digits before the point. */
-    static String rounded(double value, int digits) {
-        return Numbers.fixed(value, value == Math.rint(value) ? 0 : decimals(value, digits));
-    }
-
-    static int decimals(double value, int digits) {
-        return value == 0 ? 0 : Math.max(0, digits - 1 - (int) Math.floor(Math.log10(Math.abs(value))));
+        return Outcomes.unit(answer.outcome(), entry.treatment().metric()).replaceFirst("^1/", "per ");
     }
 }

@@ -171,7 +171,9 @@ public final class Assertions implements Doubts {
                 .filter(Double::isFinite)
                 .toArray();
         boolean untested = margins.length == 1 && values.size() > 1;
-        return Arrays.stream(margins).anyMatch(each -> each != 0)
+        boolean constant = values.size() == 1 && Judge.areEqual(margins);
+        return !constant
+                && Arrays.stream(margins).anyMatch(each -> each != 0)
                 && (untested || Judge.pValue(margins) >= Ranking.LEVEL);
     }
 

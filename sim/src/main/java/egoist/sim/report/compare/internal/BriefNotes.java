@@ -8,36 +8,28 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** Shortens notes to one line each, so that they and the answer fit below a table. */
+/** Shortens notes to one sentence each, so that they and the answer fit below a table. */
 public final class BriefNotes {
-    /** The lines below a table, with those of the answer. */
-    static final int MAX_LINES = 10;
+    /** The notes below a table. Together with the lines of the answer, they should be no more either. */
+    static final int MAX_NOTES = 10;
 
     private static final String PREFIX = "note: ";
-    private static final String CUT = " ...";
-    private static final Pattern DEGREE = Pattern.compile("(Warning: (?:at )?k = )(\\d+)( .*)");
+    private static final Pattern DEGREE = Pattern.compile("((?:at )?k = )(\\d+)( .*)");
 
     private BriefNotes() {}
 
-    /** Returns at most the given number of lines. If the notes are more, the last line counts the rest. */
-    public static String of(List<String> notes, int room) {
+    /** Returns as many notes as fit below a table. If they are more, the last line counts the rest. */
+    public static String of(List<String> notes) {
         List<String> lines = lines(notes);
-        int shown = lines.size() <= room ? lines.size() : Math.max(0, room - 1);
+        int shown = lines.size() <= MAX_NOTES ? lines.size() : MAX_NOTES - 1;
         String rest =
                 shown == lines.size() ? "" : PREFIX + "--details prints " + (lines.size() - shown) + " more notes\n";
-        return lines.stream().limit(shown).map(line -> line + "\n").collect(Collectors.joining()) + rest;
-    }
-
-    /** Returns as many lines as fit below a table without an answer. */
-    public static String of(List<String> notes) {
-        return of(notes, MAX_LINES - 2);
+        return Paragraphs.wrapped(lines.subList(0, shown)) + rest;
     }
 
     /** Returns a line for the first sentence of each note, which must therefore stand alone. Warnings that differ only in k share one. */
-    static List<String> lines(List<String> notes) {
+    public static List<String> lines(List<String> notes) {
         Map<String, Set<String>> degrees = new LinkedHashMap<>();
         for (String note : notes) {
             String sentence = note.lines().findFirst().orElse("").replaceFirst("\\. .*", ".");
@@ -50,18 +42,8 @@ public final class BriefNotes {
             }
         }
         return degrees.entrySet().stream()
-                .map(each -> shortened(PREFIX + each.getKey().replace("\n", String.join(", ", each.getValue()))))
+                .map(each -> PREFIX + each.getKey().replace("\n", String.join(", ", each.getValue())))
                 .distinct()
                 .toList();
-    }
-
-    private static String shortened(String line) {
-        if (line.length() <= Paragraphs.WIDTH) {
-            return line;
-        }
-        String start = line.substring(0, Paragraphs.WIDTH - CUT.length() + 1);
-        int clause =
-                Stream.of("; ", ", ", " (").mapToInt(start::lastIndexOf).max().orElse(-1);
-        return start.substring(0, clause > start.length() / 2 ? clause : start.lastIndexOf(' ')) + CUT;
     }
 }

@@ -2,6 +2,7 @@ package egoist.sim.report.compare.internal;
 
 import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.SeedValues;
+import egoist.sim.report.results.internal.Trend;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,11 +27,29 @@ public record Candidate(
         Missing missing,
         boolean cutOff,
         String noEffect,
-        Map<Double, Double> curve) {
+        Map<Double, Double> curve,
+        Paths paths) {
+    /**
+     * The paths of the overlay, which matter whatever the outcome is.
+     *
+     * @param cost the mean cost of those that exist
+     */
+    public record Paths(double cost, double missingPercent, Trend trend) {
+        static final Paths UNKNOWN = new Paths(Double.NaN, Double.NaN, Trend.NONE);
+    }
+
     /** Returns a candidate of which only the outcome is known. */
     static Candidate of(Treatment treatment, Map<Integer, Double> values) {
         return new Candidate(
-                treatment, new SeedValues(values), Set.of(), Map.of(), Missing.UNKNOWN, false, "", Map.of());
+                treatment,
+                new SeedValues(values),
+                Set.of(),
+                Map.of(),
+                Missing.UNKNOWN,
+                false,
+                "",
+                Map.of(),
+                Paths.UNKNOWN);
     }
 
     /** Returns the mean of a further column, or NaN if it does not apply. */
@@ -43,13 +62,13 @@ public record Candidate(
     }
 
     Candidate at(Treatment other) {
-        return new Candidate(other, values, planned, beside, missing, cutOff, noEffect, curve);
+        return new Candidate(other, values, planned, beside, missing, cutOff, noEffect, curve, paths);
     }
 
     /** Returns a copy that lacks a value for each seed that a rival has, and that its own run should have too. */
     Candidate among(Set<Integer> seedsOfRivals) {
         SeedValues required = values.requiring(seedsOfRivals.stream().filter(planned::contains));
-        return new Candidate(treatment, required, planned, beside, missing, cutOff, noEffect, curve);
+        return new Candidate(treatment, required, planned, beside, missing, cutOff, noEffect, curve, paths);
     }
 
     /** Returns a copy with only the given seeds. */
@@ -64,14 +83,15 @@ public record Candidate(
                 missing,
                 cutOff,
                 noEffect,
-                curve);
+                curve,
+                paths);
     }
 
     /** Returns a copy whose pairs without a path count as not delivered, as they must beside a run with a small penalty. */
     Candidate countingMissingPaths() {
         Map<Beside, SeedValues> more = new HashMap<>(beside);
         more.putIfAbsent(Beside.DELIVERED, of(Beside.NO_PATH).map(share -> 100 - share));
-        return new Candidate(treatment, values, planned, more, missing, cutOff, noEffect, curve);
+        return new Candidate(treatment, values, planned, more, missing, cutOff, noEffect, curve, paths);
     }
 
     boolean cannotDifferFrom(Candidate other) {

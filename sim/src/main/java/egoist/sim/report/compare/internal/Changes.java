@@ -1,6 +1,5 @@
 package egoist.sim.report.compare.internal;
 
-import egoist.sim.report.compare.Comparison;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Question;
@@ -14,10 +13,15 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** Builds the table of differences of an answer, in the form that CSV and JSON have had since the first release. */
-public final class Changes {
-    private Changes() {}
-
+/**
+ * The table of differences of an answer.
+ *
+ * @param onlyA the treatments that only side A has
+ * @param onlyB the treatments that only side B has
+ * @param sameSeed whether both sides have the same scenario seed
+ */
+public record Changes(
+        ResultColumn quantity, List<Difference> rows, List<Treatment> onlyA, List<Treatment> onlyB, boolean sameSeed) {
     /** Pairs the question's reference with each other value of its setting, in the given order. */
     static List<Judge.Pair> pairs(
             Collection<Treatment> order, Collection<List<Candidate>> settings, Question question) {
@@ -35,7 +39,7 @@ public final class Changes {
     }
 
     /** Returns the tests of these pairs, or those against the leaders if the question has no reference. */
-    static Comparison of(
+    static Changes of(
             List<Judge.Pair> pairs,
             Collection<List<Candidate>> settings,
             Question question,
@@ -43,13 +47,13 @@ public final class Changes {
             Ranking ranking,
             boolean sameSeed) {
         if (question.against().isEmpty()) {
-            return new Comparison(judge.outcome(), ranking.tests(), List.of(), List.of(), sameSeed);
+            return new Changes(judge.outcome(), ranking.tests(), List.of(), List.of(), sameSeed);
         }
         ComparedAxis axis = new ComparedAxis(question.among());
-        List<Comparison.Row> rows = ranking.ofReference();
-        Set<Treatment> tested = rows.stream().map(Comparison.Row::treatment).collect(Collectors.toSet());
+        List<Difference> rows = ranking.ofReference();
+        Set<Treatment> tested = rows.stream().map(Difference::treatment).collect(Collectors.toSet());
         if (!axis.equals(ComparedAxis.FOLDER)) {
-            return new Comparison(
+            return new Changes(
                     judge.outcome(),
                     rows,
                     pairs.stream()
@@ -66,7 +70,7 @@ public final class Changes {
                         .limit(1))
                 .map(Candidate::treatment)
                 .collect(Collectors.partitioningBy(each -> axis.value(each).equals(question.against())));
-        return new Comparison(
+        return new Changes(
                 judge.outcome(),
                 rows,
                 alone.getOrDefault(true, List.of()),
@@ -75,7 +79,7 @@ public final class Changes {
     }
 
     /** Tests each treatment against its reference, given only their values. */
-    public static Comparison paired(
+    public static Changes paired(
             Map<Treatment, Map<Integer, Double>> values,
             Map<Treatment, Treatment> references,
             ResultColumn quantity,
@@ -87,19 +91,19 @@ public final class Changes {
         List<Judge.Pair> pairs = references.entrySet().stream()
                 .map(pair -> new Judge.Pair(candidate.apply(pair.getValue()), candidate.apply(pair.getKey())))
                 .toList();
-        List<Comparison.Row> rows = judge.rows(pairs, judge.family(pairs));
+        List<Difference> rows = judge.rows(pairs, judge.family(pairs));
         List<Treatment> untested = new ArrayList<>(references.keySet());
         rows.forEach(row -> untested.remove(row.treatment()));
-        return new Comparison(quantity, rows, untested, List.of(), true);
+        return new Changes(quantity, rows, untested, List.of(), true);
     }
 
     /** Returns a table without an axis that only tells the two sides apart. */
-    static Comparison without(ComparedAxis axis, Comparison table) {
+    static Changes without(ComparedAxis axis, Changes table) {
         UnaryOperator<Treatment> strip = treatment -> axis.with("", treatment);
-        return new Comparison(
+        return new Changes(
                 table.quantity(),
                 table.rows().stream()
-                        .map(row -> new Comparison.Row(
+                        .map(row -> new Difference(
                                 strip.apply(row.treatment()),
                                 row.meanA(),
                                 row.meanB(),

@@ -1,11 +1,11 @@
 package egoist.sim.report.compare.internal;
 
 import egoist.sim.report.Interval;
-import egoist.sim.report.compare.Comparison;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.SeedValues;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Outcomes;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,7 +79,7 @@ record Judge(
     }
 
     /** Returns a row, with B's treatment, for each of a family's pairs that has values in common. */
-    List<Comparison.Row> rows(List<Pair> pairs, Map<Set<Treatment>, Significance> family) {
+    List<Difference> rows(List<Pair> pairs, Map<Set<Treatment>, Significance> family) {
         return pairs.stream()
                 .map(pair -> row(pair, test(pair, Candidate::values), Objects.requireNonNull(family.get(pair.key()))))
                 .filter(row -> !Double.isNaN(row.difference().mean()))
@@ -89,7 +89,10 @@ record Judge(
     /** Each pair is tested alone: Holm's correction would let more candidates win, the more rows a table has. */
     boolean deliversLess(Candidate candidate, Candidate other) {
         Test test = test(new Pair(other, candidate), each -> each.of(Beside.DELIVERED));
-        return test.difference.mean() < -LARGE_SHORTFALL || (test.difference.mean() < 0 && test.pValue < level);
+        double shortfall = -test.difference.mean();
+        // The same shortfall in every seed counts even if the seeds are few, because it can only prevent a win.
+        boolean constant = test.difference.halfWidth() <= Welch.ROUNDING * shortfall;
+        return shortfall > LARGE_SHORTFALL || (shortfall > 0 && (constant || test.pValue < level));
     }
 
     /**
@@ -153,64 +156,64 @@ record Judge(
                 meanA, meanB, welch.difference(), how.sameNetwork ? welch.pValue() : Double.NaN, how.sameNetwork);
     }
 
-    private static Optional<Comparison.Verdict> whyUntested(Pair pair) {
+    private static Optional<Difference.Verdict> whyUntested(Pair pair) {
         if (!pair.b.values().isComplete()) {
-            return Optional.of(Comparison.Verdict.INCOMPLETE);
+            return Optional.of(Difference.Verdict.INCOMPLETE);
         }
         if (!pair.a.values().isComplete()) {
-            return Optional.of(Comparison.Verdict.REFERENCE_INCOMPLETE);
+            return Optional.of(Difference.Verdict.REFERENCE_INCOMPLETE);
         }
-        return Optional.of(Comparison.Verdict.CANNOT_DIFFER).filter(verdict -> pair.b.cannotDifferFrom(pair.a));
+        return Optional.of(Difference.Verdict.CANNOT_DIFFER).filter(verdict -> pair.b.cannotDifferFrom(pair.a));
     }
 
-    private Comparison.Row row(Pair pair, Test test, Significance significance) {
+    private Difference row(Pair pair, Test test, Significance significance) {
         double difference = test.difference.mean();
         double p = significance.pValue;
-        Comparison.Verdict byOutcome = Comparison.Verdict.SAME;
+        Difference.Verdict byOutcome = Difference.Verdict.SAME;
         if (difference != 0 && Double.isNaN(p)) {
-            byOutcome = Comparison.Verdict.TOO_FEW;
+            byOutcome = Difference.Verdict.TOO_FEW;
         } else if (difference != 0 && p < level && !significance.tolerated) {
-            byOutcome = (difference > 0) == moreIsBetter(pair.b) ? Comparison.Verdict.BETTER : Comparison.Verdict.WORSE;
+            byOutcome = (difference > 0) == moreIsBetter(pair.b) ? Difference.Verdict.BETTER : Difference.Verdict.WORSE;
         }
-        Comparison.Verdict verdict = test.sameNetwork
+        Difference.Verdict verdict = test.sameNetwork
                 ? whyUntested(pair).orElse(verdict(pair, byOutcome))
-                : Comparison.Verdict.OTHER_NETWORK;
-        return new Comparison.Row(
-                pair.b.treatment(), test.meanA, test.meanB, test.difference, test.relative(), p, verdict);
+                : Difference.Verdict.OTHER_NETWORK;
+        return new Difference(pair.b.treatment(), test.meanA, test.meanB, test.difference, test.relative(), p, verdict);
     }
 
-    private Comparison.Verdict verdict(Pair pair, Comparison.Verdict byMeans) {
+    private Difference.Verdict verdict(Pair pair, Difference.Verdict byMeans) {
         // A lower bound can lose, but it can neither win nor be equal.
-        boolean open = (pair.b.cutOff() && byMeans != Comparison.Verdict.WORSE)
-                || (pair.a.cutOff() && byMeans != Comparison.Verdict.BETTER);
-        Comparison.Verdict verdict = open ? Comparison.Verdict.CUT_OFF : byMeans;
-        if ((verdict == Comparison.Verdict.BETTER && keepsLead(pair.b, pair.a))
-                || (verdict == Comparison.Verdict.WORSE && keepsLead(pair.a, pair.b))) {
+        boolean open = (pair.b.cutOff() && byMeans != Difference.Verdict.WORSE)
+                || (pair.a.cutOff() && byMeans != Difference.Verdict.BETTER);
+        Difference.Verdict verdict = open ? Difference.Verdict.CUT_OFF : byMeans;
+        if ((verdict == Difference.Verdict.BETTER && keepsLead(pair.b, pair.a))
+                || (verdict == Difference.Verdict.WORSE && keepsLead(pair.a, pair.b))) {
             return verdict;
         }
-        if (verdict != Comparison.Verdict.WORSE && deliversLess(pair.b, pair.a)) {
-            return Comparison.Verdict.DELIVERS_LESS;
+        if (verdict != Difference.Verdict.WORSE && deliversLess(pair.b, pair.a)) {
+            return Difference.Verdict.DELIVERS_LESS;
         }
-        return verdict != Comparison.Verdict.BETTER && deliversLess(pair.a, pair.b)
-                ? Comparison.Verdict.DELIVERS_MORE
+        return verdict != Difference.Verdict.BETTER && deliversLess(pair.a, pair.b)
+                ? Difference.Verdict.DELIVERS_MORE
                 : verdict;
     }
 
-    /**
-     * Returns the two-sided p-value of a paired t-test. If all differences are equal, the result is 1 if they are zero
-     * and 0 otherwise.
-     */
+    /** Returns the two-sided p-value of a paired t-test, or {@link Welch#chanceOfConstants} if all differences are equal. */
     static double pValue(double[] differences) {
         if (differences.length < 2) {
             return Double.NaN;
         }
-        double first = differences[0];
-        for (double difference : differences) {
-            if (difference != first) {
-                return new TTest().tTest(0, differences);
-            }
+        if (!areEqual(differences)) {
+            return new TTest().tTest(0, differences);
         }
-        return first == 0 ? 1 : 0;
+        return differences[0] == 0 ? 1 : Welch.chanceOfConstants(differences.length, differences.length);
+    }
+
+    /** Returns whether there are several differences, and they are equal apart from rounding. */
+    static boolean areEqual(double[] differences) {
+        return differences.length > 1
+                && Arrays.stream(differences)
+                        .allMatch(each -> Math.abs(each - differences[0]) <= Welch.ROUNDING * Math.abs(each));
     }
 
     /** Adjusts p-values by Holm's step-down method. NaN values stay NaN and do not count as tests. */

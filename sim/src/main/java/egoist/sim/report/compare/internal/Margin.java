@@ -1,58 +1,50 @@
 package egoist.sim.report.compare.internal;
 
 import egoist.sim.report.Numbers;
-import egoist.sim.report.compare.Comparison;
 
-/** The difference between the means of two values of one setting. */
-record Margin(Answer.Entry one, Answer.Entry other) {
-    /** Returns the difference in per cent of the other mean. */
-    double percent() {
-        return 100 * difference() / Math.abs(other.mean().mean());
-    }
-
-    /** Returns whether the 95 % interval of the difference excludes 0. */
+/**
+ * The difference between the mean of a leader and that of another value.
+ *
+ * @param halfWidth half of its 95 % confidence interval
+ * @param percent the difference in per cent of the other mean
+ */
+public record Margin(double difference, double halfWidth, double percent) {
+    /** Returns whether the interval excludes 0. */
     boolean excludesZero() {
-        return halfWidth() < Math.abs(difference());
+        return halfWidth < Math.abs(difference);
     }
 
     /**
      * Returns a text such as {@code 53 +-5 ms (39 %) less}. The interval is that of the difference, which the test uses
      * too. Beside the percentage, it could suggest more than 100 % less.
+     *
+     * @param cutOff whether the other mean is only a lower bound
      */
-    String text(String unit) {
-        String share = Double.isFinite(percent()) ? AnswerText.rounded(Math.abs(percent()), 2) + " %" : "";
+    String text(String unit, boolean cutOff) {
+        String share = Double.isFinite(percent) ? rounded(Math.abs(percent), 2) + " %" : "";
         String size = share;
-        if (other.candidate().cutOff()) {
+        if (cutOff) {
             size = "over " + share;
-        } else if (Double.isFinite(halfWidth())) {
+        } else if (Double.isFinite(halfWidth)) {
             size = withInterval(unit) + (share.isEmpty() ? "" : " (" + share + ")");
         }
-        return (size + (percent() < 0 ? " less" : " more")).strip();
+        return (size + (difference < 0 ? " less" : " more")).strip();
     }
 
     private String withInterval(String unit) {
-        double gap = Math.abs(difference());
-        double half = halfWidth();
-        int decimals = Math.max(
-                AnswerText.decimals(gap, 2), Math.min(AnswerText.decimals(half, 1), AnswerText.decimals(gap, 3)));
-        return (Numbers.fixed(gap, decimals) + " +-" + Numbers.fixed(half, decimals) + " "
-                        + unit.replace("%", "points"))
+        double gap = Math.abs(difference);
+        int decimals = Math.max(decimals(gap, 2), Math.min(decimals(halfWidth, 1), decimals(gap, 3)));
+        return (Numbers.fixed(gap, decimals) + " +-" + Numbers.fixed(halfWidth, decimals) + " "
+                        + (unit.equals("%") ? "points" : unit))
                 .strip();
     }
 
-    private double difference() {
-        return one.mean().mean() - other.mean().mean();
+    /** Rounds to a number of significant digits, but keeps all digits before the point. */
+    static String rounded(double value, int digits) {
+        return Numbers.fixed(value, value == Math.rint(value) ? 0 : decimals(value, digits));
     }
 
-    private double halfWidth() {
-        // Two runs may have no seeds in common, and then only their test has the interval.
-        Comparison.Row test = one.change() == null ? other.change() : one.change();
-        return test != null && !test.paired()
-                ? test.difference().halfWidth()
-                : one.candidate()
-                        .values()
-                        .with(other.candidate().values(), (a, b) -> a - b)
-                        .mean()
-                        .halfWidth();
+    static int decimals(double value, int digits) {
+        return value == 0 ? 0 : Math.max(0, digits - 1 - (int) Math.floor(Math.log10(Math.abs(value))));
     }
 }

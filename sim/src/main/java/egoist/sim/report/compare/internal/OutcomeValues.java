@@ -93,7 +93,25 @@ final class OutcomeValues {
         }
         beside.values().removeIf(values -> values.seeds().isEmpty());
         return new Candidate(
-                at, values(), observations.planned(treatment), beside, missing(), isCutOff(plain), noEffect, curve());
+                at,
+                values(),
+                observations.planned(treatment),
+                beside,
+                missing(),
+                isCutOff(plain),
+                noEffect,
+                curve(),
+                paths());
+    }
+
+    private Candidate.Paths paths() {
+        return new Candidate.Paths(
+                observations
+                        .values(treatment, ResultColumn.PATH_COST.name() + ofGroup)
+                        .average(),
+                beside.getOrDefault(Beside.NO_PATH, percent(ResultColumn.UNREACHABLE_SHARE.name() + ofGroup))
+                        .average(),
+                observations.trend(treatment));
     }
 
     /** Returns the outcome of each finished seed. */

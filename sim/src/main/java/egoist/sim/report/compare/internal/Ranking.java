@@ -1,7 +1,6 @@
 package egoist.sim.report.compare.internal;
 
 import egoist.sim.policy.internal.PolicyProfile;
-import egoist.sim.report.compare.Comparison;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Outcomes;
@@ -28,8 +27,8 @@ import java.util.stream.Stream;
  */
 public record Ranking(
         Set<Treatment> leaders,
-        List<Comparison.Row> tests,
-        List<Comparison.Row> ofReference,
+        List<Difference> tests,
+        List<Difference> ofReference,
         Map<Treatment, Verdict> verdicts,
         Set<Treatment> excused) {
     /** The usual level of significance. */
@@ -67,11 +66,11 @@ public record Ranking(
         Map<Set<Treatment>, Judge.Significance> family =
                 judge.family(Stream.concat(references.stream(), pairs.stream()).toList());
         family.putAll(judge.family(differences ? references : List.of()));
-        List<Comparison.Row> tests = judge.rows(pairs, family);
-        Map<Treatment, Comparison.Verdict> tested =
-                tests.stream().collect(Collectors.toMap(Comparison.Row::treatment, Comparison.Row::verdict));
+        List<Difference> tests = judge.rows(pairs, family);
+        Map<Treatment, Difference.Verdict> tested =
+                tests.stream().collect(Collectors.toMap(Difference::treatment, Difference::verdict));
         for (Judge.Pair pair : pairs) {
-            Verdict rival = verdict(pair.b(), tested.getOrDefault(pair.b().treatment(), Comparison.Verdict.INCOMPLETE));
+            Verdict rival = verdict(pair.b(), tested.getOrDefault(pair.b().treatment(), Difference.Verdict.INCOMPLETE));
             // A rival that cannot win does not keep the leader from winning.
             if (verdicts.putIfAbsent(pair.b().treatment(), rival) == null || rival == Verdict.WORSE) {
                 Verdict leader = switch (rival) {
@@ -89,6 +88,10 @@ public record Ranking(
                 judge.rows(references, family),
                 verdicts,
                 excused);
+    }
+
+    Verdict verdict(Candidate candidate) {
+        return verdicts.getOrDefault(candidate.treatment(), Verdict.NONE);
     }
 
     /** Gives a verdict to the candidates of a setting that cannot win, and returns those that can despite a shortfall. */
@@ -129,7 +132,7 @@ public record Ranking(
                         sign * one.values().at(seed) < sign * other.values().at(seed));
     }
 
-    private static Verdict verdict(Candidate rival, Comparison.Verdict test) {
+    private static Verdict verdict(Candidate rival, Difference.Verdict test) {
         return switch (test) {
             case WORSE -> Verdict.WORSE;
             case CANNOT_DIFFER -> Verdict.CANNOT_DIFFER;

@@ -21,13 +21,14 @@ import java.util.stream.Collectors;
 /** Selects the notes that limit an answer, so that each describes the treatments that the answer shows. */
 final class ShownLimits {
     /** The stored notes that cover all settings of a run, and are written again for those that are shown. */
-    private static final Pattern REWRITTEN =
-            Pattern.compile("some peers were unreachable, so a ring|the ring holds up to|The policies differ in links");
+    private static final Pattern REWRITTEN = Pattern.compile(
+            "some peers were unreachable, so a ring|the ring holds up to|a ring that keeps|The policies differ in links");
 
     /** These notes come first, so that others give way if there is no room for all. */
-    private static final Pattern UNEQUAL_TERMS = Pattern.compile("The policies differ in|the ring holds up to");
+    private static final Pattern UNEQUAL_TERMS =
+            Pattern.compile("The policies differ in|A peer knows|a ring that keeps");
 
-    private static final Pattern DEGREE = Pattern.compile("Warning: (?:at )?k = (\\d+) ");
+    private static final Pattern DEGREE = Pattern.compile("(?:Warning: )?(?:at )?k = (\\d+) ");
 
     /** A smaller share of ring links is a routine note. */
     private static final double LARGE_RING_SHARE = 0.05;
@@ -63,7 +64,8 @@ final class ShownLimits {
         observations.limits().stream()
                 .filter(limit -> limit.axis().isEmpty() || limit.axis().equals(among))
                 .filter(limits::applies)
-                .forEach(limit -> notes.add(limit.note()));
+                // Results of 0.8 and earlier have this prefix.
+                .forEach(limit -> notes.add(limit.note().replaceFirst("^Warning: ", "")));
         if (among.equals(Question.POLICY)) {
             notes.addAll(ResultNotes.unequalTerms(folder.summary().stream()
                     .filter(row -> limits.shown.contains(Verdict.treatment(row)))

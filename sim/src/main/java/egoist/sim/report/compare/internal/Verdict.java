@@ -3,14 +3,10 @@ package egoist.sim.report.compare.internal;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.Summary;
 import egoist.sim.report.results.Treatment;
-import egoist.sim.result.ResultColumn;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** How a treatment stands among those that differ from it only along the compared axis. A leader gets the last verdict that any rival gives it. */
 public enum Verdict {
@@ -46,6 +42,11 @@ public enum Verdict {
         return this == BOUND || this == REFERENCE;
     }
 
+    /** Returns whether a treatment with this verdict is ranked. */
+    boolean competes() {
+        return !isOfMesh() && this != INCOMPLETE && this != DELIVERS_LESS;
+    }
+
     /** Explains the verdicts that occur in a table, given a noun for what is compared. */
     public static List<String> legend(Collection<Verdict> verdicts, String noun, double level) {
         return verdicts.stream()
@@ -55,15 +56,6 @@ public enum Verdict {
                 .map(verdict -> (verdict == BEST ? "* " : "") + verdict.word + ": "
                         + String.format(Locale.ROOT, verdict.meaning, noun, Numbers.text(level)))
                 .toList();
-    }
-
-    /** Returns the verdict on the cost of each policy of a summary, which is that of an answer where one has ranked it. */
-    public static Map<Treatment, Verdict> of(List<Summary.Row> rows, List<Answer.Setting> answered) {
-        Map<Treatment, Map<Integer, Double>> costs = new LinkedHashMap<>();
-        rows.forEach(row -> costs.put(treatment(row), row.bySeed(ResultColumn.COST)));
-        return Stream.concat(Answer.ofCosts(costs).stream(), answered.stream())
-                .flatMap(setting -> setting.entries().stream())
-                .collect(Collectors.toMap(Answer.Entry::treatment, Answer.Entry::verdict, (own, given) -> given));
     }
 
     public static Verdict in(Map<Treatment, Verdict> verdicts, Summary.Row row) {

@@ -6,6 +6,7 @@
  *       {@code OutcomeValues} reads together with what it leaves out.
  *   <li>{@code Judge} gives the verdict on a pair. {@code Ranking} applies it along a {@code ComparedAxis}, {@code Changes}
  *       against a reference, and {@code Assertions} to assertions.
+ *   <li>{@code Lead} finds each leader's {@code Margin}s and {@code Doubt}s, which {@code Answer} holds with the ranking.
  *   <li>{@code AnswerText}, {@code AnswerTable}, {@code TradeOff} and {@code ReachCurves} only present an answer.
  * </ol>
  *

@@ -33,6 +33,13 @@ public final class FolderNames {
         return scenario.chars().allMatch(character -> character < 128) ? shortName(scenario) : hashedName(scenario);
     }
 
+    /** Names a folder beside another: by its last path element, or by its whole path if those are equal. */
+    public static String beside(Path folder, Path other) {
+        Path last = folder.toAbsolutePath().normalize().getFileName();
+        Path otherLast = other.toAbsolutePath().normalize().getFileName();
+        return (last == null || otherLast == null || last.equals(otherLast) ? folder : last).toString();
+    }
+
     private static boolean belongsToAnother(Path folder, String scenario) {
         String owner;
         try {

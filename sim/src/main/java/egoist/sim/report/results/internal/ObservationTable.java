@@ -47,6 +47,7 @@ public final class ObservationTable {
     private final Set<String> groups = new LinkedHashSet<>();
     private final Map<String, Boolean> zeroIfAbsent = new HashMap<>();
     private final Map<Treatment.Setting, Boolean> smallPenalty = new HashMap<>();
+    private final Map<Treatment, Trend> trends = new HashMap<>();
     private final JsonNode manifest;
     private final Map<String, OwnOutcome> own;
     private final List<Limit> limits = new ArrayList<>();
@@ -62,9 +63,11 @@ public final class ObservationTable {
     /** @param whole whether to read the measures and groups too, besides the figures of all peers */
     public static ObservationTable of(ResultFolder folder, boolean whole) {
         ObservationTable read = new ObservationTable(folder.manifest());
-        new ResultFolder(folder.directory(), folder.figures())
-                .runs()
-                .forEach(run -> read.addRun(run.treatment(), run.seed(), run.figures()));
+        List<ResultRows.Run> runs = new ResultFolder(folder.directory(), folder.figures()).runs();
+        runs.forEach(run -> read.addRun(run.treatment(), run.seed(), run.figures()));
+        if (!FolderModes.isRecording(folder)) {
+            read.trends.putAll(Trend.in(folder, runs));
+        }
         read.addManifest();
         if (whole) {
             MeasuredFigure.forEach(folder, read::add);
@@ -186,6 +189,10 @@ public final class ObservationTable {
     /** Returns the longest deadline of a treatment's messages; NaN if the run has not recorded it. */
     public double deadlineMillis(Treatment treatment) {
         return manifest.path(DEADLINES).path(treatment.point().toString()).asDouble(Double.NaN);
+    }
+
+    public Trend trend(Treatment treatment) {
+        return trends.getOrDefault(treatment, Trend.NONE);
     }
 
     public Set<Treatment> treatments() {

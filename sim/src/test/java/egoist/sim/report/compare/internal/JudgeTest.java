@@ -2,15 +2,19 @@ package egoist.sim.report.compare.internal;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.protocol.random.SplitMix64;
 import egoist.sim.report.Interval;
-import egoist.sim.report.compare.Comparison;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.SeedValues;
 import egoist.sim.result.ResultColumn;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.DoubleSupplier;
+import java.util.stream.DoubleStream;
 import org.apache.commons.math3.stat.inference.TTest;
 import org.junit.jupiter.api.Test;
 
@@ -56,11 +60,48 @@ class JudgeTest {
                     Missing.UNKNOWN,
                     cutOff,
                     "",
-                    Map.of());
+                    Map.of(),
+                    Candidate.Paths.UNKNOWN);
             List<Judge.Pair> pairs = List.of(new Judge.Pair(reference, slow));
             assertEquals(
-                    cutOff ? Comparison.Verdict.CUT_OFF : Comparison.Verdict.WORSE,
+                    cutOff ? Difference.Verdict.CUT_OFF : Difference.Verdict.WORSE,
                     judge.rows(pairs, judge.family(pairs)).get(0).verdict());
         }
+    }
+
+    @Test
+    void equalSidesDifferInAboutOneTestInTwenty() {
+        SplitMix64 random = new SplitMix64(1);
+        Map<String, DoubleSupplier> kinds = new TreeMap<>(Map.of(
+                "continuous",
+                random::nextDouble,
+                "count",
+                () -> random.nextInt(4),
+                "rounded share",
+                () -> Math.round(random.nextInt(3) / 3.0 * 1e9) / 1e9,
+                "yes or no",
+                () -> random.nextInt(2),
+                "rare",
+                () -> random.nextInt(5) == 0 ? 60 : 0));
+        kinds.forEach((kind, draw) -> {
+            for (int seeds = 2; seeds <= 20; seeds++) {
+                int significant = 0;
+                for (int test = 0; test < 2_000; test++) {
+                    double[] differences = DoubleStream.generate(() -> draw.getAsDouble() - draw.getAsDouble())
+                            .limit(seeds)
+                            .toArray();
+                    significant += Judge.pValue(differences) < Ranking.LEVEL ? 1 : 0;
+                }
+                assertTrue(significant < 0.07 * 2_000, kind + " with " + seeds + " seeds: " + significant);
+            }
+        });
+    }
+
+    @Test
+    void aConstantDifferenceNeedsEnoughSeeds() {
+        double[] sixty = DoubleStream.generate(() -> 60).limit(10).toArray();
+        assertTrue(Judge.pValue(sixty) < 1e-5 && Welch.of(sixty, new double[10]).pValue() < 1e-5);
+        assertEquals(0.125, Judge.pValue(new double[] {0.333333333, 0.333333334}));
+        assertEquals(0.125, Welch.of(new double[] {1, 1}, new double[2]).pValue());
     }
 }

@@ -1,0 +1,21 @@
+package egoist.sim.report.compare.internal;
+
+/** A reason to doubt that the first value of a setting, its leader, is the best. Each is cast by one value. */
+public enum Doubt {
+    /** The leader is not significantly better than this rival. */
+    UNBEATEN,
+    /** This unbeaten rival differs from the leader by the same amount in all seeds, which are too few to rule out chance. */
+    SAME_IN_FEW_SEEDS,
+    /** The leader itself delivers less than it should. */
+    SHORTFALL,
+    /** The leader itself leaves many pairs without a path, and the outcome ignores that. */
+    DISCONNECTED,
+    /** This value is not ranked, but it is ahead of the second that is. */
+    UNRANKED_AHEAD,
+    /** This value has no result in any seed. */
+    NO_VALUE,
+    /** This rival has the best paths, and is behind only through its missing ones. */
+    BEST_PATHS,
+    /** The cost of this value, which may be the leader, has a trend that could change the leader. */
+    UNSETTLED
+}

@@ -1,0 +1,125 @@
+package egoist.sim.report.compare.internal;
+
+import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.SeedValues;
+import egoist.sim.result.ResultColumn;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Orders the candidates of one setting, and finds the leader's margin over each, and the doubts that each casts. */
+final class Lead {
+    /** A trend is assumed to last at most for this many further lengths of the run. */
+    private static final int FURTHER_RUNS = 2;
+
+    private final Ranking ranking;
+    private final ResultColumn outcome;
+    private final List<Candidate> order;
+    private final List<Candidate> ranked;
+    private final Candidate leader;
+
+    /** 1 if less is better, and otherwise -1. */
+    private final int sign;
+
+    Lead(List<Candidate> setting, Ranking ranking, Judge judge) {
+        this.ranking = ranking;
+        this.outcome = judge.outcome();
+        this.order = setting.stream()
+                .sorted(Comparator.comparing(
+                                (Candidate each) -> !ranking.verdict(each).competes())
+                        .thenComparing(Ranking.bestFirst(outcome)))
+                .toList();
+        this.ranked =
+                order.stream().filter(each -> ranking.verdict(each).competes()).toList();
+        this.leader = order.get(0);
+        this.sign = judge.moreIsBetter(leader) ? -1 : 1;
+    }
+
+    /** Returns the ranked candidates from best to worst, followed by the others. */
+    List<Candidate> order() {
+        return order;
+    }
+
+    Margin over(Candidate other, Map<Treatment, Difference> tests) {
+        // Two runs may have no seeds in common, and then only their test has the interval.
+        Difference test = tests.getOrDefault(leader.treatment(), tests.get(other.treatment()));
+        double halfWidth = (test != null && !test.paired()
+                        ? test.difference()
+                        : differences(other).mean())
+                .halfWidth();
+        double base = other.values().result().mean();
+        double difference = leader.values().result().mean() - base;
+        return new Margin(difference, halfWidth, 100 * difference / Math.abs(base));
+    }
+
+    private SeedValues differences(Candidate other) {
+        return leader.values().with(other.values(), (own, others) -> own - others);
+    }
+
+    Set<Doubt> doubts(Candidate candidate) {
+        Set<Doubt> doubts = EnumSet.allOf(Doubt.class);
+        doubts.removeIf(doubt -> ranked.isEmpty() || !casts(candidate, doubt));
+        return doubts;
+    }
+
+    private boolean casts(Candidate candidate, Doubt doubt) {
+        Verdict verdict = ranking.verdict(candidate);
+        boolean leads = candidate.equals(leader);
+        boolean isRival = !leads && verdict.competes();
+        return switch (doubt) {
+            case UNBEATEN -> isRival && verdict != Verdict.WORSE;
+            case SAME_IN_FEW_SEEDS ->
+                isRival
+                        && verdict == Verdict.UNCLEAR
+                        && loss(candidate) != loss(leader)
+                        && Judge.areEqual(
+                                differences(candidate).values(leader.values().common(candidate.values())));
+            case UNRANKED_AHEAD ->
+                !verdict.competes()
+                        && !verdict.isOfMesh()
+                        && loss(candidate) < loss(ranked.get(Math.min(1, ranked.size() - 1)));
+            case NO_VALUE ->
+                verdict == Verdict.INCOMPLETE && candidate.values().seeds().isEmpty();
+            case SHORTFALL ->
+                leads
+                        && (ranking.excused().contains(leader.treatment())
+                                || leader.mean(Beside.DELIVERED) < 100 - Judge.LARGE_SHORTFALL);
+            case DISCONNECTED ->
+                leads
+                        && leader.paths().missingPercent() > Judge.LARGE_SHORTFALL
+                        && !leader.beside().containsKey(Beside.NO_PATH)
+                        && !casts(leader, Doubt.SHORTFALL);
+            case BEST_PATHS ->
+                isRival
+                        && candidate.mean(Beside.NO_PATH) > leader.mean(Beside.NO_PATH)
+                        && bestPaths().equals(Optional.of(candidate));
+            case UNSETTLED ->
+                leads
+                        ? worsening(leader) > 0 && ranked.stream().skip(1).anyMatch(this::mayOvertake)
+                        : isRival && worsening(candidate) < 0 && mayOvertake(candidate);
+        };
+    }
+
+    private double loss(Candidate candidate) {
+        return sign * candidate.values().average();
+    }
+
+    private Optional<Candidate> bestPaths() {
+        return ranked.stream()
+                .min(Comparator.comparingDouble(each -> sign * each.paths().cost()));
+    }
+
+    /** Either trend may end first, so only those that narrow the lead count. */
+    private boolean mayOvertake(Candidate rival) {
+        return loss(rival) + Math.min(0, worsening(rival)) < loss(leader) + Math.max(0, worsening(leader));
+    }
+
+    /** Returns how much worse the outcome may still become. The trend of the cost says nothing on the size of other outcomes. */
+    private double worsening(Candidate candidate) {
+        boolean isCost = ResultColumn.COST.isCalled(outcome.name()) || ResultColumn.PATH_COST.isCalled(outcome.name());
+        return isCost ? sign * FURTHER_RUNS * candidate.paths().trend().change() : 0;
+    }
+}

@@ -1,0 +1,63 @@
+package egoist.sim.report.compare.internal;
+
+import egoist.sim.measure.internal.MeasureLabels;
+import egoist.sim.report.results.InvalidResultsException;
+import egoist.sim.report.results.ResultFolder;
+import egoist.sim.result.internal.OwnOutcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Checks that a user's measure is the same in two runs. */
+final class MeasureVersions {
+    private MeasureVersions() {}
+
+    /**
+     * Returns a note if the runs computed an outcome with different programs.
+     *
+     * @throws InvalidResultsException if its unit or its direction differs too, so that no table could show both runs
+     */
+    static List<String> notes(ResultFolder a, ResultFolder b, String outcome) {
+        String name = outcome.split(":", 2)[0];
+        Map<String, OwnOutcome> ofB = OwnOutcome.in(b.manifest());
+        List<String> notes = new ArrayList<>();
+        for (OwnOutcome first : OwnOutcome.in(a.manifest()).values()) {
+            OwnOutcome second = ofB.get(first.name());
+            if (second == null
+                    || !(first.name().equals(name)
+                            || MeasureLabels.plain(first.name()).equals(name))) {
+                continue;
+            }
+            if (!scale(first).equals(scale(second))) {
+                throw new InvalidResultsException("the measure " + first.name() + " has " + scale(first) + " in "
+                        + a.directory() + ", but " + scale(second) + " in " + b.directory()
+                        + "; repeat one run with the other's version of the measure");
+            }
+            if (!identities(a, first).equals(identities(b, second))) {
+                notes.add("the runs have different versions of the measure " + first.name()
+                        + ", which alone may explain a difference");
+            }
+        }
+        return notes;
+    }
+
+    private static String scale(OwnOutcome outcome) {
+        return (outcome.unit().isEmpty() ? "no unit" : "the unit '" + outcome.unit() + "'")
+                + (outcome.moreIsBetter() ? " (more is better)" : " (less is better)");
+    }
+
+    /** Returns the hashes of the user's own files. Another version of Egoist or of Python makes no other measure. */
+    private static Set<String> identities(ResultFolder run, OwnOutcome outcome) {
+        return run.manifest()
+                .path("programs")
+                .valueStream()
+                .filter(program ->
+                        ("/" + program.path("file").asString("").replace('\\', '/')).endsWith("/" + outcome.program()))
+                .flatMap(program -> program.path("identity").properties().stream())
+                .filter(part -> !part.getKey().matches("language|questions|driver|package .*"))
+                .map(part -> part.getValue().asString(""))
+                .collect(Collectors.toSet());
+    }
+}

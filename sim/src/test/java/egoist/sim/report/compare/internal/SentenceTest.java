@@ -1,0 +1,156 @@
+package egoist.sim.report.compare.internal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.protocol.metric.Metrics;
+import egoist.protocol.random.SplitMix64;
+import egoist.sim.Effort;
+import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.SeedValues;
+import egoist.sim.report.results.internal.Trend;
+import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.OwnOutcome;
+import egoist.sim.result.internal.Question;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The sentence follows from the table, for random tables with ties, missing values, missing paths and noisy rivals. */
+class SentenceTest {
+    private static final List<String> UNITS = List.of("ms", "% of peers", "L1/s");
+
+    private static Candidate candidate(Treatment treatment, int seeds, boolean byCost, SplitMix64 random) {
+        double level = 100 + 20 * random.nextInt(3);
+        double noise = new double[] {0, 1, 1, 300}[random.nextInt(4)];
+        int absent = random.nextInt(6) > 0 ? 0 : 1 + random.nextInt(seeds);
+        double missing = random.nextInt(4) == 0 ? 5 : 0;
+        List<Integer> all = IntStream.range(0, seeds).boxed().toList();
+        SeedValues values = SeedValues.of(
+                all, Integer::intValue, seed -> seed < absent ? Double.NaN : level + noise * random.nextDouble());
+        double paths = values.average() + (treatment.widerIsBetter() ? 10 : -10) * missing;
+        Trend trend = random.nextInt(6) == 0 ? new Trend(treatment.widerIsBetter() ? 400 : -400, true) : Trend.NONE;
+        return new Candidate(
+                treatment,
+                values,
+                Set.copyOf(all),
+                byCost ? Map.of(Beside.NO_PATH, values.map(value -> missing)) : Map.of(),
+                Missing.UNKNOWN,
+                false,
+                "",
+                Map.of(),
+                new Candidate.Paths(paths, missing, trend));
+    }
+
+    private static Answer answer(List<Candidate> candidates, ResultColumn outcome) {
+        return Answer.of(
+                candidates,
+                Question.DEFAULT,
+                new Judge(outcome, Ranking.LEVEL, 0, (treatment, seeds) -> Judge.Pairing.BY_SEED),
+                true,
+                false);
+    }
+
+    @Test
+    void itAgreesWithEveryVerdictAndStatesEveryDoubt() {
+        List<String> metrics = List.copyOf(Metrics.registry().names());
+        Set<Doubt> seen = EnumSet.of(Doubt.SHORTFALL);
+        for (int seed = 0; seed < Effort.cases(400, 20_000); seed++) {
+            SplitMix64 random = new SplitMix64(seed);
+            String metric = metrics.get(random.nextInt(metrics.size()));
+            String unit = UNITS.get(random.nextInt(UNITS.size()));
+            boolean byCost = random.nextBoolean();
+            int seeds = 2 + random.nextInt(6);
+            List<Candidate> candidates = IntStream.range(0, 2 + random.nextInt(4))
+                    .mapToObj(i -> candidate(new Treatment("p" + i, 2, 9, metric), seeds, byCost, random))
+                    .toList();
+            Answer answer = answer(
+                    candidates,
+                    byCost
+                            ? ResultColumn.COST
+                            : new OwnOutcome("dial-cost", unit, random.nextBoolean(), false, "m.py")
+                                    .column("dial-cost", false));
+            List<Answer.Entry> entries = answer.entries().toList();
+            String sentence = new AnswerText(answer).summary().get(0);
+            String where = "seed " + seed + ": " + sentence;
+            if (entries.get(0).competes()) {
+                checkVerdicts(entries, sentence, where);
+                checkPaths(answer, byCost, sentence, where);
+                assertTrue(
+                        byCost
+                                || (sentence.matches(".*value of dial-cost is [0-9.]+ " + unit + ".*")
+                                        && !sentence.matches(".*\\+-[0-9.]+ (?!" + unit + ").*")),
+                        where);
+            }
+            entries.forEach(entry -> seen.addAll(entry.doubts()));
+        }
+        assertEquals(EnumSet.allOf(Doubt.class), seen);
+    }
+
+    private static void checkVerdicts(List<Answer.Entry> entries, String sentence, String where) {
+        for (Answer.Entry entry : entries) {
+            String name = entry.name();
+            boolean worse = entry.verdict() == Verdict.WORSE;
+            assertEquals(entry.verdict() == Verdict.BEST, sentence.contains(name + " is significantly best"), where);
+            assertTrue(worse || !sentence.matches(".*significantly better than [^.]*" + name + ".*"), where);
+            assertFalse(worse && sentence.matches(".*not significantly: .* than with " + name + ".*"), where);
+            boolean preventsAWin = entry.verdict() == Verdict.UNCLEAR && !sentence.contains(" are tied");
+            assertTrue(
+                    sentence.contains(name)
+                            || !(preventsAWin
+                                    || entry.candidate().values().seeds().isEmpty()),
+                    where);
+        }
+    }
+
+    private static void checkPaths(Answer answer, boolean byCost, String sentence, String where) {
+        List<Answer.Entry> ranked =
+                answer.entries().filter(Answer.Entry::competes).toList();
+        Candidate.Paths ofLeader = ranked.get(0).candidate().paths();
+        int sign = ranked.get(0).treatment().widerIsBetter() ? -1 : 1;
+        List<Candidate.Paths> ofRivals =
+                ranked.stream().skip(1).map(entry -> entry.candidate().paths()).toList();
+        assertEquals(
+                byCost && ofRivals.stream().anyMatch(paths -> sign * paths.cost() < sign * ofLeader.cost()),
+                sentence.matches(
+                        ".* has the (shortest|widest) paths, .* but 5 % of its pairs have none, against 0 %.*"),
+                where);
+        assertEquals(
+                !byCost && ofLeader.missingPercent() > 0, sentence.contains("5 % of the pairs have no path"), where);
+        assertEquals(
+                byCost && ofRivals.stream().anyMatch(paths -> paths.trend().change() != 0),
+                sentence.contains("has not settled; raise 'game.epochs'"),
+                where);
+        List<String> notes = new AnswerText(answer).notes();
+        answer.entries()
+                .forEach(entry -> assertEquals(
+                        entry.candidate().paths().missingPercent() > 0,
+                        notes.stream().anyMatch(note -> note.contains("no path") && note.contains(entry.name())),
+                        where));
+    }
+
+    @Test
+    void aSweepSaysWhereEachPolicyWins() {
+        List<Candidate> candidates = new ArrayList<>();
+        for (int k = 2; k <= 5; k++) {
+            for (int peers : new int[] {10, 20}) {
+                String best = k < 4 ? "a" : (k == 4) == (peers == 10) ? "b" : "c";
+                for (String policy : List.of("a", "b", "c")) {
+                    candidates.add(Candidate.of(
+                            new Treatment(policy, k, peers, "delay"),
+                            policy.equals(best) ? Map.of(0, 1.0, 1, 1.1, 2, 1.0) : Map.of(0, 9.0, 1, 9.0, 2, 9.0)));
+                }
+            }
+        }
+        String text = new AnswerText(answer(candidates, ResultColumn.COST)).winners();
+        assertTrue(
+                text.contains("a is significantly best in 4 (k = 2, 3)")
+                        && text.contains("b is significantly best in 2 (n = 10 and k = 4; n = 20 and k = 5)"),
+                text);
+    }
+}
