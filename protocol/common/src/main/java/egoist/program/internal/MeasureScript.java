@@ -17,7 +17,6 @@ public final class MeasureScript {
     private final ScriptPool pool;
     private final String given;
     private final int ticks;
-    private boolean unwatched;
 
     MeasureScript(ScriptPool pool, String given, int ticks) {
         this.pool = pool;
@@ -50,16 +49,10 @@ public final class MeasureScript {
                 throw process.fault("answered without a list in 'results'");
             }
             process.flushOutput();
-            unwatched = answer.path("again").asBoolean(false);
             return answer.path("results");
         } finally {
             pool.giveBack(process);
         }
-    }
-
-    /** Returns whether the last results depend on files whose changes go unnoticed, so that they must not be reused. */
-    public boolean hasReadUnwatchedFiles() {
-        return unwatched;
     }
 
     private JsonNode ask(ScriptProcess process, String line) {

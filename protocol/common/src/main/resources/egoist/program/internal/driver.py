@@ -9,6 +9,7 @@ import ast
 import base64
 import difflib
 import hashlib
+import importlib.machinery
 import inspect
 import io
 import json
@@ -17,6 +18,7 @@ import operator
 import os
 import pickle
 import random
+import re
 import signal
 import sys
 import threading
@@ -32,6 +34,7 @@ OLDEST = (3, 10)
 NO_LINK_ONWARD = 1 << 62
 MASK = (1 << 64) - 1
 TIES_BY_ID = -(1 << 63)
+SCRIPT_NAMES = ("policy", "__script__")
 ARGUMENTS = {"choose": "problem", "forward": "message", "measure": "history"}
 
 # The inputs that a script may declare, by how they are converted: lists of peers, and pairs of a peer and a value or a time.
@@ -305,7 +308,7 @@ class MemoryReader(pickle.Unpickler):
     def find_class(self, module: str, name: str) -> Any:
         if f"{module.partition('.')[0]}.{name}" in self.ALLOWED:
             return super().find_class(module, name)
-        if module == "policy" or (module in sys.modules and is_beside(sys.modules[module])):
+        if module in SCRIPT_NAMES or (module in sys.modules and is_beside(sys.modules[module])):
             found = super().find_class(module, name)
             if isinstance(found, type) and found.__module__ == module:
                 return found
@@ -346,12 +349,16 @@ class Reads:
 
     def hear(self, event: str, arguments: tuple[Any, ...]) -> None:
         """Watches what is read beside the script while it is loaded. Other files cannot be known before a cell runs."""
-        if event != "open" or not self.during or isinstance(arguments[0], int) or arguments[2] & (os.O_WRONLY | os.O_CREAT):
+        opens = event == "open" and not isinstance(arguments[0], int) and not arguments[2] & (os.O_WRONLY | os.O_CREAT)
+        connects = event == "sqlite3.connect" and arguments[0] != ":memory:"
+        if not self.during or not (opens or connects):
             return
         file = os.path.abspath(os.fsdecode(arguments[0]))
         beside = file.startswith(folder + os.sep)
         installed = any(file.startswith(each) and not (beside and path.startswith(each)) for each in self.INSTALLED)
-        if installed or "-packages" + os.sep in file or file == path or not os.path.isfile(file):
+        # A missing file counts, because it may appear later. Imports and tracebacks, however, try names that never exist.
+        counts = os.path.isfile(file) or not (os.path.exists(file) or file.endswith((".pyc", ">")) or self.during == "measure")
+        if installed or "-packages" + os.sep in file or file == path or not counts:
             return
         if beside and self.during == "load":
             if not file.endswith(".pyc"):
@@ -390,17 +397,25 @@ def skip_breakpoint(*_: Any, **__: Any) -> None:
     sys.breakpointhook = lambda *_, **__: None
 
 
-def load(role: str) -> types.ModuleType:
-    """Reloads the script and all modules beside it. It must have the function that the role names."""
+def module_name(role: str, source: bytes) -> str:
+    """The name of the script's module. Stored memories name their classes by "policy", but that must not hide the user's policy.py."""
+    hides = role != "choose" or re.search(rb"(?m)^\s*(from|import)\s+([\w.]+,\s*)*policy\b", source)
+    return "__script__" if hides and os.path.basename(path) != "policy.py" else "policy"
+
+
+def load(role: str, seed: int = 0) -> types.ModuleType:
+    """Reloads the script and all modules beside it. It must have the function that the role names. Its top level draws from the seed."""
     for name in [name for name, module in sys.modules.items() if name not in known_modules and is_beside(module)]:
         del sys.modules[name]
-    module = types.ModuleType("policy")
+    with open(path, "rb") as file:
+        source = file.read()
+    module = types.ModuleType(module_name(role, source))
     module.__file__ = path
-    sys.modules["policy"] = module
+    sys.modules[module.__name__] = sys.modules["__script__"] = module
+    seeds.reseed(mixed(seed))
     reads.during = "load"
     try:
-        with open(path, "rb") as file:
-            exec(compile(with_breakpoint(file.read()), path, "exec"), module.__dict__)  # noqa: S102 - an import might read an older cache
+        exec(compile(with_breakpoint(source), path, "exec"), module.__dict__)  # noqa: S102 - an import might read an older cache
     finally:
         reads.during = ""
     if not callable(getattr(module, role, None)):
@@ -489,7 +504,7 @@ def describe(module: types.ModuleType, role: str) -> dict[str, Any]:
     beside: dict[str, str] = {}
     packages: dict[str, str] = {}
     for name, each in list(sys.modules.items()):
-        if name in known_modules or name == "policy":
+        if name in known_modules or each is module:
             continue
         version = getattr(each, "__version__", None)
         if is_beside(each) and each.__file__:
@@ -527,11 +542,38 @@ def describe(module: types.ModuleType, role: str) -> dict[str, Any]:
     }
 
 
-def reseed(seed: int) -> None:
-    """Makes the script's random choices depend on the problem alone."""
-    random.seed(seed)
-    if "numpy.random" in sys.modules:
-        sys.modules["numpy.random"].seed(seed & 0xFFFFFFFF)
+class Seeds:
+    """Seeds random and numpy.random. It is also an import hook, because NumPy 2 loads numpy.random only when that is first used."""
+
+    def __init__(self) -> None:
+        self.seed = 0
+
+    def reseed(self, seed: int) -> None:
+        """Makes the script's next random choices depend on the seed alone."""
+        self.seed = seed
+        random.seed(seed)
+        if "numpy.random" in sys.modules:
+            self.seed_numpy(sys.modules["numpy.random"])
+
+    def seed_numpy(self, module: Any) -> None:
+        module.seed(self.seed & 0xFFFFFFFF)
+        module.bit_generator.randbits = random.getrandbits  # where default_rng() gets a seed if it is given none
+
+    def find_spec(self, name: str, search: Any, target: Any = None) -> Any:
+        """Finds numpy.random as Python would, but with a loader that seeds it."""
+        spec: Any = importlib.machinery.PathFinder.find_spec(name, search, target) if name == "numpy.random" else None
+        if spec is not None:
+            execute = spec.loader.exec_module
+
+            def execute_and_seed(module: types.ModuleType) -> None:
+                execute(module)
+                self.seed_numpy(module)
+
+            spec.loader.exec_module = execute_and_seed
+        return spec
+
+
+seeds = Seeds()
 
 
 class Cell:
@@ -575,7 +617,7 @@ class Cell:
             _order=asked.get("order"),
             _request="request" in asked,
         )
-        reseed(problem.seed)
+        seeds.reseed(problem.seed)
         reads.during = "choose"
         try:
             if "request" in asked:
@@ -649,7 +691,7 @@ class Rule:
         message.profiles = self.profiles
         if "piece" in asked:
             message.piece = Piece(**(asked["piece"] | self.members))
-        reseed(message.seed)
+        seeds.reseed(message.seed)
         reads.during = "forward"
         try:
             push = self.module.forward(message, **self.given)
@@ -671,14 +713,14 @@ class Rule:
 
 def measure(asked: dict[str, Any]) -> dict[str, Any]:
     """The results of a measure for the history of one cell."""
-    module = load("measure")
+    module = load("measure", asked["history"]["seed"])
     past = history.History(asked["history"], lambda question: query({"turn": asked["turn"], **question}))
-    reseed(past.seed)
+    seeds.reseed(past.seed)
     reads.during = "measure"
     try:
         returned = module.measure(past, **asked["given"])
         results = history.results(returned, module, os.path.basename(path).removesuffix(".py"))
-        return {"turn": asked["turn"], "results": results, "again": bool(reads.told)}
+        return {"turn": asked["turn"], "results": results}
     finally:
         reads.during = ""
 
@@ -704,6 +746,7 @@ def main() -> None:
     if hasattr(os, "register_at_fork"):  # Windows has no fork
         os.register_at_fork(after_in_child=leave_pipes)
     sys.addaudithook(reads.hear)
+    sys.meta_path.insert(0, seeds)
     if not debug_port:
         sys.breakpointhook = skip_breakpoint
     cell: Cell | Rule | None = None
@@ -720,7 +763,7 @@ def main() -> None:
                 say({"turn": turn, **describe(load(role), role)})
                 continue
             if asked.get("ask") == "reads":
-                value = called(sys.modules["policy"].reads, {**asked["parameters"], "k": asked["k"]})
+                value = called(sys.modules["__script__"].reads, {**asked["parameters"], "k": asked["k"]})
                 say({"turn": turn, "reads": declaration(value)})
                 continue
             if role == "measure":

@@ -7,7 +7,6 @@ import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Experiment;
 import egoist.sim.experiment.Grid;
 import egoist.sim.history.Measure;
-import egoist.sim.history.internal.ScriptedMeasure;
 import egoist.sim.measure.Measured;
 import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.report.Numbers;
@@ -40,8 +39,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The user's measures of one cell. Each has a file beside the history, named by a hash of its program and parameters, so an edit
- * repeats only that measure. The file of a measure that failed holds the error, and the next run tries again.
+ * The user's measures of one cell. Each has a file beside the history, named by a hash of its program and parameters, which holds
+ * its results or its error. Every run computes them again, because a program can read data in ways that Egoist cannot see.
  *
  * @param folder the folder of the cell's history
  */
@@ -49,9 +48,8 @@ public record CellMeasures(Grid grid, Cell cell, Path folder) {
     private static final int MAX_VALUES = 10_000;
     private static final String RESULTS = "results";
     private static final String ERROR = "error";
-    private static final String AGAIN = "again";
 
-    /** Answers put further columns beside the measures of these families. */
+    /** Names that a user's result must not have, because an answer would take it for a built-in measure of messages, or for a ratio of costs. */
     private static final Pattern RESERVED = Pattern.compile("(messages|propagation|reception)-.*|ratio");
 
     /**
@@ -62,14 +60,10 @@ public record CellMeasures(Grid grid, Cell cell, Path folder) {
      */
     public record Stored(CellRecord record, List<OwnOutcome> outcomes, List<String> errors) {}
 
-    /** Runs the measures that have no result yet. Returns false if it was stopped. */
+    /** Runs the measures. Returns false if it was stopped. */
     public boolean compute(BooleanSupplier stopped) throws IOException {
         Experiment experiment = new Experiment(grid, List.of(cell));
         for (Selection selection : grid.scenario(cell).measures()) {
-            JsonNode stored = read(selection);
-            if (stored.has(RESULTS) && !stored.path(AGAIN).asBoolean(false)) {
-                continue;
-            }
             ObjectNode document = JsonMapper.shared().createObjectNode();
             try {
                 Measure measure = (Measure) program(selection).entry().create(selection.values());
@@ -78,10 +72,6 @@ public record CellMeasures(Grid grid, Cell cell, Path folder) {
                     return false;
                 }
                 document.set(RESULTS, encoded(results));
-                document.put(
-                        AGAIN,
-                        measure instanceof ScriptedMeasure scripted
-                                && scripted.script().hasReadUnwatchedFiles());
             } catch (RuntimeException | AssertionError | StackOverflowError | LinkageError | OutOfMemoryError e) {
                 document.put(
                         ERROR,
