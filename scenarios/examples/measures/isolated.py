@@ -8,7 +8,10 @@ unit = "%"
 
 
 def measure(history: Any) -> dict[str, Any]:
-    """The share of the time online after the warm-up in which a peer can send to nobody, and that share at each sample."""
+    """The share of the time online after the warm-up in which a peer can send to nobody, and that share at each sample.
+
+    The first follows the events, in which a two-way link lasts as long as the peer that chose it holds it.
+    """
     online: set[int] = set()
     alone: set[int] = set()
     targets: dict[int, dict[tuple[int, int], int]] = defaultdict(dict)  # by open link, whether or not the target is online

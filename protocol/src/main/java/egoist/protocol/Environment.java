@@ -112,6 +112,17 @@ public interface Environment {
      */
     default void inLinkJudged(int opener, boolean rejected) {}
 
+    /** Reports that the links over which this peer can send, {@link Peer#carrying}, may have changed. */
+    default void carryingChanged() {}
+
+    /**
+     * Returns the time since a member last started, or {@link Long#MAX_VALUE} if that is unknown. Only a peer with a partial view
+     * asks, because its messages do not show a restart.
+     */
+    default long uptimeMicros(int member) {
+        return Long.MAX_VALUE;
+    }
+
     /** Returns the machine's current load, like the Unix load average. The peer smooths it. */
     double localLoad();
 }

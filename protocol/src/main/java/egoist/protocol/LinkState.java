@@ -169,6 +169,9 @@ final class LinkState {
         if (announcement.linksTo(self)) {
             news.linkedBy(announcement.origin());
         }
+        if (before != null && before.epoch() != announcement.epoch()) {
+            news.restarted(announcement.origin());
+        }
         boolean drains = announcement.draining();
         if (before != null && (drains != before.draining() || !announcement.hasLinksOf(before))) {
             news.linksChanged(before, announcement);

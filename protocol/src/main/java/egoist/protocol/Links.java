@@ -147,6 +147,7 @@ final class Links {
             floodTargets = Arrays.copyOf(targets, count);
             environment.floodTargetsChanged();
         }
+        environment.carryingChanged();
     }
 
     /**

@@ -92,7 +92,8 @@ final class Membership {
         return knownSince != null && id < knownSince.length && known(id) ? knownSince[id] : environment.nowMicros();
     }
 
-    private void becameKnown(int id) {
+    /** Notes that a peer is new, has returned or has restarted. */
+    void becameKnown(int id) {
         if (knownSince != null) {
             knownSince = id < knownSince.length ? knownSince : Arrays.copyOf(knownSince, 2 * id + 1);
             knownSince[id] = environment.nowMicros();

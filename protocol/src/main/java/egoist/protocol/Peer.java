@@ -150,7 +150,7 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
      * {@link #floodTargets}. For the simulator's fast path.
      *
      * <p>The driver may do this only if the peer would not react: neither the announcement nor the one it replaces may
-     * involve a departure or a link to this peer, and it must not orphan a peer for which this one is responsible. The
+     * involve a departure, a restart or a link to this peer, and it must not orphan a peer for which this one is responsible. The
      * call may come at any time before the peer's next input, and may be omitted if the origin is
      * {@link Environment#regular}.
      *
@@ -307,6 +307,15 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
         prober.pingSoon(member);
         linkState.wantSummary();
         environment.send(member, new KeepAlive(false, database.digest()));
+    }
+
+    @Override
+    void restarted(int member) {
+        membership.becameKnown(member);
+        Links.Link link = links.find(member);
+        if (link != null) {
+            link.sinceMicros = environment.nowMicros();
+        }
     }
 
     @Override

@@ -30,6 +30,9 @@ abstract sealed class PeerNews permits Peer {
     /** Reports that a member that was considered dead has sent a message, or has answered a partner. */
     abstract void returned(int id);
 
+    /** Reports that a member's announcement comes from a later incarnation than its previous one. */
+    abstract void restarted(int id);
+
     /** A peer announced its departure. */
     abstract void departed(int id);
 

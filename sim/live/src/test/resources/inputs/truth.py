@@ -77,6 +77,11 @@ class Truth:
             return now - lag
         return max((left for joined, left in self.sessions[peer] if joined + lag <= left <= now), default=0) - lag
 
+    def noticed_start(self, peer: int, now: float) -> float:
+        """The latest restart of a peer that all others must know of, or 0. With full views, they need its announcement."""
+        lag = 0 if self.kind == "partial" else self.lag(ANNOUNCEMENT_LAG)
+        return max((joined for joined, left in self.sessions[peer][1:] if joined + lag <= min(now, left)), default=0)
+
     def has_cost(self, peer: int, other: int, micros: float, start: float, end: float) -> bool:
         """Whether a cost that was measured in a period is true. Pings to an absent peer are lost, which adds the time to resend."""
         true = self.history.cost(peer, other, 0) * 1000
@@ -136,7 +141,10 @@ def link_ages(call: Call, truth: Truth) -> None:
         since = call.now - age / truth.speed_up
         pairs = (peer, call.me), (call.me, peer)
         starts = [call.now, *(span[0] for pair in pairs for span in truth.spans[pair]), *truth.accepted[pairs[0]]]
-        assert age >= 0 and since >= call.joined - tolerance and any(abs(start - since) <= tolerance for start in starts), peer
+        assert age >= 0 and since >= max(call.joined, truth.noticed_start(peer, call.now)) - tolerance, peer
+        if any(-truth.trip <= since - joined <= truth.lag(ANNOUNCEMENT_LAG) for joined, _ in truth.sessions[peer][1:]):
+            continue  # the age began when the restart was noticed
+        assert any(abs(start - since) <= tolerance for start in starts), peer
         assert all(since <= opened + truth.trip for pair in pairs if (opened := truth.certain(*pair, call.start, call.end)) is not None), peer
 
 
@@ -144,6 +152,7 @@ def known_for(call: Call, truth: Truth) -> None:
     known = call.values("known_for")
     assert list(known) == call.peers("members")
     assert all(0 <= age / truth.speed_up <= call.now - call.joined + truth.trip for age in known.values())
+    assert all(age / truth.speed_up <= call.now - truth.noticed_start(peer, call.now) + truth.trip for peer, age in known.items())
     assert not truth.game or set(known.values()) == {call.told["time"]}
 
 

@@ -83,7 +83,8 @@ final class FastPathFlooding {
             flood.alert(origin);
             alertNeighbours(flood, announcement);
             if (previous != null && isActive(previous)) {
-                flood.deferrableUpdate = true;
+                // Every peer notes the time of a restart, which a new epoch shows.
+                flood.deferrableUpdate = previous.epoch() == announcement.epoch();
                 alertForWithdrawnLinks(flood, previous);
             }
         }

@@ -104,6 +104,11 @@ final class Population {
         return (Peer) Objects.requireNonNull(environments[id].peer());
     }
 
+    /** Returns when a peer last joined. */
+    long joinedMicros(int id) {
+        return environments[id].joinedMicros();
+    }
+
     boolean present(int id) {
         return online[id];
     }

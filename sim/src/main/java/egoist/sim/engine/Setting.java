@@ -2,10 +2,10 @@ package egoist.sim.engine;
 
 import egoist.protocol.PeerConfig;
 import egoist.protocol.annotation.Internal;
+import egoist.sim.engine.internal.FaultDelays;
 import egoist.sim.engine.internal.RunConditions;
 import egoist.sim.messages.internal.MessagePlan;
 import egoist.sim.network.LinkCosts;
-import egoist.sim.network.TrueCosts;
 import egoist.sim.network.World;
 import egoist.sim.random.SeedStreams;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +74,12 @@ public record Setting(
      */
     public static Setting of(PeerConfig config, World world, SeedStreams seeds, SimulatorOptions options) {
         return new Setting(
-                config, world.peers(), Underlay.of(world), TrueCosts.of(config.metric(), world), seeds, options);
+                config,
+                world.peers(),
+                Underlay.of(world),
+                FaultDelays.costs(config.metric(), world, options.faults()),
+                seeds,
+                options);
     }
 
     /** Returns whether the peers know only a sample of the members. */

@@ -29,6 +29,9 @@ final class SimEnvironment implements Environment {
     /** The number of times that the peer has joined, which is also its current incarnation number. */
     private int incarnations;
 
+    /** The true time of the latest join. */
+    private long joinedMicros;
+
     SimEnvironment(Simulator simulator, int id, @Nullable Network clock, @Nullable MisbehaviourFilter filter) {
         this.simulator = simulator;
         this.id = id;
@@ -48,6 +51,11 @@ final class SimEnvironment implements Environment {
     void begin(OverlayPeer incarnation) {
         peer = incarnation;
         incarnations++;
+        joinedMicros = simulator.nowMicros();
+    }
+
+    long joinedMicros() {
+        return joinedMicros;
     }
 
     void end() {
@@ -106,6 +114,18 @@ final class SimEnvironment implements Environment {
     @Override
     public void floodTargetsChanged() {
         simulator.floodTargetsChanged(id);
+    }
+
+    @Override
+    public void carryingChanged() {
+        if (peer != null) {
+            simulator.carryingChanged(id, peer);
+        }
+    }
+
+    @Override
+    public long uptimeMicros(int member) {
+        return simulator.uptimeMicros(member);
     }
 
     @Override

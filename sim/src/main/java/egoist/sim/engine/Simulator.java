@@ -26,6 +26,7 @@ import egoist.sim.network.LinkCosts;
 import egoist.sim.network.World;
 import egoist.sim.random.SeedStreams;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -357,6 +358,19 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
         if (population.history != null) {
             population.history.linkJudged(nowMicros(), opener, id, rejected);
         }
+    }
+
+    void carryingChanged(int id, OverlayPeer peer) {
+        if (population.history != null) {
+            int[] twoWay = Arrays.stream(peer.carrying().toArray())
+                    .filter(this::opensBothWays)
+                    .toArray();
+            population.history.sendsBack(nowMicros(), id, Wiring.of(twoWay));
+        }
+    }
+
+    long uptimeMicros(int id) {
+        return nowMicros() - population.joinedMicros(id);
     }
 
     double load(int id) {

@@ -36,7 +36,8 @@ final class CellHistory {
                 folder,
                 peers,
                 timing(scenario),
-                () -> shared.costs(scenario.metric(cell.metric()).made()),
+                () -> CellSettings.costs(
+                        scenario, scenario.metric(cell.metric()).made(), shared),
                 shared.seeds.seed("measure", 0));
     }
 

@@ -5,6 +5,7 @@ import egoist.protocol.metric.Metric;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.engine.Setting;
 import egoist.sim.engine.SimulatorOptions;
+import egoist.sim.engine.internal.FaultDelays;
 import egoist.sim.fault.Fault;
 import egoist.sim.fault.FaultModels;
 import egoist.sim.measure.CostTable;
@@ -39,7 +40,7 @@ record CellSettings(Setting actual, Setting honest) {
                 .withDecision(timing.decisionMicros())
                 .withThreads(threads)
                 .withChurn(shared.groups.churn(scenario.churn(), peers, timing.durationMicros(), shared.seeds))
-                .withFaults(faults(scenario, peers.withGroups(shared.groups.names(), shared.groups::peers)))
+                .withFaults(faults(scenario, shared))
                 .withQuick(scenario.quick());
         Claims claims = shared.groups.claims(scenario.misbehaviour(), cell.peers(), shared.seeds);
         PeerConfig audited = scenario.misbehaviour().audited(config);
@@ -55,8 +56,16 @@ record CellSettings(Setting actual, Setting honest) {
                         .withMessages(policy.observesDeliveries() ? messages : null));
     }
 
+    /** Returns the true costs of direct links, with the delays that faults add. */
+    static CostTable costs(Scenario scenario, Metric metric, Worlds.Shared shared) {
+        return scenario.simulated() && scenario.faults().stream().anyMatch(Fault::delays)
+                ? new CostTable(FaultDelays.costs(metric, shared.world, faults(scenario, shared)), metric.algebra())
+                : shared.costs(metric);
+    }
+
     /** Returns the scenario's faults, followed by the loss of each group as one fault for each direction. */
-    private static List<Fault> faults(Scenario scenario, PeerResolver peers) {
+    private static List<Fault> faults(Scenario scenario, Worlds.Shared shared) {
+        PeerResolver peers = shared.world.resolver().withGroups(shared.groups.names(), shared.groups::peers);
         Stream<Fault> losses = scenario.groups().all().stream()
                 .filter(group -> group.loss() > 0)
                 .flatMap(group -> Stream.of("peers", "to")

@@ -351,7 +351,7 @@ public final class Experiment implements CellRun {
         Worlds.Shared shared = worlds.of(cell);
         Metric metric = scenario.metric(cell.metric()).made();
         Scenario.Chosen<WiringPolicy> choice = scenario.policies().get(cell.policy());
-        CostTable costs = shared.costs(metric);
+        CostTable costs = CellSettings.costs(scenario, metric, shared);
         Scenario.Timing timing = scenario.timing();
         CellSettings settings = CellSettings.of(scenario, cell, shared, threadsEach());
         PeerConfig config = settings.honest().config();
@@ -464,7 +464,9 @@ public final class Experiment implements CellRun {
                 keepsRewirings(cell) && !sampled ? new RewiringLog(metric.algebra(), weights, penalty, policy) : null,
                 policy.mostRelays());
         return sampled
-                ? observations.fromSources(shared.costs(metric), scenario.game().sources())
+                ? observations.fromSources(
+                        CellSettings.costs(scenario, metric, shared),
+                        scenario.game().sources())
                 : observations;
     }
 

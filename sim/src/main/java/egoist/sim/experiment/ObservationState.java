@@ -4,6 +4,7 @@ import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.sim.engine.Traffic;
 import egoist.sim.game.EpochSample;
+import egoist.sim.history.internal.HistoryWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -29,7 +30,7 @@ final class ObservationState {
     /** Whether every user's policy has left its random start. A resumed run has new instances of them, which do not know. */
     boolean leftRandomStart;
     /** The size of the file of the history at the last checkpoint. */
-    long historyBytes;
+    HistoryWriter.Sizes historyBytes = new HistoryWriter.Sizes(0, 0);
 
     /** The wirings and the overlay at the last sample. */
     Wiring[] wirings;

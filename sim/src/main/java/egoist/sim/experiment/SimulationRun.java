@@ -1,5 +1,6 @@
 package egoist.sim.experiment;
 
+import egoist.protocol.overlay.OverlayEvent;
 import egoist.sim.checkpoint.CheckpointFile;
 import egoist.sim.engine.Observer;
 import egoist.sim.engine.Setting;
@@ -132,7 +133,9 @@ final class SimulationRun {
             }
             advance.accept(now);
             if (log != null) {
-                log.drain(Objects.requireNonNull(history));
+                HistoryWriter writer = Objects.requireNonNull(history);
+                log.drain(event -> writer.accept(afterSample(event, timing)));
+                log.drainBack(event -> writer.back().accept(afterSample(event, timing)));
             }
             watch.advanced(cell, simulator, timing.durationMicros());
             if (watch.due(cell)) {
@@ -140,6 +143,17 @@ final class SimulationRun {
             }
         }
         return true;
+    }
+
+    /**
+     * Moves an event at the time of a sample to the next microsecond. The simulator takes the sample first, whereas the state of a
+     * history includes the events of its time.
+     */
+    private static OverlayEvent afterSample(OverlayEvent event, Scenario.Timing timing) {
+        long time = event.timeMicros();
+        return time > 0 && time % timing.sampleMicros() == 0
+                ? new OverlayEvent(time + 1, event.kind(), event.peer(), event.other(), event.cause())
+                : event;
     }
 
     /** Writes a checkpoint, if enabled, and returns whether that succeeded. */

@@ -24,6 +24,16 @@ public interface Fault {
     /** Drops, delays or duplicates a message that is sent while the fault is active. */
     default void onMessage(Transit transit) {}
 
+    /** Returns the mean delay that {@link #onMessage} adds to a message from one peer to another. The true link costs include it. */
+    default long meanDelayMicros(int from, int to) {
+        return 0;
+    }
+
+    /** Returns whether {@link #meanDelayMicros} may be positive. */
+    default boolean delays() {
+        return false;
+    }
+
     /** Returns whether the fault drops every message from one peer to another while it is active. */
     default boolean blocks(int from, int to) {
         return false;

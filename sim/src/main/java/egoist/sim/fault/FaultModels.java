@@ -298,9 +298,17 @@ public final class FaultModels {
 
         @Override
         public void onMessage(Transit transit) {
-            if (peers.contains(transit.from()) || peers.contains(transit.to())) {
-                transit.delayBy(byMicros);
-            }
+            transit.delayBy(meanDelayMicros(transit.from(), transit.to()));
+        }
+
+        @Override
+        public boolean delays() {
+            return true;
+        }
+
+        @Override
+        public long meanDelayMicros(int from, int to) {
+            return peers.contains(from) || peers.contains(to) ? byMicros : 0;
         }
 
         @Override
@@ -325,6 +333,16 @@ public final class FaultModels {
             if (peers.contains(transit.from()) && transit.chance(probability)) {
                 transit.delayBy(transit.upTo(byMicros));
             }
+        }
+
+        @Override
+        public boolean delays() {
+            return true;
+        }
+
+        @Override
+        public long meanDelayMicros(int from, int to) {
+            return peers.contains(from) ? Math.round(probability * byMicros / 2) : 0;
         }
 
         @Override

@@ -57,7 +57,7 @@ public interface History {
     /** Returns the open links, ascending. They include links to peers whose absence has not been noticed yet. */
     List<Link> links(double time);
 
-    /** Returns, for each online peer, the online peers to which it can send. A restarted peer has forgotten its earlier in-links. */
+    /** Returns, for each online peer, the online peers to which it can send. The far end of a two-way link sends while it holds the link. */
     SortedMap<Integer, List<Integer>> neighbours(double time);
 
     /** Returns the true cost of a direct link in the unit of the results, such as ms; NaN if there can be no such link. */

@@ -17,9 +17,9 @@ public final class TrueCosts implements LinkCosts {
     private final LinkCosts loads;
     private final LinkCosts bandwidths;
 
-    private TrueCosts(Metric metric, World world) {
+    private TrueCosts(Metric metric, World world, LinkCosts delays) {
         this.metric = metric;
-        this.delays = world.delays();
+        this.delays = delays;
         this.loads = world.loads();
         this.bandwidths = world.bandwidths();
     }
@@ -29,11 +29,16 @@ public final class TrueCosts implements LinkCosts {
      * network's delays, loads or bandwidths.
      */
     public static LinkCosts of(Metric metric, World world) {
+        return of(metric, world, world.delays());
+    }
+
+    /** Returns the true link costs under a metric, with other delays than those of the world. */
+    public static LinkCosts of(Metric metric, World world, LinkCosts delays) {
         return switch (metric.name()) {
-            case "delay" -> world.delays();
+            case "delay" -> delays;
             case "load" -> world.loads();
             case "bandwidth" -> world.bandwidths();
-            default -> new TrueCosts(metric, world);
+            default -> new TrueCosts(metric, world, delays);
         };
     }
 

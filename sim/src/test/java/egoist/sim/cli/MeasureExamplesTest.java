@@ -103,7 +103,11 @@ class MeasureExamplesTest {
                 times = sorted({history.warmup, history.end, *(e.time for e in history.events if e.time > history.warmup)})
                 alone = online = 0
                 for start, end in zip(times, times[1:]):
-                    graph = nx.DiGraph(history.neighbours(start))
+                    began = {(e.peer, e.other): e.time for e in history.events if e.time <= start and e.event in ("join", "open")}
+                    links = history.links(start)
+                    graph = nx.DiGraph(links + [(b, a) for a, b in links if history.peers[a].both_ways and began[a, b] > began[b, None]])
+                    graph.add_nodes_from(history.online(start))
+                    graph = graph.subgraph(history.online(start))
                     alone += (end - start) * sum(degree == 0 for _, degree in graph.out_degree)
                     online += (end - start) * len(graph)
                 return 100 * alone / online

@@ -14,7 +14,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -281,20 +280,11 @@ class OwnMeasuresTest {
                         "measures=[" + path("apart.py") + ", " + path("Sends.java") + "]")
                 .expect(0);
 
-        // The simulator also counts a link that only its far end believes in, so it may reach more pairs, but never
-        // fewer.
-        List<Map<String, String>> samples = runs.rows("timeseries.csv");
-        List<String> apart = values("apart");
-        int[] excess = IntStream.range(0, samples.size())
-                .map(at -> Integer.parseInt(apart.get(at).split("=", -1)[1])
-                        - Integer.parseInt(samples.get(at).get("unreachable_pairs")))
-                .filter(pairs -> pairs != 0)
-                .toArray();
-        assertTrue(
-                samples.size() == 240
-                        && excess.length < 5
-                        && IntStream.of(excess).allMatch(pairs -> pairs > 0),
-                Arrays.toString(excess));
+        List<String> expected = runs.rows("timeseries.csv").stream()
+                .map(row -> row.get("time_s") + "=" + row.get("unreachable_pairs"))
+                .toList();
+        assertEquals(240, expected.size());
+        assertEquals(expected, values("apart"));
         assertEquals(values("sends"), values("in-java"));
     }
 

@@ -86,6 +86,8 @@ class History:
         self._links: dict[tuple[int, int], int] = {}
         self._began = array("i", range(len(self._events)))
         self._applied = 0
+        self._described = described
+        self._back: History | None = None
 
     def __getattr__(self, name: str) -> Any:
         """Called only for an attribute that a history lacks."""
@@ -104,14 +106,20 @@ class History:
         return sorted(self._links)
 
     def neighbours(self, time: float) -> dict[int, list[int]]:
-        """For each online peer, the online peers to which it can send. A restarted peer has forgotten its earlier in-links."""
+        """For each online peer, the online peers to which it can send. The far end of a two-way link sends while it holds the link."""
         found: dict[int, set[int]] = {peer: set() for peer in self.online(time)}
-        for (peer, other), opened in self._links.items():
-            if other in found:
+        for peer, other in (*self._links, *self._back_links(time)):
+            if peer in found and other in found:
                 found[peer].add(other)
-                if self.peers[peer].both_ways and opened > self._online[other]:
-                    found[other].add(peer)
         return {peer: sorted(others) for peer, others in found.items()}
+
+    def _back_links(self, time: float) -> list[tuple[int, int]]:
+        """The reverse directions of two-way links. Unless they were recorded, a far end holds the links that opened since it joined."""
+        if "back_file" in self._described:
+            self._back = self._back or History({**self._described, "file": self._described["back_file"], "peers": ()}, self._ask)
+            return self._back.links(time)
+        held = (link for link, opened in self._links.items() if opened > self._online.get(link[1], opened))
+        return [(other, peer) for peer, other in held if self.peers[peer].both_ways]
 
     def cost(self, peer: int, other: int, time: float) -> float:
         """The true cost of a direct link in the unit of the results, such as ms; nan if there can be no such link."""

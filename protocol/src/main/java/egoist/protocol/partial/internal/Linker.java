@@ -171,6 +171,7 @@ final class Linker {
     private void refresh() {
         if (table.refresh()) {
             self.environment.floodTargetsChanged();
+            self.environment.carryingChanged();
         }
     }
 

@@ -54,13 +54,14 @@ final class LocalFacts {
         for (int id = 0; id < peers.length; id++) {
             int row = table.find(peers[id]);
             long linked = table.has(row, LINKED) ? linkedSince.getOrDefault(peers[id], self.now()) : self.now();
-            since[id] = knownSince.getOrDefault(peers[id], linked);
+            long started = peers[id] < 0 ? 0 : self.now() - self.environment.uptimeMicros(peers[id]);
+            since[id] = Math.max(started, knownSince.getOrDefault(peers[id], linked));
             if (table.has(row, LINKED) || (requester >= 0 && peers[id] == requester)) {
                 partners.add(new LinkFacts.Partner(
                         id,
                         table.has(row, PartnerTable.INCOMING),
                         row < 0 ? PathAlgebra.NO_LINK : table.cost(row),
-                        linked));
+                        Math.max(started, linked)));
             }
         }
         return new LinkFacts(

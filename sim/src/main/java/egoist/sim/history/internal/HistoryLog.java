@@ -7,6 +7,7 @@ import egoist.protocol.overlay.Wiring;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -20,6 +21,12 @@ import java.util.function.IntPredicate;
 public final class HistoryLog {
     /** The events that have not been drained. */
     private final List<OverlayEvent> events = new ArrayList<>();
+
+    /** The events for {@link HistoryWriter#BACK_FILE} that have not been drained. */
+    private final List<OverlayEvent> backEvents = new ArrayList<>();
+
+    /** The last report of each peer to {@link #sendsBack}. */
+    private final TreeMap<Integer, Wiring> back = new TreeMap<>();
 
     private final BitSet online = new BitSet();
 
@@ -49,6 +56,7 @@ public final class HistoryLog {
     public void left(long nowMicros, int peer, Cause cause) {
         if (online.get(peer)) {
             closeAllBut(Wiring.EMPTY, nowMicros, peer, cause);
+            sendsBack(nowMicros, peer, Wiring.EMPTY);
             linksOf(peer, rejected).clear();
             online.clear(peer);
             OverlayEvent event = new OverlayEvent(nowMicros, Kind.LEAVE, peer, OverlayEvent.NOBODY, cause);
@@ -91,6 +99,21 @@ public final class HistoryLog {
         events.add(new OverlayEvent(nowMicros, kind, peer, other, cause));
     }
 
+    /** Records to which of the peers with two-way links a peer can send now. The ends of a link may disagree on that for long. */
+    public void sendsBack(long nowMicros, int peer, Wiring now) {
+        Wiring before = Objects.requireNonNullElse(back.put(peer, now), Wiring.EMPTY);
+        addBackEvents(nowMicros, Kind.CLOSE, peer, before, now);
+        addBackEvents(nowMicros, Kind.OPEN, peer, now, before);
+    }
+
+    private void addBackEvents(long nowMicros, Kind kind, int peer, Wiring others, Wiring except) {
+        for (int other : others.toArray()) {
+            if (!except.contains(other)) {
+                backEvents.add(new OverlayEvent(nowMicros, kind, peer, other, Cause.OBSERVED));
+            }
+        }
+    }
+
     /** Records how a sample of the overlay differs from the events so far. */
     public void observed(long nowMicros, int peers, IntPredicate present, IntFunction<Wiring> wirings) {
         for (int peer = 0; peer < peers; peer++) {
@@ -115,5 +138,11 @@ public final class HistoryLog {
     public void drain(Consumer<OverlayEvent> sink) {
         events.forEach(sink);
         events.clear();
+    }
+
+    /** Like {@link #drain}, for the events of {@link #sendsBack}. */
+    public void drainBack(Consumer<OverlayEvent> sink) {
+        backEvents.forEach(sink);
+        backEvents.clear();
     }
 }

@@ -3,7 +3,6 @@ package egoist.sim.history.internal;
 import egoist.protocol.overlay.OverlayEvent;
 import java.io.BufferedWriter;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +24,12 @@ import org.jspecify.annotations.Nullable;
 public final class HistoryWriter implements Consumer<OverlayEvent>, AutoCloseable {
     /** The name of the file of a cell, and of the file that joins those of all cells. */
     public static final String FILE = "history.csv.gz";
+
+    /**
+     * The name of a second file of a simulated cell with two-way links. Its events say when a peer can send to one whose links are
+     * two-way, which the first file cannot show, because it follows only the end that chose a link.
+     */
+    static final String BACK_FILE = "back.csv.gz";
 
     static final String HEADER = "time_s,event,peer,other,cause";
     static final List<String> KINDS = labels(OverlayEvent.Kind.values());
@@ -39,10 +43,26 @@ public final class HistoryWriter implements Consumer<OverlayEvent>, AutoCloseabl
     private long keptBytes;
 
     private @Nullable Writer member;
+    private @Nullable HistoryWriter back;
 
     /** Prepares to replace the file in a folder. It is first touched by an event, so that a checkpoint can still {@link #resume} it. */
     public HistoryWriter(Path folder) {
-        this.file = folder.resolve(FILE);
+        this(folder, FILE);
+    }
+
+    private HistoryWriter(Path folder, String name) {
+        this.file = folder.resolve(name);
+    }
+
+    /** The sizes of the two files in bytes; that of the second is 0 if it has no events. */
+    public record Sizes(long events, long back) {}
+
+    /** Returns the writer of {@link #BACK_FILE}, which this writer syncs and closes. */
+    public HistoryWriter back() {
+        if (back == null) {
+            back = new HistoryWriter(file.resolveSibling(""), BACK_FILE);
+        }
+        return back;
     }
 
     private static List<String> labels(Enum<?>[] values) {
@@ -52,11 +72,14 @@ public final class HistoryWriter implements Consumer<OverlayEvent>, AutoCloseabl
     }
 
     /** Continues after an earlier call of {@link #sync}, whose result is given. Later events in the file are dropped. */
-    public void resume(long bytes) throws IOException {
-        if (!Files.exists(file) || Files.size(file) < bytes) {
+    public void resume(Sizes sizes) throws IOException {
+        if (!GzipMembers.areIntact(file, sizes.events)) {
             throw new IOException("the history before the checkpoint is missing from " + file);
         }
-        keptBytes = bytes;
+        if (sizes.back > 0) {
+            back().resume(new Sizes(sizes.back, 0));
+        }
+        keptBytes = sizes.events;
     }
 
     private Writer out() throws IOException {
@@ -94,8 +117,8 @@ public final class HistoryWriter implements Consumer<OverlayEvent>, AutoCloseabl
         }
     }
 
-    /** Makes the events so far readable and durable, and returns the size of the file. More events may follow. */
-    public long sync() {
+    /** Makes the events so far readable and durable, and returns the sizes of the files. More events may follow. */
+    public Sizes sync() {
         try {
             out().close();
             member = null;
@@ -103,17 +126,19 @@ public final class HistoryWriter implements Consumer<OverlayEvent>, AutoCloseabl
                 channel.force(false);
                 keptBytes = channel.size();
             }
-            return keptBytes;
+            return new Sizes(keptBytes, back == null ? 0 : back.sync().events);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** Returns whether the file in a folder exists and passes its checksums. */
+    /** Returns whether the history in a folder exists and passes its checksums. */
     public static boolean isIntact(Path folder) {
-        try (InputStream bytes = Files.newInputStream(folder.resolve(FILE));
-                InputStream text = new GZIPInputStream(bytes, BUFFER_BYTES)) {
-            return text.transferTo(OutputStream.nullOutputStream()) > 0;
+        Path events = folder.resolve(FILE);
+        Path back = folder.resolve(BACK_FILE);
+        try {
+            return GzipMembers.areIntact(events, Files.size(events))
+                    && (!Files.exists(back) || GzipMembers.areIntact(back, Files.size(back)));
         } catch (IOException e) {
             return false;
         }
@@ -122,6 +147,9 @@ public final class HistoryWriter implements Consumer<OverlayEvent>, AutoCloseabl
     /** Releases the file. Only {@link #sync} completes it. */
     @Override
     public void close() {
+        if (back != null) {
+            back.close();
+        }
         try {
             if (member != null) {
                 member.close();

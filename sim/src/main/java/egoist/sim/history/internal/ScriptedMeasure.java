@@ -23,6 +23,7 @@ public record ScriptedMeasure(MeasureScript script) implements Measure {
         StoredHistory stored = (StoredHistory) history;
         ObjectNode request = JsonMapper.shared().createObjectNode();
         request.put("file", stored.file().toString());
+        stored.backFile().ifPresent(file -> request.put("back_file", file.toString()));
         request.put("warmup", history.warmup())
                 .put("end", history.end())
                 .put("seed", history.seed() & MeasureScript.EXACT_BITS);

@@ -1,11 +1,9 @@
 package egoist.sim.history.internal;
 
-import egoist.protocol.Peer;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.OverlayEvent;
 import egoist.sim.history.History;
 import egoist.sim.measure.CostTable;
-import egoist.sim.report.results.Link;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -16,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,6 +40,9 @@ public final class StoredHistory implements History, AutoCloseable {
     private final long seed;
     private final Set<BufferedReader> readers = new HashSet<>();
 
+    /** The replay of {@link HistoryWriter#BACK_FILE}; null if there is none, so that both ends of a link count as agreeing. */
+    private final @Nullable StoredHistory backLinks;
+
     private final BitSet online = new BitSet();
     private final TreeSet<Link> links =
             new TreeSet<>(Comparator.comparingInt(Link::peer).thenComparingInt(Link::other));
@@ -68,11 +68,23 @@ public final class StoredHistory implements History, AutoCloseable {
 
     /** Opens the history in a folder. The costs are requested only if a measure reads them. */
     public StoredHistory(Path folder, List<Peer> peers, Timing timing, Supplier<CostTable> costs, long seed) {
-        this.file = folder.resolve(HistoryWriter.FILE).toAbsolutePath();
+        this(folder, HistoryWriter.FILE, peers, timing, costs, seed);
+    }
+
+    private StoredHistory(
+            Path folder, String name, List<Peer> peers, Timing timing, Supplier<CostTable> costs, long seed) {
+        this.file = folder.resolve(name).toAbsolutePath();
+        this.backLinks = name.equals(HistoryWriter.FILE) && Files.exists(folder.resolve(HistoryWriter.BACK_FILE))
+                ? new StoredHistory(folder, HistoryWriter.BACK_FILE, peers, timing, costs, seed)
+                : null;
         this.peers = List.copyOf(peers);
         this.timing = timing;
         this.costs = costs;
         this.seed = seed;
+    }
+
+    Optional<Path> backFile() {
+        return Optional.ofNullable(backLinks).map(StoredHistory::file);
     }
 
     Path file() {
@@ -127,20 +139,22 @@ public final class StoredHistory implements History, AutoCloseable {
     public SortedMap<Integer, List<Integer>> neighbours(double time) {
         SortedMap<Integer, List<Integer>> neighbours = new TreeMap<>();
         IntStream.of(online(time)).forEach(peer -> neighbours.put(peer, new ArrayList<>()));
-        for (Link link : links) {
-            List<Integer> forth = neighbours.get(link.peer());
-            List<Integer> back = neighbours.get(link.other());
-            if (forth != null && back != null) {
-                forth.add(link.other());
-                if (peers.get(link.peer()).bothWays()
-                        && !forgotten.contains(link)
-                        && !links.contains(new Link(/* peer= */ link.other(), /* other= */ link.peer()))) {
-                    back.add(link.peer());
-                }
+        Set<Link> directions = new TreeSet<>(links);
+        directions.addAll(backLinks == null ? reversedTwoWayLinks() : backLinks.links(time));
+        for (Link link : directions) {
+            List<Integer> others = neighbours.get(link.peer());
+            if (others != null && online.get(link.other())) {
+                others.add(link.other());
             }
         }
-        neighbours.values().forEach(Collections::sort);
         return neighbours;
+    }
+
+    private List<Link> reversedTwoWayLinks() {
+        return links.stream()
+                .filter(link -> peers.get(link.peer()).bothWays() && !forgotten.contains(link))
+                .map(link -> new Link(/* peer= */ link.other(), /* other= */ link.peer()))
+                .toList();
     }
 
     @Override
@@ -214,6 +228,9 @@ public final class StoredHistory implements History, AutoCloseable {
     /** Closes the files of the iterations that a measure has not finished. */
     @Override
     public void close() throws IOException {
+        if (backLinks != null) {
+            backLinks.close();
+        }
         for (BufferedReader reader : readers) {
             reader.close();
         }

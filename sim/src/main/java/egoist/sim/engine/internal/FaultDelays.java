@@ -1,0 +1,45 @@
+package egoist.sim.engine.internal;
+
+import egoist.protocol.metric.Metric;
+import egoist.protocol.metric.PathAlgebra;
+import egoist.sim.fault.Fault;
+import egoist.sim.network.LinkCosts;
+import egoist.sim.network.TrueCosts;
+import egoist.sim.network.World;
+import java.util.List;
+
+/** The delays of a network, plus the mean delay that each active fault adds to a message. */
+public record FaultDelays(LinkCosts delays, List<Fault> faults) implements LinkCosts {
+    /** Returns the true link costs of a world with faults. */
+    public static LinkCosts costs(Metric metric, World world, List<Fault> faults) {
+        List<Fault> delaying = faults.stream().filter(Fault::delays).toList();
+        return TrueCosts.of(
+                metric, world, delaying.isEmpty() ? world.delays() : new FaultDelays(world.delays(), delaying));
+    }
+
+    @Override
+    public int peers() {
+        return delays.peers();
+    }
+
+    @Override
+    public int cost(int from, int to, long atMicros) {
+        long delay = delays.cost(from, to, atMicros);
+        if (delay == PathAlgebra.NO_LINK) {
+            return PathAlgebra.NO_LINK;
+        }
+        for (Fault fault : faults) {
+            if (fault.fromMicros() <= atMicros && atMicros < fault.untilMicros()) {
+                delay += fault.meanDelayMicros(from, to);
+            }
+        }
+        return (int) Math.min(delay, PathAlgebra.MAX_LINK_COST);
+    }
+
+    @Override
+    public void row(int from, long atMicros, int[] costs) {
+        for (int to = 0; to < peers(); to++) {
+            costs[to] = cost(from, to, atMicros);
+        }
+    }
+}
