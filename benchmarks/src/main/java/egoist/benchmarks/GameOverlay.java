@@ -80,16 +80,21 @@ final class GameOverlay {
     GameOverlay(int peers, String links, String start) {
         this.links = links;
         this.policy = policy("best-response");
+        this.world = geographic(peers, 1);
+        Wiring[] sampled = start.equals("random") ? null : cached(start);
+        this.result =
+                play(new Given(policy, problem -> sampled == null ? problem.current() : sampled[problem.self()], 0), 1);
+    }
+
+    /** Returns the delays of the simulator's default network. */
+    static CostTable geographic(int peers, long seed) {
         Network network = new Network(
                 LatencyModels.registry().get("geographic").create(Map.of()),
                 JitterModels.registry().get("none").create(Map.of()),
                 LoadModels.registry().get("synthetic").create(Map.of()),
                 BandwidthModels.registry().get("synthetic").create(Map.of()),
                 0);
-        this.world = new CostTable(network.world(peers, new SeedStreams(1)).delays(), PathAlgebra.ADDITIVE);
-        Wiring[] sampled = start.equals("random") ? null : cached(start);
-        this.result =
-                play(new Given(policy, problem -> sampled == null ? problem.current() : sampled[problem.self()], 0), 1);
+        return new CostTable(network.world(peers, new SeedStreams(seed)).delays(), PathAlgebra.ADDITIVE);
     }
 
     private WiringPolicy policy(String name) {

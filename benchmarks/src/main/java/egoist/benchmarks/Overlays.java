@@ -8,6 +8,7 @@ import egoist.protocol.policy.WiringCost;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.random.SplitMix64;
+import egoist.sim.measure.CostTable;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
@@ -36,13 +37,24 @@ public final class Overlays {
         this.wirings = new Wiring[costs.length];
     }
 
-    /** Creates an overlay with random links for the metric {@code delay} or {@code bandwidth}. */
+    /**
+     * Creates an overlay with random links for the metric {@code delay} or {@code bandwidth}, or for {@code geographic}, the
+     * delays of the simulator's default network.
+     */
     public static Overlays of(String metric, int peers, int degree, long seed) {
         return switch (metric) {
             case "delay" -> delay(peers, degree, seed);
             case "bandwidth" -> bandwidth(peers, degree, seed);
+            case "geographic" -> geographic(peers, degree, seed);
             default -> throw new IllegalArgumentException("no such metric: " + metric);
         };
+    }
+
+    private static Overlays geographic(int peers, int degree, long seed) {
+        CostTable world = GameOverlay.geographic(peers, seed);
+        int[][] delays = new int[peers][];
+        Arrays.setAll(delays, peer -> world.row(peer, 0, new int[peers]));
+        return new Overlays(PathAlgebra.ADDITIVE, delays, degree).wireAtRandom(seed);
     }
 
     /** Creates an overlay with random links between peers that lie in a square whose side is a delay of 100 ms. */

@@ -31,7 +31,8 @@ public class TurnBenchmark {
     @Param({"50", "295", "1000", "5000"})
     int peers;
 
-    @Param({"delay", "bandwidth"})
+    /** {@code delay} is that on a plane, and {@code geographic} that in the simulator's default network. */
+    @Param({"delay", "geographic", "bandwidth"})
     String metric = "";
 
     private final BestResponse policy = new BestResponse();

@@ -60,7 +60,7 @@ final class TurnFigure {
         List<JmhResult> points = results.stream()
                 .filter(result -> result.method().equals(method)
                         && List.of("Turn", "Definition").contains(result.suite())
-                        && !result.parameter("metric").equals("bandwidth"))
+                        && !result.parameter("metric").matches("bandwidth|geographic"))
                 .sorted(Comparator.comparingInt(result -> Integer.parseInt(result.parameter("peers"))))
                 .toList();
         if (!points.isEmpty()) {

@@ -1,5 +1,6 @@
 package egoist.protocol.overlay;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
 import java.util.Arrays;
 import java.util.function.IntUnaryOperator;
@@ -215,6 +216,34 @@ public final class Overlay {
             }
         }
         return -1;
+    }
+
+    /**
+     * Returns a {@link #compact} overlay in which every link has the opposite direction.
+     *
+     * @hidden
+     */
+    @Internal
+    public Overlay reversed() {
+        int[] inDegrees = new int[peers];
+        for (int peer = 0; peer < peers; peer++) {
+            for (int link = first(peer), end = link + degrees[peer]; link < end; link++) {
+                inDegrees[targets[link]]++;
+            }
+        }
+        LinkRanges packed = new LinkRanges(inDegrees);
+        Overlay reversed = compact(peers, 1);
+        reversed.ranges = packed;
+        reversed.targets = new int[packed.slots()];
+        reversed.costs = new int[packed.slots()];
+        for (int peer = 0; peer < peers; peer++) {
+            for (int link = first(peer), end = link + degrees[peer]; link < end; link++) {
+                int slot = packed.first(targets[link]) + reversed.degrees[targets[link]]++;
+                reversed.targets[slot] = peer;
+                reversed.costs[slot] = costs[link];
+            }
+        }
+        return reversed;
     }
 
     /** Returns an independent copy. */

@@ -1,5 +1,6 @@
 package egoist.protocol.overlay;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
 import java.util.Arrays;
 
@@ -7,29 +8,39 @@ import java.util.Arrays;
  * Dijkstra's algorithm on the overlay's own arrays, with a bucket queue and a reused workspace. It is about ten times
  * as fast as {@link JGraphTDijkstra}. This class is not thread-safe.
  *
- * <p>Each bucket holds peers of similar path cost in FIFO order. A peer whose cost improves after it left its bucket
- * is visited again, so the result is exact for any bucket width. The width adapts to the costs of the previous search,
- * which affects only speed.
+ * <p>Each bucket holds several peers of similar path cost, which are expanded together. A peer whose cost improves after
+ * it left its bucket is visited again, so the result is exact for any bucket width. The width adapts to the costs of the
+ * previous search, which affects only speed. The inner loops avoid branches, which the CPU could not predict.
  */
 public final class PrimitiveDijkstra implements ShortestPaths {
     private static final int NONE = -1;
+    private static final int PEERS_PER_BUCKET = 12;
+    private static final int MIN_BUCKETS = 32;
 
-    private int[] first = new int[0];
-    private int[] last = new int[0];
-    private int[] next = new int[0];
-    private int[] waiting = new int[0];
-    private long[] waitingCost = new long[0];
+    /** The longest path that the first search expects: half a second. */
+    private static final long USUAL_KEY = 500_000;
+
+    /** The buckets as linked lists: the last entry of each bucket, and each entry's predecessor. */
+    private int[] last = {};
+
+    private int[] previous = {};
+
+    /** The peer of each entry, and the latest entry of each peer. Its earlier entries are outdated. */
+    private int[] waiting = {};
+
+    private int[] latest = {};
     private int entries;
-    private int shift = 10;
+
+    /** The peers that were taken from a bucket together. */
+    private int[] due = {};
+
+    private int shift;
     private long largestKey;
 
     @Override
     public void from(Overlay overlay, PathAlgebra algebra, int source, int residualOf, long[] costs) {
         start(overlay, algebra, costs);
-        costs[source] = algebra.empty();
-        if (source != residualOf) {
-            expand(overlay, algebra, source, costs[source], costs, 0);
-        }
+        offer(algebra, source, algebra.empty(), costs);
         drain(overlay, algebra, residualOf, costs);
     }
 
@@ -43,10 +54,22 @@ public final class PrimitiveDijkstra implements ShortestPaths {
             Overlay overlay, PathAlgebra algebra, int self, Wiring wiring, int[] linkCosts, long[] costs) {
         start(overlay, algebra, costs);
         costs[self] = algebra.empty();
-        for (int i = 0; i < wiring.size(); i++) {
-            int neighbour = wiring.neighbour(i);
+        addLinks(overlay, algebra, self, wiring, linkCosts, costs);
+    }
+
+    /**
+     * Improves the costs that {@link #fromRewired} has written by giving {@code self} further neighbours. Only the peers
+     * whose paths improve are visited.
+     *
+     * @hidden
+     */
+    @Internal
+    public void addLinks(Overlay overlay, PathAlgebra algebra, int self, Wiring added, int[] linkCosts, long[] costs) {
+        entries = 0;
+        for (int i = 0; i < added.size(); i++) {
+            int neighbour = added.neighbour(i);
             if (linkCosts[neighbour] != PathAlgebra.NO_LINK) {
-                relax(algebra, neighbour, algebra.extend(algebra.empty(), linkCosts[neighbour]), costs, 0);
+                offer(algebra, neighbour, algebra.extend(algebra.empty(), linkCosts[neighbour]), costs);
             }
         }
         drain(overlay, algebra, self, costs);
@@ -54,78 +77,107 @@ public final class PrimitiveDijkstra implements ShortestPaths {
 
     private void start(Overlay overlay, PathAlgebra algebra, long[] costs) {
         int peers = overlay.peers();
-        if (first.length < 2 * peers + 1) {
-            first = new int[2 * peers + 1];
-            last = new int[2 * peers + 1];
-            Arrays.fill(first, NONE);
+        if (due.length <= peers) {
+            due = new int[peers + 1];
+            latest = new int[peers];
+            last = new int[MIN_BUCKETS + peers / PEERS_PER_BUCKET];
+            Arrays.fill(last, NONE);
+            shift = bits(USUAL_KEY / last.length);
+            reserve(2 * peers);
         }
         Arrays.fill(costs, 0, peers, algebra.unreachable());
-        long buckets = first.length;
-        while (largestKey >> shift >= buckets) {
-            shift++;
-        }
-        while (shift > 0 && largestKey >> (shift - 1) < buckets) {
-            shift--;
+        if (largestKey > 0) {
+            shift = bits(largestKey / last.length);
         }
         largestKey = 0;
         entries = 0;
     }
 
+    private static int bits(long value) {
+        return Long.SIZE - Long.numberOfLeadingZeros(value);
+    }
+
     private void drain(Overlay overlay, PathAlgebra algebra, int residualOf, long[] costs) {
-        for (int bucket = 0; bucket < first.length; bucket++) {
-            for (int entry = first[bucket]; entry != NONE; entry = first[bucket]) {
-                first[bucket] = next[entry];
-                int peer = waiting[entry];
-                long cost = waitingCost[entry];
-                if (cost == costs[peer] && peer != residualOf) {
-                    expand(overlay, algebra, peer, cost, costs, bucket);
+        distribute(algebra, 0, 0, costs);
+        for (int bucket = 0; bucket < last.length; bucket++) {
+            while (last[bucket] != NONE) {
+                int distributed = entries;
+                expand(overlay, algebra, residualOf, take(bucket), costs);
+                distribute(algebra, distributed, bucket, costs);
+            }
+        }
+    }
+
+    /** Empties a bucket, moves the peers of its current entries to {@link #due}, and returns their number. */
+    private int take(int bucket) {
+        int count = 0;
+        for (int entry = last[bucket]; entry != NONE; entry = previous[entry]) {
+            int peer = waiting[entry];
+            due[count] = peer;
+            count += ((latest[peer] ^ entry) - 1) >>> 31;
+        }
+        last[bucket] = NONE;
+        return count;
+    }
+
+    /** Follows the links of the peers that are due, and adds an entry for each path that improves. */
+    private void expand(Overlay overlay, PathAlgebra algebra, int residualOf, int count, long[] costs) {
+        for (int i = count - 1; i >= 0; i--) {
+            int peer = due[i];
+            int first = overlay.first(peer);
+            int end = peer == residualOf ? first : first + overlay.degree(peer);
+            if (algebra == PathAlgebra.ADDITIVE) {
+                followShortest(overlay, first, end, costs[peer], costs);
+            } else {
+                for (int link = first; link < end; link++) {
+                    offer(algebra, overlay.targets()[link], Math.min(costs[peer], overlay.costs()[link]), costs);
                 }
             }
         }
     }
 
-    private void expand(Overlay overlay, PathAlgebra algebra, int peer, long cost, long[] costs, int bucket) {
+    private void followShortest(Overlay overlay, int first, int end, long here, long[] costs) {
+        reserve(end - first);
         int[] targets = overlay.targets();
         int[] linkCosts = overlay.costs();
-        int link = overlay.first(peer);
-        int end = link + overlay.degree(peer);
-        boolean additive = algebra == PathAlgebra.ADDITIVE;
-        for (; link < end; link++) {
+        int tail = entries;
+        for (int link = first; link < end; link++) {
             int target = targets[link];
-            long longer = additive ? cost + linkCosts[link] : Math.min(cost, linkCosts[link]);
-            if (additive ? longer < costs[target] : longer > costs[target]) {
-                relax(algebra, target, longer, costs, bucket);
-            }
+            long longer = here + linkCosts[link];
+            long change = longer - costs[target];
+            costs[target] += change & (change >> 63);
+            waiting[tail] = target;
+            tail -= (int) (change >> 63);
+        }
+        entries = tail;
+    }
+
+    private void offer(PathAlgebra algebra, int peer, long cost, long[] costs) {
+        if (algebra.better(cost, costs[peer])) {
+            reserve(1);
+            costs[peer] = cost;
+            waiting[entries++] = peer;
         }
     }
 
-    /**
-     * Sets the cost of {@code peer} if the new one is better, and puts the peer into the bucket of that cost, but never one
-     * before {@code bucket}.
-     */
-    private void relax(PathAlgebra algebra, int peer, long cost, long[] costs, int bucket) {
-        if (!algebra.better(cost, costs[peer])) {
-            return;
-        }
-        costs[peer] = cost;
-        if (entries == waiting.length) {
-            int larger = Math.max(64, 2 * entries);
+    private void reserve(int more) {
+        if (entries + more > waiting.length) {
+            int larger = 2 * entries + more;
             waiting = Arrays.copyOf(waiting, larger);
-            waitingCost = Arrays.copyOf(waitingCost, larger);
-            next = Arrays.copyOf(next, larger);
+            previous = Arrays.copyOf(previous, larger);
         }
-        int entry = entries++;
-        waiting[entry] = peer;
-        waitingCost[entry] = cost;
-        next[entry] = NONE;
-        long key = algebra == PathAlgebra.ADDITIVE ? cost : PathAlgebra.MAX_LINK_COST - cost;
-        largestKey = Math.max(largestKey, key);
-        int home = (int) Math.max(bucket, Math.min(first.length - 1, key >> shift));
-        if (first[home] == NONE) {
-            first[home] = entry;
-        } else {
-            next[last[home]] = entry;
+    }
+
+    /** Puts the entries from index {@code from} on into the buckets of their costs, but none before {@code bucket}. */
+    private void distribute(PathAlgebra algebra, int from, int bucket, long[] costs) {
+        for (int entry = from; entry < entries; entry++) {
+            latest[waiting[entry]] = entry;
+            long cost = costs[waiting[entry]];
+            long key = algebra == PathAlgebra.ADDITIVE ? cost : PathAlgebra.MAX_LINK_COST - cost;
+            largestKey = Math.max(largestKey, key);
+            int home = (int) Math.max(bucket, Math.min(last.length - 1, key >> shift));
+            previous[entry] = last[home];
+            last[home] = entry;
         }
-        last[home] = entry;
     }
 }

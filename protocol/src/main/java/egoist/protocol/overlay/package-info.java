@@ -8,7 +8,8 @@
  *   <li>Graphs: {@code Overlay}, {@code Wiring} (one peer's links), {@code SortedLinks}, {@code OverlayGraphView} (for
  *       JGraphT).
  *   <li>Algorithms: {@code ShortestPaths} with {@code PrimitiveDijkstra}, {@code BoundedPaths} and
- *       {@code JGraphTDijkstra}; {@code PathSums}; {@code StrongConnectivity}; {@code RandomSample}.
+ *       {@code JGraphTDijkstra}; {@code PathSums}; {@code StrongConnectivity}; {@code RandomSample}. For many sources,
+ *       {@code internal.MultiSourcePaths} is faster.
  *   <li>Link state: {@code LinkStateDatabase}, {@code AnnouncementStore}, {@code AnnouncementArray},
  *       {@code AnnouncementColumns}.
  *   <li>Checks of announced links: {@code LinkDisputes}, {@code LinkAudit}.

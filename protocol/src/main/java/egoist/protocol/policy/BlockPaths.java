@@ -41,7 +41,7 @@ final class BlockPaths {
         this.problem = problem;
         this.sources = sources;
         Overlay overlay = problem.overlay();
-        this.backwards = new Overlay(overlay.peers(), overlay.stride());
+        this.backwards = overlay.reversed();
         int shortest = Integer.MAX_VALUE;
         long sum = 0;
         long links = 0;
@@ -49,7 +49,6 @@ final class BlockPaths {
             int first = from * overlay.stride();
             for (int link = first, end = first + overlay.degree(from); link < end; link++) {
                 int cost = overlay.costs()[link];
-                backwards.add(overlay.targets()[link], from, cost);
                 shortest = Math.min(shortest, cost);
                 sum += cost;
             }
@@ -124,7 +123,7 @@ final class BlockPaths {
         int[] costs = backwards.costs();
         for (int i = 0; i < count; i++) {
             int here = lengths[due[i]];
-            int link = due[i] * backwards.stride();
+            int link = backwards.first(due[i]);
             for (int end = link + backwards.degree(due[i]); link < end; link++) {
                 int target = targets[link];
                 lengths[target] = Math.min(lengths[target], here + costs[link]);

@@ -1,8 +1,8 @@
 package egoist.protocol.policy;
 
 import egoist.protocol.metric.PathAlgebra;
-import egoist.protocol.overlay.PrimitiveDijkstra;
 import egoist.protocol.overlay.SortedLinks;
+import egoist.protocol.overlay.internal.MultiSourcePaths;
 import java.util.Arrays;
 
 /**
@@ -28,16 +28,15 @@ final class HopTable {
         this.problem = problem;
         this.hops = problem.linkable();
         this.lengths = new long[problem.overlay().peers()][];
-        PrimitiveDijkstra dijkstra = new PrimitiveDijkstra();
         PathAlgebra algebra = problem.algebra();
-        for (int hop : hops) {
-            long[] row = new long[lengths.length];
-            dijkstra.from(problem.overlay(), algebra, hop, problem.self(), row);
+        MultiSourcePaths.search(problem.overlay(), algebra, hops, problem.self(), (index, costs) -> {
+            int hop = hops[index];
+            long[] row = costs.clone();
             for (int target = 0; target < row.length; target++) {
                 row[target] = row[target] == algebra.unreachable() ? UNREACHABLE : length(algebra, row[target], hop);
             }
             lengths[hop] = row;
-        }
+        });
     }
 
     private long length(PathAlgebra algebra, long path, int hop) {

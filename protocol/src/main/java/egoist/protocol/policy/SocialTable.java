@@ -1,7 +1,7 @@
 package egoist.protocol.policy;
 
 import egoist.protocol.metric.PathAlgebra;
-import egoist.protocol.overlay.PrimitiveDijkstra;
+import egoist.protocol.overlay.internal.MultiSourcePaths;
 import java.util.Arrays;
 
 /**
@@ -69,16 +69,13 @@ final class SocialTable {
      * in {@code members}.
      */
     private long[][] residualLengths(WiringProblem problem) {
-        PrimitiveDijkstra dijkstra = new PrimitiveDijkstra();
-        long[] costs = new long[problem.overlay().peers()];
         long[][] lengths = new long[members.length][members.length];
-        for (int source = 0; source < members.length; source++) {
-            dijkstra.from(problem.overlay(), algebra, members[source], self, costs);
+        MultiSourcePaths.search(problem.overlay(), algebra, members, self, (source, costs) -> {
             for (int target = 0; target < members.length; target++) {
                 long cost = costs[members[target]];
                 lengths[source][target] = source == target ? 0 : cost == algebra.unreachable() ? MISSING : length(cost);
             }
-        }
+        });
         return lengths;
     }
 

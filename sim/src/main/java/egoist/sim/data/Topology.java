@@ -2,7 +2,8 @@ package egoist.sim.data;
 
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
-import egoist.protocol.overlay.PrimitiveDijkstra;
+import egoist.protocol.overlay.ShortestPaths;
+import egoist.protocol.overlay.internal.MultiSourcePaths;
 import egoist.sim.data.internal.HeapLimit;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -306,16 +307,14 @@ final class Topology {
                 }
             }
         }
-        PrimitiveDijkstra search = new PrimitiveDijkstra();
-        long[] costs = new long[values.length];
-        for (int from = 0; from < values.length; from++) {
-            search.from(overlay, algebra, from, PrimitiveDijkstra.NOBODY, costs);
+        int[] nodes = IntStream.range(0, values.length).toArray();
+        MultiSourcePaths.search(overlay, algebra, nodes, ShortestPaths.NOBODY, (from, costs) -> {
             for (int to = 0; to < values.length; to++) {
                 values[from][to] = from == to || costs[to] == algebra.unreachable()
                         ? PathAlgebra.NO_LINK
                         : (int) Math.min(costs[to], algebra.mostOfLink());
             }
-        }
+        });
         return values;
     }
 

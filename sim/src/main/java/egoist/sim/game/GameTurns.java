@@ -301,13 +301,13 @@ final class GameTurns {
     private void install(int peer, Wiring wiring, Cause cause, int[] present, long nowMicros) {
         Overlay overlay = links.overlay();
         Wiring replaced = links.wirings()[peer];
-        RewiringLog.Standing before = log == null ? null : log.standing(peer, replaced, overlay, present);
+        RewiringLog.Links before = log == null ? null : log.links(peer, replaced, overlay);
         links.install(peer, wiring, nowMicros);
         problems.rewired(peer, replaced, wiring, nowMicros);
         settled.clear();
         events.rewired(peer, replaced, wiring, chosen[peer], cause);
         if (log != null && before != null && !wiring.equals(before.wiring())) {
-            log.add(peer, logged(cause), before, log.standing(peer, wiring, overlay, present));
+            log.add(peer, logged(cause), before, wiring, overlay, present);
         }
         trace.add(peer, wiring.hashCode());
     }

@@ -6,14 +6,17 @@ import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.PrimitiveDijkstra;
 import egoist.protocol.overlay.ShortestPaths;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.overlay.internal.MultiSourcePaths;
 import egoist.protocol.policy.WiringPolicy;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records every change of wiring and its effect on the peer's cost. Each change takes two shortest-path searches.
+ * Records every change of wiring and its effect on the peer's cost.
  *
  * @hidden
  */
@@ -25,6 +28,11 @@ public final class RewiringLog {
     private final IntPredicate bothWays;
     private final PrimitiveDijkstra dijkstra = new PrimitiveDijkstra();
     private final List<Rewiring> entries = new ArrayList<>();
+
+    // The workspace for one change, indexed by peer id.
+    private int[] hopCosts = {};
+    private long[] keptPaths = {};
+    private long[] paths = {};
 
     /**
      * Creates an empty log.
@@ -51,26 +59,66 @@ public final class RewiringLog {
         this.bothWays = bothWays;
     }
 
-    /** One peer's links and its cost at one moment. The cost is NaN if the peer has no targets. */
-    record Standing(Wiring wiring, int[] linkCosts, int[] backCosts, double cost, int unreachable) {}
+    /**
+     * One peer's links at one moment.
+     *
+     * @param hops the targets of all its links in the overlay, which include the two-way links that others opened
+     */
+    record Links(Wiring wiring, int[] linkCosts, int[] backCosts, int[] hops, int[] hopCosts) {}
+
+    /** A peer's cost, which is NaN if it has no targets, and the number of targets that it cannot reach. */
+    private record Cost(double mean, int unreachable) {}
+
+    /** Copies the links that a peer with the given wiring has in an overlay. */
+    Links links(int peer, Wiring wiring, Overlay overlay) {
+        int[] linkCosts = new int[wiring.size()];
+        Arrays.setAll(linkCosts, i -> overlay.cost(peer, wiring.neighbour(i)));
+        int[] backCosts = new int[bothWays.test(peer) ? wiring.size() : 0];
+        Arrays.setAll(backCosts, i -> overlay.cost(wiring.neighbour(i), peer));
+        int first = overlay.first(peer);
+        int end = first + overlay.degree(peer);
+        return new Links(
+                wiring,
+                linkCosts,
+                backCosts,
+                Arrays.copyOfRange(overlay.targets(), first, end),
+                Arrays.copyOfRange(overlay.costs(), first, end));
+    }
 
     /**
-     * Computes a peer's current link costs and total cost.
+     * Records a change of one peer's wiring. The paths over the links that it keeps are searched once, and are then
+     * completed with the old links and with the new ones.
      *
-     * @param wiring its links in {@code overlay}
+     * @param overlay the overlay after the change, in which only links from and to the peer have changed
      * @param present the ids of the peers that count as targets
      */
-    Standing standing(int peer, Wiring wiring, Overlay overlay, int[] present) {
-        int[] linkCosts = new int[wiring.size()];
-        for (int i = 0; i < linkCosts.length; i++) {
-            linkCosts[i] = overlay.cost(peer, wiring.neighbour(i));
+    void add(int peer, Rewiring.Cause cause, Links before, Wiring wiring, Overlay overlay, int[] present) {
+        if (paths.length != overlay.peers()) {
+            paths = new long[overlay.peers()];
+            keptPaths = new long[overlay.peers()];
+            hopCosts = new int[overlay.peers()];
         }
-        int[] backCosts = new int[bothWays.test(peer) ? wiring.size() : 0];
-        for (int i = 0; i < backCosts.length; i++) {
-            backCosts[i] = overlay.cost(wiring.neighbour(i), peer);
+        for (int i = 0; i < before.hops.length; i++) {
+            boolean kept = overlay.cost(peer, before.hops[i]) == before.hopCosts[i];
+            hopCosts[before.hops[i]] = kept ? before.hopCosts[i] : PathAlgebra.NO_LINK;
         }
-        long[] distances = new long[overlay.peers()];
-        dijkstra.from(overlay, algebra, peer, ShortestPaths.NOBODY, distances);
+        dijkstra.fromRewired(overlay, algebra, peer, Wiring.of(before.hops), hopCosts, keptPaths);
+        Links after = links(peer, wiring, overlay);
+        Cost costBefore = cost(peer, completed(peer, before, overlay), present);
+        Cost costAfter = cost(peer, completed(peer, after, overlay), present);
+        entries.add(entry(peer, cause, before, after, costBefore, costAfter));
+    }
+
+    private long[] completed(int peer, Links links, Overlay overlay) {
+        for (int i = 0; i < links.hops.length; i++) {
+            hopCosts[links.hops[i]] = links.hopCosts[i];
+        }
+        System.arraycopy(keptPaths, 0, paths, 0, paths.length);
+        dijkstra.addLinks(overlay, algebra, peer, Wiring.of(links.hops), hopCosts, paths);
+        return paths;
+    }
+
+    private Cost cost(int peer, long[] distances, int[] present) {
         double sum = 0;
         double weightSum = 0;
         int unreachable = 0;
@@ -85,23 +133,23 @@ public final class RewiringLog {
                 unreachable += reached ? 0 : 1;
             }
         }
-        return new Standing(wiring, linkCosts, backCosts, weightSum == 0 ? Double.NaN : sum / weightSum, unreachable);
+        return new Cost(weightSum == 0 ? Double.NaN : sum / weightSum, unreachable);
     }
 
-    /** Records a change of wiring. */
-    void add(int peer, Rewiring.Cause cause, Standing before, Standing after) {
-        entries.add(new Rewiring(
+    private static Rewiring entry(
+            int peer, Rewiring.Cause cause, Links before, Links after, Cost costBefore, Cost costAfter) {
+        return new Rewiring(
                 peer,
                 cause,
                 before.wiring,
                 after.wiring,
                 before.linkCosts,
                 after.linkCosts,
-                before.cost,
-                after.cost,
-                before.unreachable,
-                after.unreachable,
-                after.backCosts));
+                costBefore.mean,
+                costAfter.mean,
+                costBefore.unreachable,
+                costAfter.unreachable,
+                after.backCosts);
     }
 
     /**
@@ -110,15 +158,28 @@ public final class RewiringLog {
      * @param present the ids of the peers present at the second observation
      */
     public void compare(Wiring[] before, Overlay overlayBefore, Wiring[] after, Overlay overlayAfter, int[] present) {
-        for (int peer = 0; peer < after.length; peer++) {
-            if (!after[peer].equals(before[peer])) {
-                add(
-                        peer,
-                        Rewiring.Cause.OBSERVED,
-                        standing(peer, before[peer], overlayBefore, present),
-                        standing(peer, after[peer], overlayAfter, present));
-            }
+        int[] changed = IntStream.range(0, after.length)
+                .filter(peer -> !after[peer].equals(before[peer]))
+                .toArray();
+        Cost[] costsBefore = costs(changed, overlayBefore, present);
+        Cost[] costsAfter = costs(changed, overlayAfter, present);
+        for (int i = 0; i < changed.length; i++) {
+            int peer = changed[i];
+            entries.add(entry(
+                    peer,
+                    Rewiring.Cause.OBSERVED,
+                    links(peer, before[peer], overlayBefore),
+                    links(peer, after[peer], overlayAfter),
+                    costsBefore[i],
+                    costsAfter[i]));
         }
+    }
+
+    private Cost[] costs(int[] peers, Overlay overlay, int[] present) {
+        Cost[] costs = new Cost[peers.length];
+        MultiSourcePaths.search(
+                overlay, algebra, peers, ShortestPaths.NOBODY, (i, found) -> costs[i] = cost(peers[i], found, present));
+        return costs;
     }
 
     /** Returns and removes the rewirings recorded since the last call. */

@@ -3,6 +3,7 @@ package egoist.sim.measure;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.ShortestPaths;
+import egoist.protocol.overlay.internal.MultiSourcePaths;
 import egoist.protocol.policy.WiringPolicy;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -15,11 +16,37 @@ final class DeliveredPaths {
     private DeliveredPaths() {}
 
     /**
-     * Returns a search for use on one thread.
+     * Passes the paths of each source to a reader, in any order.
      *
      * @param silent the peers that forward nothing; they may be sources and targets
      */
-    static SampledCosts.Paths of(Overlay overlay, PathAlgebra algebra, int mostRelays, BitSet silent) {
+    static void search(
+            Overlay overlay,
+            PathAlgebra algebra,
+            int mostRelays,
+            BitSet silent,
+            int[] sources,
+            MultiSourcePaths.Reader reader) {
+        if (silent.isEmpty() && mostRelays == WiringPolicy.ANY_RELAYS) {
+            MultiSourcePaths.search(overlay, algebra, sources, ShortestPaths.NOBODY, reader);
+            return;
+        }
+        SampledCosts.Paths search = of(overlay, algebra, mostRelays, silent);
+        long[] costs = new long[overlay.peers()];
+        for (int i = 0; i < sources.length; i++) {
+            search.from(sources[i], costs);
+            reader.read(i, costs);
+        }
+    }
+
+    /** Returns {@code count} evenly spaced members. */
+    static int[] spaced(int[] members, int count) {
+        int[] sources = new int[count];
+        Arrays.setAll(sources, i -> members[(int) ((long) i * members.length / count)]);
+        return sources;
+    }
+
+    private static SampledCosts.Paths of(Overlay overlay, PathAlgebra algebra, int mostRelays, BitSet silent) {
         if (silent.isEmpty()) {
             return SampledCosts.shortest(overlay, algebra, mostRelays);
         }

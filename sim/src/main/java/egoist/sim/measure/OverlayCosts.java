@@ -2,7 +2,6 @@ package egoist.sim.measure;
 
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
-import egoist.protocol.overlay.ShortestPaths;
 import egoist.protocol.policy.WiringPolicy;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -85,17 +84,19 @@ public record OverlayCosts(
         Tally tally = new Tally(members, algebra, penalty);
         if (mostRelays == WiringPolicy.ANY_RELAYS && isComplete(overlay, members)) {
             int[][] paths = completePaths(overlay, algebra, members);
+            long[] costs = new long[overlay.peers()];
             for (int i = 0; i < members.length; i++) {
-                int row = i;
-                tally.add(i, weights == null ? null : weights[members[i]], j -> paths[row][j]);
+                for (int j = 0; j < members.length; j++) {
+                    costs[members[j]] = paths[i][j];
+                }
+                tally.add(tally.sums(i, weights == null ? null : weights[members[i]], costs));
             }
         } else {
-            ShortestPaths search = ShortestPaths.over(mostRelays);
-            long[] distances = new long[overlay.peers()];
-            for (int i = 0; i < members.length; i++) {
-                search.from(overlay, algebra, members[i], ShortestPaths.NOBODY, distances);
-                tally.add(i, weights == null ? null : weights[members[i]], j -> distances[members[j]]);
-            }
+            SourceSums[] sums = new SourceSums[members.length];
+            DeliveredPaths.search(overlay, algebra, mostRelays, new BitSet(), members, (i, costs) -> {
+                sums[i] = tally.sums(i, weights == null ? null : weights[members[i]], costs);
+            });
+            Arrays.stream(sums).forEach(tally::add);
         }
         return tally.result(overlay);
     }
@@ -149,7 +150,7 @@ public record OverlayCosts(
         long[] costs = new long[truth.peers()];
         for (int i = 0; i < members.length; i++) {
             paths.from(views.apply(members[i]), truth, algebra, members[i], silent, costs);
-            tally.add(i, weights == null ? null : weights[members[i]], j -> costs[members[j]]);
+            tally.add(tally.sums(i, weights == null ? null : weights[members[i]], costs));
         }
         return tally.result(truth);
     }
@@ -187,10 +188,16 @@ public record OverlayCosts(
         return costs;
     }
 
-    /** Gives the path cost from the current source to the member with a given index. */
-    interface PathCost {
-        long to(int rank);
-    }
+    /**
+     * The sums over the targets of one source.
+     *
+     * @param source the source's index among the members
+     * @param cost the weighted costs, with penalties
+     * @param paths the weighted costs of the targets that have a path
+     * @param missed the weights of the other targets
+     */
+    record SourceSums(
+            int source, double cost, double weight, double inverse, double paths, double missed, int unreachable) {}
 
     /**
      * Accumulates the path costs of one source peer after another, in a fixed order, so that the floating-point sums
@@ -221,7 +228,10 @@ public record OverlayCosts(
             Arrays.fill(perMember, Double.NaN);
         }
 
-        void add(int source, int @Nullable [] weights, PathCost path) {
+        /** Sums the path costs of one source, given by peer id, without adding them to the tally. */
+        SourceSums sums(int source, int @Nullable [] weights, long[] costs) {
+            long noPath = algebra.unreachable();
+            int missedTargets = 0;
             double sum = 0;
             double weightSum = 0;
             double inverse = 0;
@@ -232,10 +242,10 @@ public record OverlayCosts(
                     continue;
                 }
                 double weight = weights == null ? 1 : weights[members[j]];
-                long cost = path.to(j);
+                long cost = costs[members[j]];
                 weightSum += weight;
-                if (cost == algebra.unreachable()) {
-                    unreachable++;
+                if (cost == noPath) {
+                    missedTargets++;
                     missed += weight;
                     sum += algebra == PathAlgebra.ADDITIVE ? weight * penalty : 0;
                 } else {
@@ -244,13 +254,18 @@ public record OverlayCosts(
                     inverse += 1000.0 / Math.max(1, cost);
                 }
             }
-            perMember[source] = weightSum == 0 ? Double.NaN : sum / weightSum;
+            return new SourceSums(source, sum, weightSum, inverse, paths, missed, missedTargets);
+        }
+
+        void add(SourceSums sums) {
+            perMember[sums.source] = sums.weight == 0 ? Double.NaN : sums.cost / sums.weight;
             sources++;
-            efficiency += inverse / (members.length - 1);
-            if (weightSum > 0) {
-                pathCosts += paths / weightSum;
-                reachedWeight += (weightSum - missed) / weightSum;
-                missedWeight += missed / weightSum;
+            unreachable += sums.unreachable;
+            efficiency += sums.inverse / (members.length - 1);
+            if (sums.weight > 0) {
+                pathCosts += sums.paths / sums.weight;
+                reachedWeight += (sums.weight - sums.missed) / sums.weight;
+                missedWeight += sums.missed / sums.weight;
             }
         }
 

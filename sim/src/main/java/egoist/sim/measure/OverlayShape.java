@@ -3,8 +3,10 @@ package egoist.sim.measure;
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
+import java.nio.DoubleBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
+import org.apache.commons.math3.util.KthSelector;
 
 /**
  * Structural measures of an overlay: its number of links, the distribution of in-degrees, and path costs and stretch.
@@ -94,36 +96,39 @@ public record OverlayShape(
             Overlay overlay, int[] members, CostTable direct, long atMicros, int mostRelays, BitSet silent) {
         PathAlgebra algebra = direct.algebra();
         int sources = Math.min(members.length, Math.max(MIN_SOURCES, PATHS / Math.max(1, members.length)));
-        SampledCosts.Paths search = DeliveredPaths.of(overlay, algebra, mostRelays, silent);
-        long[] lengths = new long[overlay.peers()];
+        int[] spaced = DeliveredPaths.spaced(members, sources);
         int[] buffer = new int[direct.peers()];
-        double[] costs = new double[sources * members.length];
-        double[] stretches = new double[sources * members.length];
-        double[] worst = new double[sources];
-        int worstCount = 0;
-        int costCount = 0;
-        int stretchCount = 0;
-        for (int i = 0; i < sources; i++) {
-            int source = members[(int) ((long) i * members.length / sources)];
-            search.from(source, lengths);
-            int[] row = direct.row(source, atMicros, buffer);
-            int before = costCount;
+        double[][] costs = new double[sources][];
+        double[][] stretches = new double[sources][];
+        DeliveredPaths.search(overlay, algebra, mostRelays, silent, spaced, (i, lengths) -> {
+            int[] row = direct.row(spaced[i], atMicros, buffer);
+            double[] ownCosts = new double[members.length];
+            double[] ownStretches = new double[members.length];
+            int costCount = 0;
+            int stretchCount = 0;
             for (int target : members) {
-                if (target != source && lengths[target] != algebra.unreachable()) {
-                    costs[costCount++] = lengths[target];
+                if (target != spaced[i] && lengths[target] != algebra.unreachable()) {
+                    ownCosts[costCount++] = lengths[target];
                     if (row[target] > 0) {
-                        stretches[stretchCount++] = (double) lengths[target] / row[target];
+                        ownStretches[stretchCount++] = (double) lengths[target] / row[target];
                     }
                 }
             }
-            if (costCount > before) {
-                worst[worstCount++] = worst(Arrays.copyOfRange(costs, before, costCount), algebra);
-            }
-        }
-        return new Paths(
-                Arrays.copyOf(costs, costCount),
-                Arrays.copyOf(stretches, stretchCount),
-                Arrays.copyOf(worst, worstCount));
+            costs[i] = Arrays.copyOf(ownCosts, costCount);
+            stretches[i] = Arrays.copyOf(ownStretches, stretchCount);
+        });
+        double[] worst = Arrays.stream(costs)
+                .filter(own -> own.length > 0)
+                .mapToDouble(own -> worst(own, algebra))
+                .toArray();
+        return new Paths(joined(costs), joined(stretches), worst);
+    }
+
+    private static double[] joined(double[][] rows) {
+        DoubleBuffer all = DoubleBuffer.allocate(
+                Arrays.stream(rows).mapToInt(row -> row.length).sum());
+        Arrays.stream(rows).forEach(all::put);
+        return all.array();
     }
 
     private static double worst(double[] values, PathAlgebra algebra) {
@@ -140,8 +145,7 @@ public record OverlayShape(
     }
 
     private static double quantile(double[] values) {
-        Arrays.sort(values);
         int rank = (int) StrictMath.ceil(LEVEL * values.length);
-        return values.length == 0 ? Double.NaN : values[Math.max(0, rank - 1)];
+        return values.length == 0 ? Double.NaN : new KthSelector().select(values, null, Math.max(0, rank - 1));
     }
 }

@@ -72,18 +72,15 @@ public final class PathQuantiles {
         long affordable = Math.min(PATHS / members.length, LINKS / links);
         int sources = (int) Math.min(members.length, Math.max(MIN_SOURCES, affordable));
         long[] paths = new long[Math.multiplyExact(sources, members.length - 1)];
-        long[] distances = new long[overlay.peers()];
-        SampledCosts.Paths search = DeliveredPaths.of(overlay, algebra, mostRelays, silent);
-        int count = 0;
-        for (int i = 0; i < sources; i++) {
-            int source = members[(int) ((long) i * members.length / sources)];
-            search.from(source, distances);
+        int[] spaced = DeliveredPaths.spaced(members, sources);
+        DeliveredPaths.search(overlay, algebra, mostRelays, silent, spaced, (i, distances) -> {
+            int next = i * (members.length - 1);
             for (int target : members) {
-                if (target != source) {
-                    paths[count++] = distances[target];
+                if (target != spaced[i]) {
+                    paths[next++] = distances[target];
                 }
             }
-        }
+        });
         Arrays.sort(paths);
         return ofSorted(paths);
     }

@@ -106,10 +106,8 @@ public final class SampledCosts {
             for (int i = 0; i < batch; i++, done++) {
                 int source = sources[done];
                 long[] costs = lengths.get(i);
-                tally.add(
-                        Arrays.binarySearch(members, source),
-                        weights == null ? null : weights[source],
-                        rank -> costs[members[rank]]);
+                tally.add(tally.sums(
+                        Arrays.binarySearch(members, source), weights == null ? null : weights[source], costs));
                 reader.from(source, costs);
             }
         }
