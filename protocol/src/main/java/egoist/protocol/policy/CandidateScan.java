@@ -220,6 +220,13 @@ final class CandidateScan {
         if (!past.has(candidate)) {
             return false;
         }
+        SwapGains loose = past.leadBounds(candidate);
+        if (loose != null) {
+            bounds.store(candidate, loose);
+            if (bounds.prunes(candidate, peer, best)) {
+                return true;
+            }
+        }
         bounds.store(candidate, past.gainBounds(candidate));
         return bounds.prunes(candidate, peer, best);
     }

@@ -36,6 +36,8 @@ final class CandidateSearch {
     private final ForestWalk forest = new ForestWalk();
     /** Whether {@link #forest} has been built for the current {@link #cutoff}. */
     private boolean forestBuilt;
+    /** The result of {@link SwapGains#packLimits}, which is computed with the forest. */
+    private long[] limits = {};
 
     private int count;
     private boolean overflowed;
@@ -51,6 +53,7 @@ final class CandidateSearch {
             arrival = new int[graph.peers];
             reached = new int[graph.peers + 1];
             found = new FoundPaths(graph.peers);
+            limits = new long[graph.peers];
         }
     }
 
@@ -83,6 +86,7 @@ final class CandidateSearch {
         forestBuilt = graph.additive;
         if (forestBuilt) {
             forest.start(graph, cutoff, least);
+            gains.packLimits(cutoff, limits);
         }
     }
 
@@ -235,6 +239,10 @@ final class CandidateSearch {
      */
     void split() {
         gains.clear();
-        gains.addShorter(found.paths, 0, found.count, cutoff);
+        if (forestBuilt && gains.isPlain(found.lead)) {
+            gains.addBelow(found.paths, 0, found.count, limits);
+        } else {
+            gains.addShorter(found.paths, 0, found.count, cutoff);
+        }
     }
 }

@@ -5,7 +5,6 @@ import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.internal.UnenforcedReads;
-import java.util.Arrays;
 
 /**
  * k-Closest: the k best direct links, that is, those with the least delay or load or the most bandwidth. They are
@@ -27,10 +26,9 @@ public final class KClosest implements WiringPolicy {
      * smaller.
      */
     public static int[] best(WiringProblem problem, int[] pool, int count) {
-        int[] sorted = allCostTheSame(problem)
-                ? TieOrder.sorted(problem.ties(), pool, peer -> onward(problem, peer))
-                : TieOrder.sorted(problem.ties(), pool, peer -> rank(problem, problem.linkCosts()[peer]));
-        return count < sorted.length ? Arrays.copyOf(sorted, count) : sorted;
+        return allCostTheSame(problem)
+                ? TieOrder.first(problem.ties(), pool, peer -> onward(problem, peer), count)
+                : TieOrder.first(problem.ties(), pool, peer -> rank(problem, problem.linkCosts()[peer]), count);
     }
 
     /**

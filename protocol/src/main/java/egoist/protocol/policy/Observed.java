@@ -148,7 +148,7 @@ public final class Observed {
     }
 
     private boolean announcesLink(int peer) {
-        return !problem.current().contains(peer)
-                && problem.anyOverlay().cost(peer, problem.self()) != PathAlgebra.NO_LINK;
+        return problem.anyOverlay().cost(peer, problem.self()) != PathAlgebra.NO_LINK
+                && !problem.current().contains(peer);
     }
 }

@@ -1,6 +1,7 @@
 package egoist.protocol.policy;
 
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Caches the results of earlier path searches so that most candidate neighbours need not be searched again. The local
@@ -52,6 +53,9 @@ final class PastWalks {
 
     private int[] first = {};
     private int[] end = {};
+    /** For each candidate, the lead of its cached paths in the round in which they were found. */
+    private long[] leads = {};
+
     private final SwapGains gains = new SwapGains();
     /**
      * A temporary list of the targets whose second-best path has become longer since an earlier round of the search,
@@ -73,6 +77,9 @@ final class PastWalks {
          */
         private final SwapGains gains = new SwapGains();
 
+        /** See {@link SwapGains#packLimits}. */
+        private long[] limits = {};
+
         private int evaluatedRound;
     }
 
@@ -92,6 +99,7 @@ final class PastWalks {
             walked = new int[graph.peers];
             first = new int[graph.peers];
             end = new int[graph.peers];
+            leads = new long[graph.peers];
         }
         Arrays.fill(walked, 0, candidates, NEVER);
         gains.start(graph, lengths, slots);
@@ -106,6 +114,7 @@ final class PastWalks {
             Round past = rounds[round];
             if (past.second.length < graph.peers) {
                 past.second = new int[graph.peers];
+                past.limits = new long[graph.peers];
             }
             System.arraycopy(lengths.second, 0, past.second, 0, graph.peers);
             past.evaluatedRound = NEVER;
@@ -125,6 +134,7 @@ final class PastWalks {
         }
         System.arraycopy(found.paths, 0, paths, used, count);
         walked[candidate] = round;
+        leads[candidate] = found.lead;
         first[candidate] = used;
         used += count;
         end[candidate] = used;
@@ -143,17 +153,40 @@ final class PastWalks {
      * to the candidate. The candidate's paths must be cached (see {@link #has}). The next call overwrites the result.
      */
     SwapGains gainBounds(int candidate) {
-        Round past = rounds[walked[candidate]];
+        Round past = evaluated(rounds[walked[candidate]]);
+        gains.set(past.gains);
+        if (gains.isPlain(leads[candidate])) {
+            gains.addBelow(paths, first[candidate], end[candidate], past.limits);
+        } else {
+            gains.addShorter(paths, first[candidate], end[candidate], past.second);
+        }
+        return gains;
+    }
+
+    /**
+     * Returns looser bounds than {@link #gainBounds} without reading the paths, by counting their whole lead as a gain;
+     * null if the lead bounds nothing.
+     */
+    @Nullable
+    SwapGains leadBounds(int candidate) {
+        if (!gains.isPlain(leads[candidate])) {
+            return null;
+        }
+        gains.set(evaluated(rounds[walked[candidate]]).gains);
+        gains.sum += leads[candidate];
+        return gains;
+    }
+
+    private Round evaluated(Round past) {
         if (past.evaluatedRound != round) {
             past.evaluatedRound = round;
             past.gains.start(graph, lengths, slots);
             past.gains.clear();
+            past.gains.packLimits(past.second, past.limits);
             int count = listLost(past.second);
             past.gains.addShorter(lost, 0, count, lengths.second);
         }
-        gains.set(past.gains);
-        gains.addShorter(paths, first[candidate], end[candidate], past.second);
-        return gains;
+        return past;
     }
 
     private int listLost(int[] earlier) {

@@ -88,6 +88,48 @@ final class SwapGains {
     }
 
     /**
+     * Stores in {@code limits} what {@link #addBelow} needs to know of each target: the length below which a path has a
+     * lead in the upper 32 bits, and the length below which it has a gain in the lower. Both are 0 if the weight is 0.
+     *
+     * @param counted as in {@link #addShorter}
+     */
+    void packLimits(int[] counted, long[] limits) {
+        for (int target = 0; target < graph.peers; target++) {
+            int before = Math.min(lengths.second[target], counted[target]) & -graph.weights[target];
+            limits[target] = ((long) before << 32) | Math.min(before, lengths.nearest[target]);
+        }
+    }
+
+    /** Returns whether paths with this lead are <em>plain</em>: additive, unweighted, and to targets with a second path. */
+    boolean isPlain(long lead) {
+        return graph.additive && lengths.boundsGains(graph, lead);
+    }
+
+    /** A faster form of {@link #addShorter} for {@linkplain #isPlain plain} paths. */
+    void addBelow(long[] paths, int from, int to, long[] limits) {
+        int[] slotOf = lengths.slotOf;
+        long gained = 0;
+        for (int i = from; i < to; ) {
+            // Consecutive targets mostly have the same slot, whose sum then stays in a register.
+            int slot = slotOf[(int) paths[i]];
+            long recovered = 0;
+            for (; i < to && slotOf[(int) paths[i]] == slot; i++) {
+                long limit = limits[(int) paths[i]];
+                long length = paths[i] >> 32;
+                long gain = positivePart((int) limit - length);
+                gained += gain;
+                recovered += positivePart((limit >> 32) - length) - gain;
+            }
+            recoveredSum[slot] += recovered;
+        }
+        sum += gained;
+    }
+
+    private static long positivePart(long value) {
+        return value & ~(value >> 63);
+    }
+
+    /**
      * Adds the benefit of the candidate's path to a target that the deciding peer currently reaches through only one
      * of its links, or not at all.
      */

@@ -175,7 +175,12 @@ final class TargetLengths {
      *     makes no additional target reachable
      */
     boolean prunes(ResidualGraph graph, long lead, long gain, BestSwap best, int peer) {
-        return graph.uniform && lead < minLeadToReach && (best.reach > 0 || best.beats(0, gain, peer));
+        return boundsGains(graph, lead) && (best.reach > 0 || best.beats(0, gain, peer));
+    }
+
+    /** Returns whether a lead bounds a candidate's gains: it ignores weights, and targets that become reachable. */
+    boolean boundsGains(ResidualGraph graph, long lead) {
+        return graph.uniform && lead < minLeadToReach;
     }
 
     /** Returns the cost of the current links. */

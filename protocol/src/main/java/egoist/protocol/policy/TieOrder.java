@@ -2,6 +2,8 @@ package egoist.protocol.policy;
 
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.PriorityQueue;
 import java.util.function.IntToLongFunction;
 
 /** The order in which a peer prefers equally good candidates; see {@link WiringProblem#tieOrder}. */
@@ -36,6 +38,31 @@ final class TieOrder {
             }
         }
         return sorted;
+    }
+
+    /** Returns the first {@code count} peers of {@link #sorted}, without sorting the others. */
+    static int[] first(long ties, int[] peers, IntToLongFunction key, int count) {
+        if (count == 0 || count >= peers.length) {
+            return count == 0 ? new int[0] : sorted(ties, peers, key);
+        }
+        PriorityQueue<Long> least = new PriorityQueue<>(Comparator.reverseOrder());
+        long[] keys = new long[peers.length];
+        long limit = Long.MAX_VALUE;
+        for (int i = 0; i < peers.length; i++) {
+            keys[i] = key.applyAsLong(peers[i]);
+            if (keys[i] < limit) {
+                least.add(keys[i]);
+                limit = least.size() < count ? limit : least.remove();
+            }
+        }
+        int[] kept = new int[peers.length];
+        int size = 0;
+        for (int i = 0; i < peers.length; i++) {
+            if (keys[i] <= limit) {
+                kept[size++] = peers[i];
+            }
+        }
+        return Arrays.copyOf(sorted(ties, Arrays.copyOf(kept, size), key), count);
     }
 
     private static void copyTied(long ties, long[] keyed, int[] sorted, int first, int end) {
