@@ -29,6 +29,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.broadcast.Broadcast;
+import org.apache.spark.util.ShutdownHookManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,7 +75,8 @@ final class ClusterRun implements CellRun, AutoCloseable {
             Map<Integer, CellTask.Outcome> returned = new LinkedHashMap<>();
             try {
                 onCluster(batch).forEach(outcome -> returned.put(outcome.index(), outcome));
-            } catch (RuntimeException e) {
+            } catch (Exception e) {
+                // SparkException is a checked exception, which Scala throws without declaring it.
                 if (batch.size() == 1) {
                     outcome(batch.get(0)).completeExceptionally(e);
                 }
@@ -105,6 +107,9 @@ final class ClusterRun implements CellRun, AutoCloseable {
             }
         } catch (IOException e) {
             batch.forEach(cell -> outcome(cell).completeExceptionally(new UncheckedIOException(e)));
+        } catch (RuntimeException | Error e) {
+            // The run waits for every outcome, so this thread must not end without one.
+            batch.forEach(cell -> outcome(cell).completeExceptionally(e));
         }
     }
 
@@ -175,7 +180,7 @@ final class ClusterRun implements CellRun, AutoCloseable {
         if (cause instanceof UncheckedIOException notWritten) {
             throw notWritten;
         }
-        if (stopping.getAsBoolean() || spark.sc().isStopped()) {
+        if (stopping.getAsBoolean() || ShutdownHookManager.inShutdown()) {
             return null;
         }
         throw new IllegalArgumentException("Spark gave up on it: " + (cause == null ? "" : cause.getMessage()), cause);

@@ -42,6 +42,22 @@ class SparkEngineTest {
                 }
             }
             """);
+        String log = runOnSpark(file, "1g", 0);
+        assertTrue(log.contains("48 cells on Spark "), log);
+        SameFiles.assertAsOnThreads(file, folder.resolve("threads"), folder.resolve("spark"));
+        assertTrue(Files.readString(folder.resolve("spark/measures.csv")).contains(",opened,,28,"));
+        assertEquals(
+                -1, Files.mismatch(folder.resolve("threads/history.csv.gz"), folder.resolve("spark/history.csv.gz")));
+    }
+
+    @Test
+    void aJobThatSparkGivesUpEndsTheRunWithItsCause() throws IOException, InterruptedException {
+        Path file = Files.writeString(folder.resolve("s.yaml"), "{peers: 30, k: 3, seeds: 1, policies: [k-random]}");
+        String log = runOnSpark(file, "1k", 2);
+        assertTrue(log.matches("(?s).*Spark gave up on it.*spark.driver.maxResultSize.*"), log);
+    }
+
+    private String runOnSpark(Path file, String maxResultSize, int exitCode) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(ProcessHandle.current().info().command().orElseThrow());
         command.addAll(List.of(JavaModuleOptions.defaultModuleOptionArray()));
@@ -52,6 +68,7 @@ class SparkEngineTest {
                 "-Dspark.master=local[2]",
                 "-Dspark.ui.enabled=false",
                 "-Dspark.driver.host=127.0.0.1",
+                "-Dspark.driver.maxResultSize=" + maxResultSize,
                 "-cp",
                 System.getProperty("java.class.path"),
                 "egoist.sim.spark.SparkMain",
@@ -66,11 +83,7 @@ class SparkEngineTest {
                 .start();
         assertTrue(process.waitFor(10, TimeUnit.MINUTES), "still running");
         String log = Files.readString(folder.resolve("log"));
-        assertEquals(0, process.exitValue(), log);
-        assertTrue(log.contains("48 cells on Spark "), log);
-        SameFiles.assertAsOnThreads(file, folder.resolve("threads"), folder.resolve("spark"));
-        assertTrue(Files.readString(folder.resolve("spark/measures.csv")).contains(",opened,,28,"));
-        assertEquals(
-                -1, Files.mismatch(folder.resolve("threads/history.csv.gz"), folder.resolve("spark/history.csv.gz")));
+        assertEquals(exitCode, process.exitValue(), log);
+        return log;
     }
 }
