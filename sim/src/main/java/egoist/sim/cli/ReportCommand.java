@@ -6,9 +6,11 @@ import egoist.sim.report.html.HtmlReport;
 import egoist.sim.report.results.InvalidResultsException;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.run.RunFolder;
+import egoist.sim.run.internal.RunSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,11 +40,12 @@ final class ReportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try {
-            Path file = HtmlReport.write(
-                    directory,
-                    asked.answer(
-                            ResultFolder.open(directory), spec.commandLine().getErr()));
+        try (RunSnapshot snapshot = new RunSnapshot()) {
+            ResultFolder results = snapshot.of(directory, spec.commandLine().getErr());
+            Path written = HtmlReport.write(
+                    results.directory(),
+                    asked.answer(results, spec.commandLine().getErr()));
+            Path file = Files.copy(written, directory.resolve(HtmlReport.FILE), StandardCopyOption.REPLACE_EXISTING);
             spec.commandLine().getOut().println(file + " (" + Files.size(file) / 1000 + " kB)");
             return ExitCodes.OK;
         } catch (InvalidResultsException e) {

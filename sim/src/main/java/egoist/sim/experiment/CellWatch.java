@@ -42,6 +42,9 @@ public interface CellWatch {
      */
     default void observed(Cell cell) {}
 
+    /** Reports the mean cost in a cell's latest epoch or sample, in thousandths of the metric's unit. */
+    default void measured(Cell cell, double cost) {}
+
     /** Called several times a second while a cell runs on real nodes. */
     default void ranLive(Cell cell, long nowMicros, long durationMicros) {}
 

@@ -259,6 +259,7 @@ public final class Experiment implements CellRun {
                         listener.turned(progress);
                     }
                 },
+                cost -> watch.measured(cell, cost),
                 history,
                 stopped);
         if (run == null) {
@@ -358,6 +359,7 @@ public final class Experiment implements CellRun {
         List<ChurnEvent> churn = settings.actual().options().churn();
         Claims claims = settings.actual().options().claims();
         Observations observations = observations(scenario, cell, shared, metric);
+        observations.reportCosts(cost -> watch.measured(cell, cost));
         observations.watchStart(() -> RandomStart.isKept(scenario, cell));
         if (!churn.isEmpty() && !scenario.partialViews()) {
             observations.withViews();

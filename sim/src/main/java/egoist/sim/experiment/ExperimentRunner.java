@@ -2,6 +2,7 @@ package egoist.sim.experiment;
 
 import egoist.protocol.annotation.Internal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,10 +29,17 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class ExperimentRunner {
     private final int threads;
+    private final UnaryOperator<List<Cell>> order;
     private final AtomicBoolean stopped = new AtomicBoolean();
 
     public ExperimentRunner(int threads) {
+        this(threads, UnaryOperator.identity());
+    }
+
+    /** @param order puts cells into the order in which they start */
+    public ExperimentRunner(int threads, UnaryOperator<List<Cell>> order) {
         this.threads = threads;
+        this.order = order;
     }
 
     /**
@@ -50,6 +59,9 @@ public final class ExperimentRunner {
          * in the order in which they finish.
          */
         void result(Replication replication);
+
+        /** Reports a result as soon as its cell has finished. {@link #result} delivers it again. */
+        default void finished(Replication replication) {}
 
         /** Reports a failed cell, which will have no result. */
         void failed(Cell cell, RuntimeException cause);
@@ -81,7 +93,7 @@ public final class ExperimentRunner {
     /**
      * Runs all cells, some of them only after all others have ended.
      *
-     * @param last selects the cells that must not share the processors with the others
+     * @param last selects the cells that must not share the processors with the others; they start in order of seed
      * @param lastAtOnce the number of threads for those cells
      * @return whether every cell was run
      */
@@ -90,7 +102,7 @@ public final class ExperimentRunner {
         List<Cell> originals = cells.stream()
                 .filter(cell -> twinOf[cell.index()] == cell.index())
                 .toList();
-        List<Cell> first = originals.stream().filter(last.negate()).toList();
+        List<Cell> first = order.apply(originals.stream().filter(last.negate()).toList());
         CountDownLatch firstEnded = new CountDownLatch(first.size());
         BlockingQueue<Future<Outcome>> outcomes = new LinkedBlockingQueue<>();
         ExecutorService pool = Executors.newFixedThreadPool(threads);
@@ -107,7 +119,10 @@ public final class ExperimentRunner {
                 });
             }
             CompletionService<Outcome> lastCompletion = new ExecutorCompletionService<>(lastPool, outcomes);
-            for (Cell cell : originals.stream().filter(last).toList()) {
+            for (Cell cell : originals.stream()
+                    .filter(last)
+                    .sorted(Comparator.comparingInt(Cell::seed))
+                    .toList()) {
                 lastCompletion.submit(() -> {
                     firstEnded.await();
                     return attempt(cell, cellRun);
@@ -148,6 +163,9 @@ public final class ExperimentRunner {
                         ? null
                         : outcome.replication().as(cells.get(index));
                 done += settled[index] ? 1 : 0;
+                if (waiting[index] != null) {
+                    listener.finished(waiting[index]);
+                }
             }
             if (outcome.failure() != null) {
                 listener.failed(cells.get(outcome.index()), outcome.failure());

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.DoubleConsumer;
 import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -59,7 +60,7 @@ final class GameRun {
 
     /** Plays the game; returns null if it was stopped. */
     @Nullable
-    Replication play(GameWatch watch, @Nullable HistoryWriter history, BooleanSupplier stopped) {
+    Replication play(GameWatch watch, DoubleConsumer costs, @Nullable HistoryWriter history, BooleanSupplier stopped) {
         Metric metric = scenario.metric(cell.metric()).made();
         Claims claims = shared.groups.claims(scenario.misbehaviour(), cell.peers(), shared.seeds);
         boolean byCoordinates = claims.audit() == PeerConfig.Audit.COORDINATES;
@@ -69,6 +70,7 @@ final class GameRun {
         WiringGame game = game(metric)
                 .measuringAlso(liars)
                 .recordedBy(history)
+                .reportingCosts(costs)
                 .watchedBy(progress -> watch.turned(progress.among(0, games)))
                 .among(claims, byCoordinates ? shared.coordinates(metric) : shared.costs(metric));
         GameResult result = (keepsRewirings ? game.withRewirings() : game).play(stopped);

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -144,9 +145,8 @@ public record MemoryEstimate(long bytes, String biggest) {
     }
 
     /**
-     * Estimates the memory of the games. Consecutive cells differ in their seed, and each seed's network (its world)
-     * is kept until the last cell that uses it has run. The worlds of all seeds for one number of peers are therefore
-     * in memory at once.
+     * Estimates the memory of the games. Each network is kept until the last cell that uses it has run. Those cells
+     * run one after another, so there are no more networks than running games.
      */
     private static MemoryEstimate games(Grid grid, List<Cell> cells, int atOnce) {
         Map<Size, Set<String>> tables = new HashMap<>();
@@ -185,12 +185,17 @@ public record MemoryEstimate(long bytes, String biggest) {
             long peers = size.getKey().peers();
             long each = TABLE_BYTES_PER_PAIR * peers * peers;
             long playing = largest.getOrDefault(size.getKey(), 0L);
-            long bytes = each * size.getValue().size() + playing * together;
+            int metrics = Objects.requireNonNull(
+                            grid.scenarios().get(size.getKey().point()))
+                    .metrics()
+                    .size();
+            int kept = Math.min(size.getValue().size(), together * metrics);
+            long bytes = each * kept + playing * together;
             if (bytes > most.bytes) {
-                int kept = size.getValue().size();
                 String biggest = (kept == 0
                                 ? ""
-                                : kept + " cost tables, one per seed and metric, each of " + mebibytes(each) + ", and ")
+                                : (kept == 1 ? "one cost table of " : kept + " cost tables, each of ") + mebibytes(each)
+                                        + ", and ")
                         + (together == 1 ? "one game of " : together + " games at once, each of up to ")
                         + mebibytes(playing) + " for n=" + peers;
                 most = new MemoryEstimate(bytes, biggest);

@@ -20,6 +20,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
+import java.util.function.DoubleConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,7 @@ final class Observations {
     private BitSet silent = new BitSet();
     private ObservationState seen;
     private BooleanSupplier keepsRandomStart = () -> false;
+    private DoubleConsumer costSink = cost -> {};
 
     /** Null if the paths of all peers are measured. */
     private @Nullable SampledPaths sampled;
@@ -113,6 +115,11 @@ final class Observations {
         keepsRandomStart = kept;
     }
 
+    /** Passes the mean cost of each sample to a consumer, possibly on a background thread. */
+    void reportCosts(DoubleConsumer sink) {
+        costSink = sink;
+    }
+
     /** Makes the observer measure paths from only {@code count} sources. */
     Observations fromSources(CostTable direct, int count) {
         sampled = new SampledPaths(direct, count, weights, penalty, mostRelays);
@@ -165,7 +172,11 @@ final class Observations {
         Supplier<List<Rewiring>> rewirings = rewirings(running, now, present);
         int rewired = running.rewiredPeers();
         int changed = Math.toIntExact(running.linksChanged());
-        Supplier<EpochSample> sample = () -> new EpochSample(nowMicros, costs.get(), rewired, changed, rewirings.get());
+        Supplier<EpochSample> sample = () -> {
+            OverlayCosts measured = costs.get();
+            costSink.accept(measured.mean());
+            return new EpochSample(nowMicros, measured, rewired, changed, rewirings.get());
+        };
         if (inBackground && present.length >= MIN_BACKGROUND_PEERS) {
             pending = new BackgroundValue<>("sample", sample);
         } else {

@@ -38,7 +38,7 @@ public record TimeEstimate(double seconds, int known, long cores) {
      * The measured time in seconds of one best-response decision among 300 peers, before the game has converged. The
      * time grows with the number of peers to the power {@link #TURN_POWER}.
      */
-    private static final double TURN_SECONDS = 0.45e-3;
+    private static final double TURN_SECONDS = 0.25e-3;
 
     private static final double TURN_PEERS = 300;
     private static final double TURN_POWER = 1.4;
@@ -46,8 +46,17 @@ public record TimeEstimate(double seconds, int known, long cores) {
     /** Among more peers, best response rarely comes to rest. */
     private static final int RESTING_PEERS = 300;
 
-    /** How much longer a decision takes if most peers keep changing their links. */
-    private static final double RESTLESS_FACTOR = 3;
+    /** Among this many peers, the first epoch from random links takes one later epoch longer than the others. */
+    private static final double FIRST_EPOCH_PEERS = 150;
+
+    /** The time of a decision on a sample of the peers, as a share of that on all of them. */
+    public static final double SAMPLED_SHARE = 0.35;
+
+    /** The time of an epoch for each pair of peers, if decisions search no paths. Measuring takes most of it. */
+    private static final double PAIR_SECONDS = 25e-9;
+
+    /** The further time for each pair of peers and each link whose deliveries are scored. */
+    private static final double SCORED_LINK_SECONDS = 100e-9;
 
     /**
      * The measured time to simulate an hour of 1,000 peers with 5 links that rewire every epoch. It grows with the
@@ -129,10 +138,45 @@ public record TimeEstimate(double seconds, int known, long cores) {
                 scenario.game().epochs());
     }
 
+    /** Returns the duration of a game's first epoch, in later epochs. From random links, every peer makes many swaps. */
+    public static double firstEpoch(Grid grid, Cell cell) {
+        boolean searchesAll = knowledge(grid, cell) == Knowledge.LINK_STATE && !samples(grid, cell);
+        return searchesAll && grid.scenario(cell).setting("game.start").equals("random")
+                ? 1 + cell.peers() / FIRST_EPOCH_PEERS
+                : 1;
+    }
+
     private static boolean keepsSearching(Grid grid, Cell cell) {
+        return cell.peers() > RESTING_PEERS && knowledge(grid, cell) == Knowledge.LINK_STATE;
+    }
+
+    private static Knowledge knowledge(Grid grid, Cell cell) {
         Scenario.Chosen<WiringPolicy> policy = grid.scenario(cell).policies().get(cell.policy());
-        return cell.peers() > RESTING_PEERS
-                && PolicyProfile.orOwn(policy.name()).knows(policy.selection().values()) == Knowledge.LINK_STATE;
+        return PolicyProfile.orOwn(policy.name()).knows(policy.selection().values());
+    }
+
+    private static boolean samples(Grid grid, Cell cell) {
+        return PolicyProfile.of(
+                        grid.scenario(cell).policies().get(cell.policy()).name())
+                .filter(profile -> profile.decision() == PolicyProfile.Decision.SAMPLED)
+                .isPresent();
+    }
+
+    /** Returns the time of one of the later epochs of a small game. Groups may have any policy, so they count as slow. */
+    private static double epochSeconds(Grid grid, Cell cell) {
+        double peers = cell.peers();
+        return switch (grid.scenario(cell).groups().policies().isEmpty()
+                ? knowledge(grid, cell)
+                : Knowledge.LINK_STATE) {
+            case LINK_STATE ->
+                (samples(grid, cell) ? SAMPLED_SHARE : 1)
+                        * peers
+                        * TURN_SECONDS
+                        * StrictMath.pow(peers / TURN_PEERS, TURN_POWER);
+            case DELIVERIES, DELIVERIES_AND_OWN_COSTS ->
+                peers * peers * (PAIR_SECONDS + SCORED_LINK_SECONDS * grid.links(cell));
+            default -> peers * peers * PAIR_SECONDS;
+        };
     }
 
     private static double model(Grid grid, Cell cell) {
@@ -153,11 +197,7 @@ public record TimeEstimate(double seconds, int known, long cores) {
             return new LargeGameModel(grid, cell).seconds() + MessageModel.seconds(grid, cell);
         }
         return MIN_SECONDS
-                + (keepsSearching(grid, cell) ? RESTLESS_FACTOR : 1)
-                        * epochs(grid, cell)
-                        * peers
-                        * TURN_SECONDS
-                        * StrictMath.pow(peers / TURN_PEERS, TURN_POWER)
+                + (epochs(grid, cell) - 1 + firstEpoch(grid, cell)) * epochSeconds(grid, cell)
                 + MessageModel.seconds(grid, cell);
     }
 }

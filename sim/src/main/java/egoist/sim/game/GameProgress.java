@@ -66,17 +66,26 @@ public record GameProgress(
 
     /** Returns the finished share of the expected work, from 0 to 1. */
     public double share() {
+        return share(even ? EVEN_EPOCHS_TO_REST : EPOCHS_TO_REST, FIRST_EPOCH);
+    }
+
+    /**
+     * Returns the finished share of the work, given what is known of the policy.
+     *
+     * @param usual the number of epochs within which it converges
+     * @param first the duration of its first epoch, in later epochs
+     */
+    public double share(int usual, double first) {
         double done = epochs + (double) turns / players;
-        int usual = even ? EVEN_EPOCHS_TO_REST : EPOCHS_TO_REST;
         double probable =
                 sources > 0 ? done : mayRest ? Math.min(planned, Math.max(usual, done + MORE_EPOCHS)) : planned;
         double closed = sources == 0 ? 0 : CLOSING_EPOCHS / 2 * measured / sources;
-        double share = even ? (done + closed) / (probable + CLOSING_EPOCHS) : work(done) / work(probable);
+        double share = even ? (done + closed) / (probable + CLOSING_EPOCHS) : work(done, first) / work(probable, first);
         return (before + Math.min(1, share)) / games;
     }
 
-    private static double work(double epochs) {
-        return epochs < 1 ? epochs * FIRST_EPOCH : epochs - 1 + FIRST_EPOCH;
+    private static double work(double epochs, double first) {
+        return epochs < 1 ? epochs * first : epochs - 1 + first;
     }
 
     /** Returns a short text like {@code epoch 3/40, turn 1200/5000}. */

@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.DoubleConsumer;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +80,7 @@ public final class WiringGame {
     private @Nullable RewiringLog log;
     private @Nullable Consumer<OverlayEvent> eventSink;
     private GameWatch watch = GameWatch.NONE;
+    private DoubleConsumer costSink = cost -> {};
     private IntSupplier threads = () -> 1;
 
     /**
@@ -245,6 +247,12 @@ public final class WiringGame {
         return this;
     }
 
+    /** Passes the mean cost of each epoch to a consumer. */
+    public WiringGame reportingCosts(DoubleConsumer sink) {
+        costSink = sink;
+        return this;
+    }
+
     /** Reports progress to a listener. */
     public WiringGame watchedBy(GameWatch listener) {
         watch = listener;
@@ -297,6 +305,7 @@ public final class WiringGame {
             if (sample == null) {
                 return null;
             }
+            costSink.accept(sample.costs().mean());
             history.add(sample, turns.chosen(), links.wirings());
         }
         linksWithoutRoom = turns.linksWithoutRoom();

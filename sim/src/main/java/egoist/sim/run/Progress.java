@@ -3,46 +3,47 @@ package egoist.sim.run;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.engine.Simulator;
 import egoist.sim.experiment.Cell;
+import egoist.sim.experiment.Replication;
 import egoist.sim.game.GameProgress;
-import java.io.PrintWriter;
-import java.time.Duration;
-import java.util.Locale;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
-import me.tongfei.progressbar.ConsoleProgressBarConsumer;
-import me.tongfei.progressbar.ProgressBar;
-import me.tongfei.progressbar.ProgressBarBuilder;
-import me.tongfei.progressbar.ProgressBarStyle;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Shows the progress of a run on standard error: a bar with the remaining time on a terminal, otherwise a line every
- * ten seconds, and nothing in quiet mode. Includes the speed of running simulations and the epoch and turn of running
- * games. Thread-safe.
+ * Shows the progress of a run on standard error: a bar with the remaining time on a terminal, otherwise lines at growing
+ * intervals, and nothing in quiet mode. A long run also prints {@link ProvisionalValues}. Thread-safe.
  *
  * @hidden
  */
 @Internal
 public final class Progress implements AutoCloseable {
-    private static final double LINE_SECONDS = 10;
     private static final double BAR_SECONDS = 0.5;
-    private static final double ADVICE_SECONDS = 30;
-    /**
-     * The number of steps by which the progress bar advances for each cell (one policy run in one setting with one
-     * seed).
-     */
-    private static final int PARTS = 1000;
+    private static final int BAR_WIDTH = 10;
 
-    private final PrintWriter err;
+    /** The time of the first line. The interval to the next is as long as the run so far, up to a limit. */
+    private static final double FIRST_LINE_SECONDS = 15;
+
+    private static final double MAX_LINE_SECONDS = 300;
+
+    /** Estimates are too high before this time, because the code is still being compiled. */
+    private static final double WARM_SECONDS = 30;
+
+    /** A shorter run shows no provisional values. */
+    private static final double PROVISIONAL_SECONDS = 60;
+
+    private final StatusLine status;
     private final int total;
     private final boolean quiet;
-    private final @Nullable ProgressBar bar;
-    private final Stopwatch watch = new Stopwatch();
+    private final DoubleSupplier clock;
     private final Underway underway = new Underway();
     private final TimeLeft timeLeft;
+    private final ProvisionalValues values;
     private volatile double nextSeconds;
+    private double nextLineSeconds = FIRST_LINE_SECONDS;
+    private List<String> shownValues = List.of();
     private int done;
-    private long shown;
+    private int filled;
 
     /** How to shorten the run; empty once that has been said. */
     private Supplier<Optional<String>> advice = Optional::empty;
@@ -50,27 +51,21 @@ public final class Progress implements AutoCloseable {
     /**
      * Creates the display with no cell done.
      *
-     * @param timeLeft estimates the remaining time
-     * @param columns the terminal width, or 0 without a terminal. The bar's own detection would take over the handling
-     *     of Ctrl-C.
+     * @param clock gives the seconds since the start of the run
      */
-    Progress(PrintWriter err, int total, TimeLeft timeLeft, boolean quiet, int columns) {
-        this.err = err;
+    Progress(
+            StatusLine status,
+            int total,
+            TimeLeft timeLeft,
+            ProvisionalValues values,
+            boolean quiet,
+            DoubleSupplier clock) {
+        this.status = status;
         this.total = total;
         this.timeLeft = timeLeft;
+        this.values = values;
         this.quiet = quiet;
-        this.bar = quiet || columns < 1
-                ? null
-                : new ProgressBarBuilder()
-                        .setTaskName("")
-                        .setInitialMax((long) total * PARTS)
-                        .setUnit("", PARTS)
-                        .setStyle(ProgressBarStyle.ASCII)
-                        .setUpdateIntervalMillis(200)
-                        .setEtaFunction(state -> remaining())
-                        .setConsumer(new ConsoleProgressBarConsumer(System.err, columns - 1))
-                        .build();
-        this.nextSeconds = bar == null ? LINE_SECONDS : 0;
+        this.clock = clock;
     }
 
     /** Prints advice once, as soon as the run is expected to be long. */
@@ -81,7 +76,8 @@ public final class Progress implements AutoCloseable {
 
     private void advise(double secondsLeft) {
         if (secondsLeft > Shortcuts.LONG_SECONDS) {
-            advice.get().ifPresent(text -> say("estimated time: " + Stopwatch.text(secondsLeft) + "; " + text));
+            // The advice names no time, which would soon contradict the one that is kept up to date.
+            advice.get().ifPresent(this::say);
             advice = Optional::empty;
         }
     }
@@ -89,8 +85,17 @@ public final class Progress implements AutoCloseable {
     /** Sets the number of finished cells. */
     synchronized void done(int cells) {
         done = cells;
-        step();
         report();
+    }
+
+    /** Records the result of a cell. */
+    synchronized void finished(Replication run) {
+        values.finished(run);
+    }
+
+    /** Records the current cost of a running cell, in the metric's unit. */
+    synchronized void measured(Cell cell, double cost) {
+        values.measured(cell, cost);
     }
 
     /** Records the run time of a cell that ran on another machine. */
@@ -99,21 +104,23 @@ public final class Progress implements AutoCloseable {
     }
 
     /** Records that a cell has started on this machine. */
-    void began(Cell cell) {
-        timeLeft.began(cell, watch.seconds());
+    synchronized void began(Cell cell) {
+        timeLeft.began(cell, clock.getAsDouble());
+        report();
     }
 
     /** Records that a cell has finished, stopped or failed. */
     synchronized void ended(Cell cell) {
-        timeLeft.ended(cell, watch.seconds());
+        timeLeft.ended(cell, clock.getAsDouble());
         underway.ended(cell.index());
+        values.ended(cell);
     }
 
     /** Records the progress of a cell's simulation. */
     synchronized void simulated(Cell cell, Simulator simulator, long durationMicros) {
         if (!quiet) {
             timeLeft.at(cell, (double) simulator.nowMicros() / durationMicros);
-            underway.advanced(cell.index(), simulator, durationMicros, watch.seconds());
+            underway.advanced(cell.index(), simulator, durationMicros, clock.getAsDouble());
             report();
         }
     }
@@ -132,17 +139,13 @@ public final class Progress implements AutoCloseable {
      * lock.
      */
     boolean due() {
-        return !quiet && watch.seconds() >= nextSeconds;
+        return !quiet && clock.getAsDouble() >= nextSeconds;
     }
 
     /** Records the progress of a cell's game. */
     synchronized void played(Cell cell, GameProgress progress) {
         if (!quiet) {
-            if (progress.even()) {
-                timeLeft.afterPreparation(cell, progress.share(), watch.seconds());
-            } else {
-                timeLeft.at(cell, progress.share());
-            }
+            timeLeft.played(cell, progress, clock.getAsDouble());
             underway.played(cell.index(), progress);
             report();
         }
@@ -151,45 +154,52 @@ public final class Progress implements AutoCloseable {
     /** Prints a message on a separate line, except in quiet mode. */
     synchronized void say(String line) {
         if (!quiet) {
-            err.println(line);
-            err.flush();
+            status.printAbove(line);
         }
+    }
+
+    /** Prints a warning on a separate line, even in quiet mode. */
+    synchronized void warn(String sentence) {
+        status.printAbove("warning: " + sentence);
     }
 
     private void report() {
-        double now = watch.seconds();
+        double now = clock.getAsDouble();
         if (quiet || now < nextSeconds || done >= total) {
             return;
         }
-        nextSeconds = now + (bar == null ? LINE_SECONDS : BAR_SECONDS);
-        // The first seconds are slow, because the code is still being compiled.
-        advise(now < ADVICE_SECONDS ? 0 : left(now));
-        if (bar != null) {
-            step();
-            bar.setExtraMessage(underway.brief(now));
-            return;
-        }
-        String cells = underway.text(now);
         double left = left(now);
-        err.println(String.format(
-                Locale.ROOT,
-                "%d of %d cells%s%s",
-                done,
-                total,
-                cells.isEmpty() ? "" : "; " + cells,
-                Double.isNaN(left) ? "" : ", about " + Stopwatch.text(left) + " left"));
-        err.flush();
+        advise(now < WARM_SECONDS ? 0 : left);
+        if (now >= nextLineSeconds) {
+            nextLineSeconds = now + Math.min(now, MAX_LINE_SECONDS);
+            printLines(now, left);
+        }
+        if (status.isTerminal()) {
+            status.show(bar() + " " + done + "/" + total + details(left, underway.brief(now)));
+        }
+        nextSeconds = status.isTerminal() ? now + BAR_SECONDS : nextLineSeconds;
     }
 
-    /**
-     * Advances the progress bar. The bar never moves back, although a cell is briefly counted neither as running nor
-     * as finished between its end and the delivery of its result.
-     */
-    private void step() {
-        if (bar != null) {
-            shown = Math.max(shown, Math.round((done + timeLeft.parts()) * PARTS));
-            bar.stepTo(Math.min(shown, (long) total * PARTS));
+    private void printLines(double now, double left) {
+        if (!status.isTerminal()) {
+            say(done + " of " + total + " cells" + details(left, underway.text(now)));
         }
+        List<String> lines = values.lines();
+        if (now >= WARM_SECONDS && now + left > PROVISIONAL_SECONDS && !lines.equals(shownValues)) {
+            lines.forEach(this::say);
+            shownValues = lines;
+        }
+    }
+
+    private static String details(double left, String cells) {
+        String time = left < 120 || left >= 3570 ? Stopwatch.text(left) : Math.round(left / 60) + " min";
+        return (Double.isNaN(left) ? "" : ", about " + time + " left") + (cells.isEmpty() ? "" : "; " + cells);
+    }
+
+    /** The bar never moves back, although a cell that has just ended counts neither as running nor as finished. */
+    private String bar() {
+        filled = Math.min(BAR_WIDTH, Math.max(filled, (int) (BAR_WIDTH * (done + timeLeft.parts()) / total)));
+        return "[" + "=".repeat(filled) + " ".repeat(BAR_WIDTH - filled) + "]";
     }
 
     /**
@@ -201,16 +211,9 @@ public final class Progress implements AutoCloseable {
         return Double.isNaN(seconds) && done > 0 ? now / done * (total - done) : seconds;
     }
 
-    /** Returns the remaining time. Called by the progress bar's thread. */
-    private synchronized Optional<Duration> remaining() {
-        double seconds = left(watch.seconds());
-        return Double.isNaN(seconds) ? Optional.empty() : Optional.of(Duration.ofSeconds(Math.round(seconds)));
-    }
-
     @Override
-    public void close() {
-        if (bar != null) {
-            bar.close();
-        }
+    public synchronized void close() {
+        nextSeconds = Double.POSITIVE_INFINITY;
+        status.show("");
     }
 }

@@ -24,6 +24,7 @@ import egoist.sim.report.results.internal.GroupSummary;
 import egoist.sim.report.results.internal.ModeSummary;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Limit;
+import egoist.sim.result.internal.Question;
 import egoist.sim.run.internal.LiveNotes;
 import egoist.sim.run.internal.RecordedRun;
 import egoist.sim.scenario.Sweep;
@@ -42,8 +43,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -52,7 +57,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The result folder of one run. It is opened before the first cell and always contains every cell finished so far.
+ * The result folder of one run. It is opened before the first cell, and its store always has every finished cell.
  *
  * @hidden
  */
@@ -88,7 +93,8 @@ public final class RunFolder implements AutoCloseable {
 
     private record World(Point point, int peers, int seed) {}
 
-    private RunFolder(Path directory, Sweep sweep, CellKeys keys, Manifest manifest) throws IOException {
+    private RunFolder(Path directory, Sweep sweep, CellKeys keys, Manifest manifest, CellStore store)
+            throws IOException {
         this.directory = directory;
         this.axes = sweep.axes();
         this.grouped = sweep.hasGroups();
@@ -97,9 +103,8 @@ public final class RunFolder implements AutoCloseable {
         this.raw = new RawFiles(directory, axes);
         this.keys = keys;
         this.manifest = manifest;
-        this.store = CellStore.in(directory);
+        this.store = store;
         this.files = new ResultFiles(directory, axes, ResultColumn.ALL, grouped);
-        store.sweepUp();
     }
 
     /** Creates the folder, or reuses that of an earlier run. Rejects a folder with other contents. */
@@ -125,7 +130,33 @@ public final class RunFolder implements AutoCloseable {
         Files.createDirectories(directory);
         Manifest manifest = new Manifest(directory, spec, sweep, keys);
         manifest.write("running", 0, 0);
-        return new RunFolder(directory, sweep, keys, manifest);
+        CellStore store = CellStore.in(directory);
+        store.sweepUp();
+        return new RunFolder(directory, sweep, keys, manifest, store);
+    }
+
+    /** Writes the result files for the cells that a run has stored so far into an empty folder. The run's folder is only read. */
+    public static void writeSnapshot(ResultFolder run, RunSpec spec, Sweep sweep, Path directory) throws IOException {
+        Grid grid = Grid.of(sweep);
+        CellKeys keys = CellKeys.of(sweep, grid);
+        Map<Grid.Setting, Integer> seeds = new HashMap<>();
+        if (spec.untilCi() > 0) {
+            grid.cells().forEach(cell -> seeds.put(Grid.Setting.of(cell), Math.max(spec.mostSeeds(), cell.seed() + 1)));
+        }
+        Manifest manifest = new Manifest(directory, spec, sweep, keys);
+        manifest.programs(ProgramCopies.of(run.directory()));
+        manifest.write("running", 0, 0);
+        try (RunFolder folder = new RunFolder(directory, sweep, keys, manifest, CellStore.existing(run.directory()))) {
+            Set<World> placed = new HashSet<>();
+            for (Cell cell : spec.cells(grid, seeds)) {
+                Optional<CellRecord> stored = folder.store.read(keys.key(cell), cell);
+                if (stored.isPresent()) {
+                    folder.writeRows(cell, stored.get(), placed);
+                }
+            }
+            String reference = grid.scenarios().values().iterator().next().reference();
+            folder.summarize(reference, folder.summary(reference), 0, "running");
+        }
     }
 
     private static boolean holdsRecording(Path directory) {
@@ -224,6 +255,8 @@ public final class RunFolder implements AutoCloseable {
     /** Copies the user's programs into the folder. */
     public void keep(List<KeptProgram> programs) throws IOException {
         manifest.programs(programs);
+        // A report on the running folder needs to know them.
+        manifest.write("running", 0, 0);
     }
 
     /** Records in the manifest where the run is executed, for example on local threads or on a cluster. */
@@ -239,6 +272,10 @@ public final class RunFolder implements AutoCloseable {
     /** Adds a sentence to the {@link #notes} and to every answer. */
     void note(String sentence) {
         manifest.limitAndNote(new Limit(sentence));
+    }
+
+    Question question() {
+        return sweep.question().orElse(Question.DEFAULT);
     }
 
     public Path directory() {
@@ -296,6 +333,12 @@ public final class RunFolder implements AutoCloseable {
      * peers in a seed's network are written before the first result for that network.
      */
     public ExperimentRunner.Listener begin(IntConsumer done, Runnable onFailure) throws IOException {
+        return begin(done, run -> {}, onFailure);
+    }
+
+    /** @param onFinish receives each result as soon as its cell has finished */
+    ExperimentRunner.Listener begin(IntConsumer done, Consumer<Replication> onFinish, Runnable onFailure)
+            throws IOException {
         files.close();
         files = new ResultFiles(directory, axes, ResultColumn.ALL, grouped);
         raw.delete();
@@ -308,6 +351,11 @@ public final class RunFolder implements AutoCloseable {
             @Override
             public void done(int cells, int total) {
                 done.accept(cells);
+            }
+
+            @Override
+            public void finished(Replication replication) {
+                onFinish.accept(replication);
             }
 
             @Override
@@ -325,6 +373,7 @@ public final class RunFolder implements AutoCloseable {
                     throw cause;
                 }
                 failures.add(new Failure(cell, cause));
+                failures.sort(Comparator.comparingInt(failure -> failure.cell().index()));
                 onFailure.run();
             }
         };
@@ -334,9 +383,19 @@ public final class RunFolder implements AutoCloseable {
         String key = keys.key(cell);
         CellRecord stored = store.read(key, cell)
                 .orElseThrow(() -> new IOException("a finished cell is missing from " + directory));
+        writeRows(cell, stored, placed);
+        if (RawFiles.hasDeliveries(grid.scenario(cell))) {
+            raw.append(cell, store.deliveries(key), DeliveryRows.FILES);
+        }
+        if (grid.scenario(cell).writesHistory()) {
+            raw.append(cell, store.history(key), List.of(HistoryWriter.FILE));
+        }
+    }
+
+    private void writeRows(Cell cell, CellRecord stored, Set<World> placed) throws IOException {
         CellRecord record = grid.scenario(cell).measures().isEmpty()
                 ? stored
-                : own.addTo(stored, new CellMeasures(grid, cell, store.history(key)));
+                : own.addTo(stored, new CellMeasures(grid, cell, store.history(keys.key(cell))));
         finished.add(record.figures());
         Point point = cell.point();
         if (placed.add(new World(point, cell.peers(), cell.seed()))) {
@@ -344,12 +403,6 @@ public final class RunFolder implements AutoCloseable {
         }
         cellNotes.add(cell, record.notes());
         files.write(cell, record.rows());
-        if (RawFiles.hasDeliveries(grid.scenario(cell))) {
-            raw.append(cell, store.deliveries(key), DeliveryRows.FILES);
-        }
-        if (grid.scenario(cell).writesHistory()) {
-            raw.append(cell, store.history(key), List.of(HistoryWriter.FILE));
-        }
     }
 
     /** Summarizes the finished cells. */
@@ -360,6 +413,14 @@ public final class RunFolder implements AutoCloseable {
     /** Writes the summary, the final manifest and the report. */
     public void finish(String reference, List<Summary.Row> rows, double seconds, boolean interrupted)
             throws IOException {
+        String ending = failures.isEmpty() && failedMeasures().isEmpty() ? "complete" : "partial";
+        summarize(reference, rows, seconds, interrupted ? "interrupted" : ending);
+        if (!rows.isEmpty()) {
+            HtmlReport.write(directory);
+        }
+    }
+
+    private void summarize(String reference, List<Summary.Row> rows, double seconds, String status) throws IOException {
         files.writeSummary(rows);
         List<MeasureSummary.Row> measures = measures(reference);
         files.writeMeasures(measures);
@@ -377,15 +438,7 @@ public final class RunFolder implements AutoCloseable {
             GroupFiles.writeSummary(directory, axes, groups());
         }
         ModeTables.write(directory, modes());
-        manifest.write(
-                interrupted
-                        ? "interrupted"
-                        : failures.isEmpty() && failedMeasures().isEmpty() ? "complete" : "partial",
-                finished.size(),
-                seconds);
-        if (!rows.isEmpty()) {
-            HtmlReport.write(directory);
-        }
+        manifest.write(status, finished.size(), seconds);
     }
 
     @Override

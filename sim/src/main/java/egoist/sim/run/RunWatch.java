@@ -11,7 +11,6 @@ import egoist.sim.game.GameWatch;
 import egoist.sim.store.CellKeys;
 import egoist.sim.store.CellStore;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,7 +34,6 @@ public final class RunWatch implements CellWatch {
     private final Speed speed;
     private final CellStore store;
     private final CellKeys keys;
-    private final PrintWriter err;
     private final double everySeconds;
     private final Stopwatch watch = new Stopwatch();
     /** The time of each cell's next checkpoint, by cell index. */
@@ -46,12 +44,11 @@ public final class RunWatch implements CellWatch {
      *
      * @param everySeconds the real time between checkpoints of a cell; 0 for no checkpoints
      */
-    RunWatch(Progress progress, Speed speed, CellStore store, CellKeys keys, PrintWriter err, double everySeconds) {
+    RunWatch(Progress progress, Speed speed, CellStore store, CellKeys keys, double everySeconds) {
         this.progress = progress;
         this.speed = speed;
         this.store = store;
         this.keys = keys;
-        this.err = err;
         this.everySeconds = everySeconds;
     }
 
@@ -90,6 +87,11 @@ public final class RunWatch implements CellWatch {
     public void advanced(Cell cell, Simulator simulator, long durationMicros) {
         speed.advanced(cell.index(), simulator.messages());
         progress.simulated(cell, simulator, durationMicros);
+    }
+
+    @Override
+    public void measured(Cell cell, double cost) {
+        progress.measured(cell, cost / 1000);
     }
 
     @Override
@@ -150,16 +152,11 @@ public final class RunWatch implements CellWatch {
 
     @Override
     public void notWritten(Cell cell, IOException cause) {
-        warn("no checkpoint of " + cell + ": " + RunFolder.reason(cause) + "; the run continues without one");
+        progress.warn("no checkpoint of " + cell + ": " + RunFolder.reason(cause) + "; the run continues without one");
     }
 
     @Override
     public void notUsed(Cell cell, IOException cause) {
-        warn(cause.getMessage() + "; " + cell + " starts from the beginning");
-    }
-
-    private void warn(String sentence) {
-        err.println("warning: " + sentence);
-        err.flush();
+        progress.warn(cause.getMessage() + "; " + cell + " starts from the beginning");
     }
 }

@@ -1,9 +1,11 @@
 package egoist.sim.run;
 
 import egoist.protocol.parameter.Durations;
+import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.TimeEstimate;
+import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.report.Numbers;
 import egoist.sim.run.internal.LivePlan;
@@ -28,6 +30,15 @@ final class Shortcuts {
     private static final int FEW_SEEDS = 3;
     private static final double LOWER_RATE = 0.1;
     private static final int MAX_SHOWN = 2;
+    private static final int TEXT_WIDTH = 75;
+
+    /** The faster forms of best response were compared with it from this size on, and over this many epochs. */
+    private static final int MANY_PEERS = 1000;
+
+    private static final int MANY_EPOCHS = 40;
+
+    /** The time of a game of bounded best response, as a share of that of exact best response. */
+    private static final double BOUNDED_SHARE = 0.05;
 
     /** A smaller share of the time is not worth another setting. */
     private static final double MIN_SAVING = 0.25;
@@ -47,6 +58,13 @@ final class Shortcuts {
         String setting() {
             return key + "=" + value;
         }
+
+        /** Returns the option on a line of its own, so that it can be copied, and its effect below it. */
+        String text() {
+            String effect = "saves about " + Math.round(100 * saving) + " %, but " + loss;
+            return "  --set " + (key.contains("[") ? "'" + setting() + "'" : setting())
+                    + effect.replaceAll("(.{1," + TEXT_WIDTH + "})(?: |$)", System.lineSeparator() + "    $1");
+        }
     }
 
     private Shortcuts(RunSpec spec, Grid grid, List<Cell> cells) {
@@ -63,13 +81,12 @@ final class Shortcuts {
     }
 
     private Optional<String> advice() {
-        List<Shortcut> best = best(Stream.of(epochs(), seeds(), duration(), rate()));
+        List<Shortcut> best = Stream.concat(
+                        best(policies()).stream(), best(Stream.of(epochs(), seeds(), duration(), rate())).stream())
+                .toList();
         // The size is often what a study is about, so fewer peers are the last resort.
         String lines = (best.isEmpty() ? best(Stream.of(peers())) : best)
-                .stream()
-                        .map(each -> System.lineSeparator() + "  --set " + each.setting() + " saves about "
-                                + Math.round(100 * each.saving) + " %, but " + each.loss)
-                        .collect(Collectors.joining());
+                .stream().map(each -> System.lineSeparator() + each.text()).collect(Collectors.joining());
         return lines.isEmpty() ? Optional.empty() : Optional.of("to shorten this run:" + lines);
     }
 
@@ -103,19 +120,53 @@ final class Shortcuts {
                         .ok();
     }
 
+    /** Offers faster policies in place of exact best response. */
+    private Stream<Shortcut> policies() {
+        return cells.stream().filter(this::isLargeExactGame).limit(1).flatMap(exact -> {
+            String key = "policies[" + exact.policy() + "]";
+            double share = saving(cell -> cell.policy() == exact.policy() && isLargeExactGame(cell) ? 1 : 0);
+            return Stream.of(
+                    new Shortcut(
+                            key,
+                            "{policy: sampled-best-response, sample: 100, epsilon: 0}",
+                            share * (1 - TimeEstimate.SAMPLED_SHARE),
+                            "it needs all " + MANY_EPOCHS + " epochs to come close to the exact cost"),
+                    new Shortcut(
+                            key,
+                            "bounded-best-response",
+                            share * (1 - BOUNDED_SHARE),
+                            "its peers know less and use their links both ways, so its cost is not that of best-response"));
+        });
+    }
+
+    /** Parameters of the policy would be lost by replacing it. */
+    private boolean isLargeExactGame(Cell cell) {
+        Scenario scenario = grid.scenario(cell);
+        Scenario.Chosen<WiringPolicy> policy = scenario.policies().get(cell.policy());
+        return !PolicyProfile.orOwn(policy.name()).fasterVariant().isEmpty()
+                && policy.selection().values().isEmpty()
+                && !scenario.simulated()
+                && !scenario.publishes()
+                && scenario.game().epochs() >= MANY_EPOCHS
+                && cell.metric().equals("delay")
+                && cell.peers() >= MANY_PEERS;
+    }
+
     private Shortcut epochs() {
         double saving = saving(cell -> {
             Scenario scenario = grid.scenario(cell);
+            int epochs = TimeEstimate.epochs(grid, cell);
             return scenario.simulated()
                     ? 0
                     : (1 - TimeEstimate.messageShare(grid, cell))
-                            * (1 - (double) FEW_EPOCHS / Math.max(FEW_EPOCHS, TimeEstimate.epochs(grid, cell)));
+                            * Math.max(0, epochs - FEW_EPOCHS)
+                            / (epochs - 1 + TimeEstimate.firstEpoch(grid, cell));
         });
         return new Shortcut(
                 "game.epochs",
                 Integer.toString(FEW_EPOCHS),
                 saving,
-                "costs may not have settled (best response among 1,000 peers is then 1.3 % off; policies that learn need longer)");
+                "costs may not have settled, which can change the order of the policies (best response among 2,000 peers then costs 4 % more than after 40 epochs)");
     }
 
     private Shortcut seeds() {

@@ -166,14 +166,18 @@ public final class SweepRun {
             folder.store().runOn(LiveModule.driver(), LivePlan.keys(grid, toRun, keys));
         }
         TimeLeft timeLeft = new TimeLeft(grid, toRun, engine.atOnceInAll(), live);
-        try (Progress progress = new Progress(err, cells.size(), timeLeft, quiet, columns)) {
+        StatusLine status = new StatusLine(err, columns);
+        ProvisionalValues values = new ProvisionalValues(folder.question());
+        try (Progress progress =
+                new Progress(status, cells.size(), timeLeft, values, quiet, new Stopwatch()::seconds)) {
             TimeEstimate modelled = TimeEstimate.of(grid, toRun, Map.of());
             progress.adviseIfLong(
                     modelled.seconds() / Math.min(engine.atOnceInAll(), modelled.cores()),
                     () -> Shortcuts.of(spec, grid, toRun));
-            CellWatch watch = new RunWatch(progress, speed, folder.store(), keys, err, checkpointSeconds);
+            CellWatch watch = new RunWatch(progress, speed, folder.store(), keys, checkpointSeconds);
             Engine.Work work = new Engine.Work(spec, grid, cells, twins, folder.store(), keys, watch);
-            complete = engine.run(work, folder.begin(progress::done, failFast ? engine::stop : () -> {}));
+            complete = engine.run(
+                    work, folder.begin(progress::done, progress::finished, failFast ? engine::stop : () -> {}));
         }
     }
 

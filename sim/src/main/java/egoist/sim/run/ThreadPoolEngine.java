@@ -6,6 +6,7 @@ import egoist.sim.experiment.CellRun;
 import egoist.sim.experiment.Experiment;
 import egoist.sim.experiment.ExperimentRunner;
 import egoist.sim.experiment.Replication;
+import egoist.sim.run.internal.CellOrder;
 import egoist.sim.run.internal.LivePlan;
 import egoist.sim.store.StoredRun;
 import java.io.IOException;
@@ -61,7 +62,7 @@ public final class ThreadPoolEngine implements Engine {
         Experiment experiment = new Experiment(work.grid(), toRun, threads, work.watch());
         LivePlan live = new LivePlan(work.grid(), toRun, liveAtOnce);
         CellRun run = timed(new StoredRun(experiment, work.store(), work.keys()), work);
-        ExperimentRunner pool = new ExperimentRunner(threads);
+        ExperimentRunner pool = new ExperimentRunner(threads, cells -> CellOrder.of(work.grid(), cells, threads));
         runner = pool;
         if (stopped) {
             pool.stop();

@@ -4,6 +4,7 @@ import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.TimeEstimate;
+import egoist.sim.game.GameProgress;
 import egoist.sim.run.internal.LivePlan;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -101,6 +102,15 @@ public final class TimeLeft {
         if (progress != null) {
             progress.first = progress.first < 0 ? (share < MIN_PROGRESS ? 0 : share) : progress.first;
             progress.share = share;
+        }
+    }
+
+    /** Records the progress of a game, which is expected to play as many epochs as a waiting one. */
+    void played(Cell cell, GameProgress game, double now) {
+        if (game.even()) {
+            afterPreparation(cell, game.share(), now);
+        } else {
+            at(cell, game.share(TimeEstimate.epochs(grid, cell), TimeEstimate.firstEpoch(grid, cell)));
         }
     }
 

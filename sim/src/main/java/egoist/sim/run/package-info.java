@@ -11,7 +11,8 @@
  *   <li>Execution: {@code SweepRun}, {@code Engine}, {@code ThreadPoolEngine}, {@code Interruption}; {@code RunWatch}
  *       schedules checkpoints.
  *   <li>Output: {@code RunFolder}, {@code Manifest}, {@code ProgramCopies}, {@code CellNotes}, {@code MeasureNotes}.
- *   <li>Progress display: {@code Progress}, {@code Underway}, {@code TimeLeft}, {@code Speed}, {@code Stopwatch}.
+ *   <li>Progress display: {@code Progress}, {@code StatusLine}, {@code ProvisionalValues}, {@code Underway},
+ *       {@code TimeLeft}, {@code Speed}, {@code Stopwatch}.
  *   <li>{@code PolicyTrial} tests a user's policy for {@code egoist sim check}.
  * </ul>
  *

@@ -76,7 +76,7 @@ class InterruptionTest {
         Path out = folder.resolve("out");
         Process process = start(out);
         try {
-            awaitRows(out.resolve("runs.csv"), process);
+            awaitCells(out, process);
             interrupt(process);
             assertTrue(process.waitFor(5, TimeUnit.MINUTES), "still running after Ctrl-C");
             String log = Files.readString(folder.resolve("log"));
@@ -102,7 +102,7 @@ class InterruptionTest {
         Path out = folder.resolve("out");
         Process process = start(out);
         try {
-            awaitRows(out.resolve("runs.csv"), process);
+            awaitCells(out, process);
             interrupt(process);
             while (process.isAlive() && !Files.readString(folder.resolve("log")).contains("Ctrl-C again to abort")) {
                 Thread.sleep(5);
@@ -173,8 +173,15 @@ class InterruptionTest {
         }
     }
 
-    private void awaitRows(Path file, Process process) throws IOException, InterruptedException {
-        await(process, () -> Files.exists(file) && Files.readAllLines(file).size() > 20);
+    private void awaitCells(Path out, Process process) throws IOException, InterruptedException {
+        Path times = out.resolve("cells/times.txt");
+        await(
+                process,
+                () -> Files.exists(times)
+                        && Files.readAllLines(times).stream()
+                                        .filter(line -> !line.isEmpty())
+                                        .count()
+                                > 20);
     }
 
     private void await(Process process, FileCondition seen) throws IOException, InterruptedException {

@@ -242,13 +242,14 @@ class ShortAnswerTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "{peers: 2000, seeds: 1}|--set game.epochs=10 saves about 75 %",
-                "{peers: 2000, seeds: 30}|--set seeds=3 saves about 90 %, but intervals widen, so small leads become unclear --set game.epochs=10",
+                "{peers: 3000, seeds: 1}|--set 'policies[0]=bounded-best-response' saves about 95 %",
+                "{peers: 4000, seeds: 1, game: {epochs: 30, start: joins}}|--set game.epochs=10 saves about 67 %",
+                "{peers: 2000, seeds: 30, game: {epochs: 30}}|--set seeds=3 saves about 90 %, but intervals widen, so small leads become unclear --set game.epochs=10",
                 "{peers: 5000, seeds: 1, game: {epochs: 10}}|--set peers=2500",
                 "{peers: 2000, seeds: 1, mode: protocol, duration: 10h, warmup: 2h}|--set duration=4h saves about 60 %",
                 "{peers: [100, 200, 5000], seeds: 1, game: {epochs: 10}}|--set peers=100,200,2500",
-                "{peers: 2000, seeds: 1, game: {epochs: 100, measure-epochs: 50, warmup-epochs: 50}}|--set peers=1000",
-                "{peers: 2000, seeds: 1, sweep: {game.epochs: [30, 40]}}|--set peers=1000",
+                "{peers: 4000, seeds: 1, game: {epochs: 30, measure-epochs: 15, warmup-epochs: 15}}|--set peers=2000",
+                "{peers: 4000, seeds: 1, sweep: {game.epochs: [20, 30]}}|--set peers=2000",
                 "{peers: 2000, seeds: 1, mode: protocol, duration: 4h, faults: [{fault: partition, peers: 20%, from: 3h, until: 200m}]}|--set peers=1000",
                 "{peers: 2000, seeds: 1, mode: protocol, duration: 10h, warmup: 2h, speed-up: 4}|--set duration=4h saves about 60 %",
                 "{peers: 500, seeds: 1, duration: 10h, messages: {repair: false, rate: 500}}|--set messages.rate=50 saves about 90 %,"

@@ -3,12 +3,12 @@ package egoist.sim.spark;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.ExperimentRunner;
+import egoist.sim.experiment.Grid;
 import egoist.sim.program.KeptProgram;
 import egoist.sim.run.Engine;
+import egoist.sim.run.internal.CellOrder;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.apache.spark.SparkConf;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.jspecify.annotations.Nullable;
@@ -99,8 +99,9 @@ public final class SparkEngine implements Engine, AutoCloseable {
                 .filter(cell -> !work.store().has(work.keys().key(cell)))
                 .toList();
         ExperimentRunner waiting = new ExperimentRunner(
-                Math.max(1, Math.min(MAX_AWAITED_CELLS, work.cells().size())));
-        try (ClusterRun run = new ClusterRun(spark(), work, programs, batches(missing))) {
+                Math.max(1, Math.min(MAX_AWAITED_CELLS, work.cells().size())),
+                cells -> CellOrder.of(work.grid(), cells, atOnceInAll()));
+        try (ClusterRun run = new ClusterRun(spark(), work, programs, batches(work.grid(), missing))) {
             begin(waiting, run);
             return waiting.run(work.cells(), work.twins(), run, listener);
         }
@@ -130,19 +131,12 @@ public final class SparkEngine implements Engine, AutoCloseable {
         }
     }
 
-    private record World(Object point, int peers, int seed) {}
-
     /** Groups cells that use the same generated network into batches small enough to keep every core busy. */
-    private List<List<Cell>> batches(List<Cell> missing) {
-        Map<World, List<Cell>> worlds = new LinkedHashMap<>();
-        for (Cell cell : missing) {
-            worlds.computeIfAbsent(new World(cell.point(), cell.peers(), cell.seed()), key -> new ArrayList<>())
-                    .add(cell);
-        }
+    private List<List<Cell>> batches(Grid grid, List<Cell> missing) {
         int cores = Math.max(1, spark().defaultParallelism());
         int size = Math.max(1, Math.min(MAX_BATCH_SIZE, missing.size() / (cores * BATCHES_PER_CORE)));
         List<List<Cell>> batches = new ArrayList<>();
-        for (List<Cell> world : worlds.values()) {
+        for (List<Cell> world : CellOrder.byNetwork(grid, missing, cores)) {
             for (int from = 0; from < world.size(); from += size) {
                 batches.add(List.copyOf(world.subList(from, Math.min(world.size(), from + size))));
             }

@@ -55,7 +55,10 @@ public final class LivePlan {
 
     LivePlan(Grid grid, List<Cell> toRun, Supplier<MachineRoom> machine, int mostAtOnce) {
         this.grid = grid;
-        this.cells = toRun.stream().filter(cell -> isLive(grid, cell)).toList();
+        this.cells = toRun.stream()
+                .filter(cell -> isLive(grid, cell))
+                .sorted(Comparator.comparingInt(Cell::seed))
+                .toList();
         // Reading the limits would slow the start of every simulation.
         this.room = cells.isEmpty() ? new MachineRoom(0, 0, 0, 0, 0) : machine.get();
         this.mostAtOnce = mostAtOnce;

@@ -43,6 +43,7 @@ public final class ObservationTable {
 
     private final Map<Treatment, Map<String, Map<Integer, Double>>> table = new LinkedHashMap<>();
     private final Map<Treatment, Set<Integer>> finished = new HashMap<>();
+    private final Set<Treatment> withFailures = new HashSet<>();
     private final Set<String> names = new TreeSet<>();
     private final Set<String> groups = new LinkedHashSet<>();
     private final Map<String, Boolean> zeroIfAbsent = new HashMap<>();
@@ -119,7 +120,9 @@ public final class ObservationTable {
 
     private void addManifest() {
         for (JsonNode failed : manifest.path(FAILED)) {
-            table.putIfAbsent(JsonMapper.shared().treeToValue(failed, Treatment.class), new LinkedHashMap<>());
+            Treatment treatment = JsonMapper.shared().treeToValue(failed, Treatment.class);
+            withFailures.add(treatment);
+            table.putIfAbsent(treatment, new LinkedHashMap<>());
         }
         String status = manifest.path("status").asString("complete");
         boolean onlyMeasures = manifest.has(FAILED) && manifest.path(FAILED).isEmpty();
@@ -150,9 +153,16 @@ public final class ObservationTable {
                 key -> new HashSet<>());
     }
 
-    /** Returns the seeds that a treatment would have if no cell had failed or been left out. */
+    /**
+     * Returns the seeds that a treatment would have if no cell had failed or been left out. Seeds that a stopped run has
+     * not reached say nothing about a treatment, and so do not count.
+     */
     public Set<Integer> planned(Treatment treatment) {
-        return Collections.unmodifiableSet(plannedFor(treatment));
+        boolean stopped = manifest.path("status").asString("").matches("interrupted|running");
+        return Collections.unmodifiableSet(
+                stopped && !withFailures.contains(treatment)
+                        ? finished.getOrDefault(treatment, Set.of())
+                        : plannedFor(treatment));
     }
 
     /** Returns the label of the first application propagation, whose times are in {@code groups.csv}. */

@@ -1,0 +1,119 @@
+package egoist.sim.run;
+
+import egoist.protocol.metric.Metrics;
+import egoist.sim.experiment.Cell;
+import egoist.sim.experiment.Grid;
+import egoist.sim.experiment.Replication;
+import egoist.sim.measure.Measured;
+import egoist.sim.report.Numbers;
+import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.Outcomes;
+import egoist.sim.result.internal.Question;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an unfinished run knows of each policy in the setting that it is working on. Policies are not ranked, because
+ * their values may be of different seeds. Not thread-safe.
+ */
+final class ProvisionalValues {
+    private final String asked;
+    private final Map<Grid.Setting, List<Replication>> finished = new HashMap<>();
+    private final Map<Cell, Double> currentCosts = new LinkedHashMap<>();
+    private Grid.@Nullable Setting latest;
+
+    /** The cost is shown instead of an outcome that only the result files have, such as that of a group. */
+    ProvisionalValues(Question question) {
+        this.asked = question.readsGroups(List.of()) ? Question.DEFAULT.by() : question.by();
+    }
+
+    /** Records the latest cost of a running cell, in the metric's unit. */
+    void measured(Cell cell, double cost) {
+        currentCosts.put(cell, cost);
+        latest = Grid.Setting.of(cell);
+    }
+
+    void ended(Cell cell) {
+        currentCosts.remove(cell);
+    }
+
+    void finished(Replication run) {
+        latest = Grid.Setting.of(run.cell());
+        finished.computeIfAbsent(latest, setting -> new ArrayList<>()).add(run);
+    }
+
+    /** Returns a caption and a line for each policy that has a value; empty if none has. */
+    List<String> lines() {
+        Grid.Setting setting = latest;
+        List<Replication> runs = finished.getOrDefault(setting, List.of());
+        List<Cell> running = currentCosts.keySet().stream()
+                .filter(cell -> Grid.Setting.of(cell).equals(setting))
+                .toList();
+        Map<Integer, String> labels = new TreeMap<>();
+        Stream.concat(runs.stream().map(Replication::cell), running.stream())
+                .forEach(cell -> labels.put(cell.policy(), cell.label()));
+        if (setting == null || labels.isEmpty()) {
+            return List.of();
+        }
+        String outcome =
+                runs.stream().anyMatch(run -> value(run, asked).isPresent()) ? asked : ResultColumn.COST.name();
+        int width = labels.values().stream().mapToInt(String::length).max().orElse(0);
+        List<String> lines = new ArrayList<>(List.of(caption(setting, outcome)));
+        labels.forEach((policy, label) -> {
+            List<String> parts = new ArrayList<>();
+            mean(runs.stream().filter(run -> run.cell().policy() == policy).toList(), outcome)
+                    .ifPresent(parts::add);
+            running.stream()
+                    .filter(cell -> cell.policy() == policy)
+                    .findFirst()
+                    .ifPresent(cell -> parts.add(current(cell)));
+            lines.add("  " + label + " ".repeat(width - label.length() + 2) + String.join("; ", parts));
+        });
+        return lines;
+    }
+
+    private static String caption(Grid.Setting setting, String outcome) {
+        String unit = Outcomes.unit(Outcomes.column(outcome, false), setting.metric());
+        return "provisional " + outcome + (unit.isEmpty() ? "" : " (" + unit + ")") + ", " + setting.peers()
+                + " peers, k = " + setting.degree()
+                + (setting.point().values().isEmpty() ? "" : ", " + setting.point()) + ":";
+    }
+
+    /** A seed without a value leaves the mean without one, because the other seeds alone would flatter the policy. */
+    private static Optional<String> mean(List<Replication> runs, String outcome) {
+        double sum = runs.stream()
+                .mapToDouble(run -> value(run, outcome).orElse(Double.NaN))
+                .sum();
+        return runs.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        number(sum / runs.size()) + " in " + runs.size() + (runs.size() == 1 ? " seed" : " seeds"));
+    }
+
+    private String current(Cell cell) {
+        return ("seed " + cell.seed() + " now costs " + number(currentCosts.getOrDefault(cell, Double.NaN)) + " "
+                        + Metrics.unit(cell.metric()))
+                .strip();
+    }
+
+    private static String number(double value) {
+        return Numbers.fixed(value, Math.abs(value) < 10 ? 4 : 1);
+    }
+
+    private static Optional<Double> value(Replication run, String outcome) {
+        return Outcomes.figure(outcome)
+                .map(run::value)
+                .or(() -> run.measures().stream()
+                        .filter(each ->
+                                outcome.equals(each.at().isEmpty() ? each.name() : each.name() + ":" + each.at()))
+                        .map(Measured::value)
+                        .findFirst());
+    }
+}

@@ -1,0 +1,64 @@
+package egoist.sim.run.internal;
+
+import egoist.cli.UserError;
+import egoist.sim.program.OwnPrograms;
+import egoist.sim.realtime.internal.Journals;
+import egoist.sim.report.results.ResultFolder;
+import egoist.sim.run.Manifest;
+import egoist.sim.run.ProgramCopies;
+import egoist.sim.run.RunFolder;
+import egoist.sim.run.RunSpec;
+import egoist.sim.scenario.ScenarioRegistries;
+import egoist.sim.scenario.Sweep;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The results that a folder has now. The files of a run that is still going, or was killed, lack most of its finished
+ * cells, because rows are written in another order than cells run. Its files are therefore written anew from its stored
+ * cells, into a temporary folder.
+ */
+public final class RunSnapshot implements AutoCloseable {
+    private @Nullable Path temporary;
+
+    /** Returns the results of a folder, which can be read until this object is closed. */
+    public ResultFolder of(Path directory, PrintWriter err) throws IOException {
+        ResultFolder run = ResultFolder.open(directory);
+        if (!run.manifest().path("status").asString("").equals("running")) {
+            return run;
+        }
+        try {
+            RecordedRun recorded = new RecordedRun(directory);
+            if (!recorded.isOfThisBuild()) {
+                throw new UserError(recorded.otherBuild());
+            }
+            RunSpec spec = Manifest.spec(directory);
+            Sweep sweep = recorded.sweep(
+                            spec, OwnPrograms.none(ProgramCopies.of(directory)), ScenarioRegistries.standard())
+                    .value();
+            if (sweep == null) {
+                throw new UserError("its scenario cannot be read again");
+            }
+            Path copy = Files.createTempDirectory("egoist-report");
+            temporary = copy;
+            RunFolder.writeSnapshot(run, spec, sweep, copy);
+            ResultFolder snapshot = new ResultFolder(copy);
+            // A changed data file gives other keys, under which no cell is stored.
+            return snapshot.runs().isEmpty() ? run : snapshot;
+        } catch (UserError e) {
+            err.println("note: only the rows that the unfinished run has written are shown, because " + e.getMessage());
+            err.flush();
+            return run;
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (temporary != null) {
+            Journals.delete(temporary);
+        }
+    }
+}

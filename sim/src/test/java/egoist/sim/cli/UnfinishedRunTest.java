@@ -1,0 +1,74 @@
+package egoist.sim.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.sim.experiment.Cell;
+import egoist.sim.experiment.CellWatch;
+import egoist.sim.experiment.Grid;
+import egoist.sim.run.Engine;
+import egoist.sim.run.RunFolder;
+import egoist.sim.run.RunSpec;
+import egoist.sim.run.ThreadPoolEngine;
+import egoist.sim.run.internal.CellOrder;
+import egoist.sim.scenario.Sweep;
+import egoist.sim.store.CellKeys;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A run finishes its seeds one after another, so it can compare its policies before it ends. */
+class UnfinishedRunTest {
+    private static final String SCENARIO =
+            "{peers: 20, k: 2, seeds: 6, policies: [best-response, k-random], compare: {by: cost}}";
+    private static final String SHARED = "only the seeds that all values have are compared: 4 of 5";
+
+    private final RunSpec spec = new RunSpec(Path.of("s.yaml"), SCENARIO, List.of(), Path.of(""), "", null, 0, 0);
+    private final Sweep sweep = spec.sweep().orThrow();
+    private final Grid grid = Grid.of(sweep);
+
+    @TempDir
+    private Path out;
+
+    @Test
+    void quickCellsStartFirstExceptAtTheEndOfARunOnSeveralCores() {
+        assertEquals(
+                List.of(6, 0, 7, 1, 8, 2, 9, 3, 10, 4, 5, 11),
+                CellOrder.of(grid, grid.cells(), 2).stream().map(Cell::index).toList());
+    }
+
+    @Test
+    void theSharedSeedsAreComparedDuringTheRunAndAfterItIsStopped() throws IOException {
+        CellKeys keys = CellKeys.of(sweep, grid);
+        Engine engine = new ThreadPoolEngine(1);
+        List<Run> reports = new ArrayList<>();
+        CellWatch watch = new CellWatch() {
+            @Override
+            public void began(Cell cell) {
+                if (cell.policy() == 0 && cell.seed() == 4) {
+                    reports.add(Run.egoist("report", out.toString()));
+                    engine.stop();
+                }
+            }
+        };
+        try (RunFolder folder = RunFolder.open(out, spec, sweep, keys)) {
+            Path beingWritten = Files.createFile(out.resolve("cells/cell.tmp"));
+            engine.run(
+                    new Engine.Work(spec, grid, grid.cells(), grid.twins(grid.cells()), folder.store(), keys, watch),
+                    folder.begin(done -> {}, () -> {}));
+            reports.get(0).expect(0);
+            String page = Files.readString(out.resolve("report.html"));
+            assertTrue(page.contains("\"runs\":9,") && page.contains(SHARED) && page.contains("did not finish"));
+            assertFalse(page.contains("egoist-report"), "the page names the temporary folder");
+            assertTrue(Files.exists(beingWritten));
+            folder.finish("best-response", folder.summary("best-response"), 1, true);
+        }
+        String answer = Run.egoist("compare", out.toString()).expect(0).out().replaceAll("\\s+", " ");
+        assertTrue(answer.contains(SHARED) && answer.contains("best-response is significantly best"), answer);
+    }
+}

@@ -1,0 +1,144 @@
+package egoist.sim.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.sim.experiment.Cell;
+import egoist.sim.experiment.CellWatch;
+import egoist.sim.experiment.Experiment;
+import egoist.sim.experiment.Grid;
+import egoist.sim.experiment.Replication;
+import egoist.sim.game.GameProgress;
+import egoist.sim.measure.Measured;
+import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.Question;
+import egoist.sim.scenario.ScenarioReader;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests what a run shows while it lasts, on a virtual clock. */
+class ProgressTest {
+    private final Grid grid =
+            grid("{peers: 2000, k: 5, seeds: 2, game: {start: joins}, policies: [best-response, k-random]}");
+    private final Cell slow = grid.cells().get(0);
+    private final StringWriter err = new StringWriter();
+    private double now;
+
+    private static Grid grid(String scenario) {
+        return Grid.of(new ScenarioReader()
+                .readSweep(Path.of("s.yaml"), scenario, List.of(), Path.of(""))
+                .orThrow());
+    }
+
+    private Progress progress(int columns, String by, boolean quiet) {
+        return new Progress(
+                new StatusLine(new PrintWriter(err), columns),
+                1,
+                new TimeLeft(grid, List.of(slow), 1),
+                new ProvisionalValues(Question.DEFAULT.with("by", by)),
+                quiet,
+                () -> now);
+    }
+
+    /** Plays three quarters of a game that takes the given time, after two seeds of its rival. */
+    private void play(Progress progress, double seconds) {
+        for (Cell cell : grid.cells().subList(2, 4)) {
+            progress.finished(new Replication(
+                    cell,
+                    Map.of(ResultColumn.COST, 150.0 + cell.seed()),
+                    0,
+                    List.of(new Measured("stretch", "p95", 3))));
+        }
+        progress.adviseIfLong(0, () -> Optional.of("use fewer seeds"));
+        progress.began(slow);
+        progress.measured(slow, 82.2);
+        for (int turn = 0; turn <= 60_000; turn += 100) {
+            now = seconds * turn / 80_000;
+            progress.played(slow, new GameProgress(turn / 2000, 40, true, turn % 2000, 2000, 0, 1));
+        }
+    }
+
+    /** Returns the lines that a terminal would show, on which a carriage return starts overwriting. */
+    private List<String> screen() {
+        List<String> lines = new ArrayList<>();
+        for (String written : err.toString().split("\n", -1)) {
+            StringBuilder line = new StringBuilder();
+            for (String part : written.split("\r", -1)) {
+                line.replace(0, part.length(), part);
+            }
+            lines.add(line.toString().stripTrailing());
+        }
+        return lines;
+    }
+
+    @Test
+    void aTerminalShowsOneEstimateBelowTheAdviceAndTheValuesSoFar() {
+        try (Progress progress = progress(80, "cost", false)) {
+            play(progress, 1200);
+            assertEquals(
+                    List.of(
+                            "use fewer seeds",
+                            "provisional cost (ms), 2000 peers, k = 5:",
+                            "  best-response  seed 0 now costs 82.2 ms",
+                            "  k-random       150.5 in 2 seeds",
+                            "[=======   ] 0/1, about 5 min left; epoch 31/40, turn 0/2000"),
+                    screen());
+        }
+        assertEquals("", screen().get(4));
+    }
+
+    @Test
+    void aShortRunShowsOnlyABarThatFitsTheTerminal() {
+        play(progress(30, "cost", false), 55);
+        assertEquals(List.of("[=======   ] 0/1, about 14 s"), screen());
+    }
+
+    @Test
+    void aLogGetsFewLinesAndTheOutcomeThatTheScenarioAsksFor() {
+        play(progress(0, "stretch:p95", false), 4800);
+        assertEquals(
+                16, screen().stream().filter(line -> line.contains(" left")).count(), err::toString);
+        assertTrue(screen().contains("  k-random       3.0000 in 2 seeds"), err::toString);
+        assertFalse(err.toString().contains("\r["));
+    }
+
+    @Test
+    void aQuietRunPrintsOnlyWarnings() {
+        Progress progress = progress(80, "cost", true);
+        play(progress, 1200);
+        progress.warn("no checkpoint");
+        assertEquals("warning: no checkpoint", err.toString().strip());
+    }
+
+    @Test
+    void aRunOfOverTenMinutesGetsAdviceAtOnce() {
+        progress(0, "cost", false).adviseIfLong(600, () -> Optional.of("short"));
+        progress(0, "cost", false).adviseIfLong(601, () -> Optional.of("long"));
+        assertEquals("long", err.toString().strip());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mode: game", "mode: protocol, duration: 3m, warmup: 1m"})
+    void aRunningCellReportsTheCostOfEachSample(String mode) {
+        Grid small = grid("{peers: 10, k: 2, seeds: 1, policies: [best-response], " + mode + "}");
+        List<Double> costs = new ArrayList<>();
+        CellWatch watch = new CellWatch() {
+            @Override
+            public void measured(Cell cell, double cost) {
+                costs.add(cost);
+            }
+        };
+        Replication run =
+                new Experiment(small, small.cells(), 1, watch).run(small.cells().get(0), () -> false);
+        assertEquals(run.samples().stream().map(sample -> sample.costs().mean()).toList(), costs);
+    }
+}
