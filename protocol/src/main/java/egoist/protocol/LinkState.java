@@ -49,6 +49,7 @@ final class LinkState {
     private final Membership membership;
     private final FarEndReports reports;
     private final PeerNews news;
+    private final boolean reportsRestarts;
 
     private Announcement[] heldBack = NOTHING;
     private int heldBackCount;
@@ -85,6 +86,7 @@ final class LinkState {
         this.membership = membership;
         this.reports = reports;
         this.news = news;
+        this.reportsRestarts = context.heals();
     }
 
     void start() {
@@ -169,7 +171,7 @@ final class LinkState {
         if (announcement.linksTo(self)) {
             news.linkedBy(announcement.origin());
         }
-        if (before != null && before.epoch() != announcement.epoch()) {
+        if (before != null && before.epoch() != announcement.epoch() && reportsRestarts) {
             news.restarted(announcement.origin());
         }
         boolean drains = announcement.draining();
