@@ -66,7 +66,11 @@ final class Replay {
         this.settled = known.settled();
     }
 
-    /** Gives the subscribers what they get of the page's gaps, and of some valid items of it. */
+    /**
+     * Reports the page's gaps to the subscribers, and then delivers each message that was published since its rule began.
+     *
+     * @param items the page's messages, without the invalid ones and those that this node has had before
+     */
     void deliver(List<Item> items) {
         page.getGapsList().forEach(this::report);
         if (page.hasSkippedAgeMillis() && page.getSkippedAgeMillis() + transitMillis <= recovery.maxAgeMillis(source)) {
