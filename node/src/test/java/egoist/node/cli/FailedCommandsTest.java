@@ -41,6 +41,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Fails the commands that write files at each of their steps, and checks that nothing has changed. */
 @Timeout(600)
@@ -147,8 +148,9 @@ class FailedCommandsTest {
     }
 
     /** The node that the command starts belongs to another overlay, whose founder does not run. */
-    @Test
-    void aFailedJoinLeavesWhatClientsCanRead() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFailedJoinLeavesWhatClientsCanRead(boolean linked) throws Exception {
         String member =
                 "-c @/b/node.yaml --listen " + Loopback.freeEndpoint() + " --api.listen " + Loopback.freeEndpoint();
         assertEquals(0, run("invite --no-start --name b " + member).code());
@@ -157,10 +159,15 @@ class FailedCommandsTest {
             node.topics().publishDurably("p", new byte[] {1}).get();
             node.topics().publishDurably("p", new byte[] {2}, true, null).get();
         }
+        Path store = directory.resolve("b/egoist-data/messages.db");
+        if (linked) {
+            Files.createSymbolicLink(store, Files.move(store, directory.resolve("moved.db")));
+        }
         Path members = Files.writeString(directory.resolve("b/egoist-data/nodes"), "of no use to the new node");
 
         CommandRun run = run("join -c @/b/node.yaml --wait 1");
         assertTrue(run.code() != 0 && run.err().contains("all changes of this command were undone"), run::toString);
+        assertEquals(linked, Files.isSymbolicLink(store));
         assertEquals("of no use to the new node", Files.readString(members));
         try (Node node = start("b")) {
             assertEquals(2, next(node.topics().subscribe(List.of("p"), CatchUp.RETAINED)));

@@ -28,10 +28,12 @@ final class EarlierData {
     EarlierData(Path directory, FileChanges changes) throws IOException {
         this.directory = directory;
         this.setAside = files(SET_ASIDE);
-        changes.watch(files(REWRITTEN).toArray(Path[]::new));
+        changes.watch(files(REWRITTEN).stream()
+                .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
+                .toArray(Path[]::new));
     }
 
-    /** Brings back a store that the node has set aside. The node must have ended. */
+    /** Brings back a store that the node has set aside, which may be a symbolic link. The node must have ended. */
     void restoreStore(PrintWriter err) throws IOException {
         Path store = directory.resolve(Database.NAME);
         Path earlier = files(SET_ASIDE).stream()
@@ -41,7 +43,7 @@ final class EarlierData {
         if (earlier == null) {
             return;
         }
-        if (Files.exists(store)) { // a client may have published during the attempt
+        if (Files.exists(store)) { // a service of an earlier version ignores the SetupLock
             Path kept = directory.resolve("messages-failed-" + System.currentTimeMillis() + ".db");
             move(store, kept);
             err.println("note: what the node has stored during the attempt is in " + kept);
@@ -64,7 +66,6 @@ final class EarlierData {
         }
         try (Stream<Path> all = Files.list(directory)) {
             return all.filter(file -> String.valueOf(file.getFileName()).matches(names))
-                    .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
                     .toList();
         }
     }

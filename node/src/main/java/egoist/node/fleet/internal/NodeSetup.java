@@ -15,6 +15,7 @@ import egoist.node.doctor.internal.Examination;
 import egoist.node.doctor.internal.StartChecks;
 import egoist.node.doctor.internal.StreamNotes;
 import egoist.node.files.internal.FileChanges;
+import egoist.node.files.internal.SetupLock;
 import egoist.node.identity.CertificateAuthority;
 import egoist.node.identity.PrivateFiles;
 import egoist.node.identity.internal.AuthorityFolder;
@@ -65,6 +66,7 @@ public final class NodeSetup implements AutoCloseable {
     private volatile boolean stoppedPrevious;
     private volatile @Nullable Path newData;
     private volatile @Nullable EarlierData earlierData;
+    private volatile @Nullable SetupLock lock;
     private @Nullable AuthorityFolder authority;
     private boolean ended;
     private Runnable restoreSignal = () -> {};
@@ -314,6 +316,12 @@ public final class NodeSetup implements AutoCloseable {
     public NodeRunner start(NodeConfig config) throws IOException, InterruptedException {
         NodeRunner node = Objects.requireNonNull(runner);
         earlierData = new EarlierData(config.dataDirectory(), changes);
+        if (newData != null) {
+            Files.createDirectories(config.dataDirectory());
+        }
+        if (Files.isDirectory(config.dataDirectory())) { // only systemd may create that of the package's service
+            lock = new SetupLock(config.dataDirectory());
+        }
         started = config;
         node.start(config);
         return node;
@@ -336,6 +344,14 @@ public final class NodeSetup implements AutoCloseable {
     /** Keeps the files and the running node. */
     public synchronized void commit() {
         ended = true;
+        unlock();
+    }
+
+    private void unlock() {
+        SetupLock held = lock;
+        if (held != null) {
+            held.close();
+        }
     }
 
     private String howToStart() {
@@ -400,6 +416,7 @@ public final class NodeSetup implements AutoCloseable {
                 }
                 whole = true;
             } finally {
+                unlock();
                 if (files.undo() && whole) { // the command may have reported its steps
                     err.println("all changes of this command were undone");
                 }

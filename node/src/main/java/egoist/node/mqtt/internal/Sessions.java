@@ -77,7 +77,11 @@ final class Sessions {
 
     /** Gives a session to a connection, after an earlier connection with the same client id has ended (MQTT-3.1.4-2). */
     Claim claim(String id, ConnectRequest request, Owner owner) throws Rejection, InterruptedException {
-
+        try {
+            context.topics.requireSetUp();
+        } catch (IllegalStateException e) {
+            throw new Rejection(Reason.STOPPING, e.getMessage());
+        }
         while (true) {
             Owner earlier;
             synchronized (this) {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import egoist.node.NodeSettings;
 import egoist.node.NodeThreads;
 import egoist.node.driver.internal.PacketObserver;
+import egoist.node.files.internal.SetupLock;
 import egoist.node.stream.Streams;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.CatchUp;
@@ -27,6 +28,7 @@ import egoist.node.transport.WallClock;
 import egoist.node.view.Member;
 import egoist.protocol.Peer;
 import egoist.protocol.forwarding.internal.Interest;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +60,8 @@ public final class NodeTopics implements Topics, AutoCloseable {
 
     private final NodeThreads.Standing poller;
     private final boolean member;
+    private final Path dataDirectory;
+    private volatile boolean setUp;
     private volatile boolean polls;
     private volatile Runnable beforeClose = () -> {};
 
@@ -80,8 +84,10 @@ public final class NodeTopics implements Topics, AutoCloseable {
                 HeapShare.fit(settings.messages(), Runtime.getRuntime().maxMemory());
         this.poller = threads.standing("topics", this::poll);
         this.streams = streams;
+        this.dataDirectory = settings.dataDirectory();
+        this.setUp = !SetupLock.isHeld(dataDirectory);
         WallClock clock = links.clock();
-        NodeSurroundings surroundings = new NodeSurroundings(links, streams, members);
+        NodeSurroundings surroundings = new NodeSurroundings(links, streams, members, this::direct);
         this.storeThread =
                 new StoreThread(settings.dataDirectory(), store.bytes() > 0, settings.overlay(), links, threads);
         this.state = new TopicState(
@@ -163,7 +169,21 @@ public final class NodeTopics implements Topics, AutoCloseable {
         return Objects.requireNonNull(add(draft, Long.MAX_VALUE));
     }
 
+    /** Throws an {@link IllegalStateException} while the command that has started this node may still discard its store. */
+    public void requireSetUp() {
+        if (!setUp) {
+            synchronized (this) { // two probes in one process would see each other's lock
+                if (SetupLock.isHeld(dataDirectory)) {
+                    throw new IllegalStateException(
+                            "the node takes no messages or sessions until 'join' or 'invite' has finished; try again shortly");
+                }
+                setUp = true;
+            }
+        }
+    }
+
     private Publishing.@Nullable Accepted add(Draft draft, long timeoutNanos) throws InterruptedException {
+        requireSetUp();
         Publishing.Accepted accepted;
         if (!draft.durable) { // that one is not ready to be sent when its publisher returns
             engine.beforeMessage();
@@ -225,6 +245,7 @@ public final class NodeTopics implements Topics, AutoCloseable {
 
     /** Opens a session of the HTTP and Java APIs, and gives it exactly these filters. */
     public StoredSession session(String name, List<String> filters, CatchUp catchUp) {
+        requireSetUp();
         for (String filter : filters) {
             if (!rules().overlaps(TopicRules.checkFilter(filter))) {
                 throw new IllegalArgumentException(rules().unlisted(filter));
@@ -264,6 +285,7 @@ public final class NodeTopics implements Topics, AutoCloseable {
 
     @Override
     public void endSession(String name) {
+        requireSetUp();
         String stored = apiSession(name);
         if (subscriptions.get(() -> state.sessions.find(stored) != null)) {
             session(stored).discard();

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -195,7 +196,7 @@ public final class Store {
         open.close();
         database = null;
         Path aside = directory.resolve("messages-earlier.db");
-        for (int number = 2; Files.exists(aside); number++) {
+        for (int number = 2; Files.exists(aside, LinkOption.NOFOLLOW_LINKS); number++) {
             aside = directory.resolve("messages-earlier-" + number + ".db");
         }
         if (Files.exists(Path.of(file + "-wal"))) {
