@@ -61,7 +61,9 @@ public sealed interface Packet {
             /** Nothing: the header shows the receiver what it can skip. */
             PROOF,
             /** A peer that a search has reached has released the messages. */
-            RELEASED
+            RELEASED,
+            /** The receiver's driver refuses this batch from any partner, because its signed time is too old. Never sent. */
+            EXPIRED
         }
 
         public Marker(Batch batch, long ageMicros) {

@@ -320,6 +320,11 @@ public final class Spreader {
             boolean refusal = marker.kind() == Packet.Marker.Kind.REFUSAL;
             int from = partner == null ? ForwardingProblem.NO_SENDER : partner.id;
             store.learn(stream, batch, marker.ageMicros(), from);
+            if (marker.kind() == Packet.Marker.Kind.EXPIRED && !stream.dropped) {
+                // After its clock was corrected, a source still offers such batches, which would hold up its later
+                // ones.
+                store.giveUp(stream, batch.end());
+            }
             searches.marked(stream, marker, from);
             if (stream.containing(batch.first()) == null && (refusal || batch.first() < stream.next)) {
                 stream.mark(new StoredBatch(batch, context.now() - marker.ageMicros(), ForwardingProblem.NO_SENDER));

@@ -117,7 +117,8 @@ final class FrameDecoder {
             throw BadFrame.forged("a chunk that its source did not sign");
         }
         if (sources.minAgeMillis(header.getClockMillis()) > retentionMillis) {
-            return drop("too-old");
+            counters.dropped("too-old");
+            return new Packet.Marker(batch, age(frame.getAgeMicros(), header, sources), Packet.Marker.Kind.EXPIRED);
         }
         Chunk chunk = new Chunk(frame.getData(), frame.getProof(), sources.partner());
         long[] route = new long[frame.getRouteCount()];
@@ -135,10 +136,11 @@ final class FrameDecoder {
             throws BadFrame, InvalidProtocolBufferException, InterruptedException {
         BatchHeader header = header(frame.getHeader());
         Batch batch = batch(header, frame.getHeader(), frame.getSignature(), sources);
-        Packet.Marker.Kind[] kinds = Packet.Marker.Kind.values();
-        Packet.Marker.Kind kind = frame.getKind() >= 0 && frame.getKind() < kinds.length
-                ? kinds[frame.getKind()]
-                : Packet.Marker.Kind.PROOF;
+        Packet.Marker.Kind kind = switch (frame.getKind()) {
+            case 0 -> Packet.Marker.Kind.REFUSAL;
+            case 2 -> Packet.Marker.Kind.RELEASED;
+            default -> Packet.Marker.Kind.PROOF;
+        };
         return batch == null ? null : new Packet.Marker(batch, age(frame.getAgeMicros(), header, sources), kind);
     }
 

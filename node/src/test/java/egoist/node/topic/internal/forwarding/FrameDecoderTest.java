@@ -143,7 +143,10 @@ class FrameDecoderTest {
                 1000 * RETENTION_MILLIS,
                 assertInstanceOf(Packet.Piece.class, decode(frames.get(0))).ageMicros());
         author.minAgeMillis++;
-        assertNull(decode(frames.get(0)));
+        Packet.Marker expired = assertInstanceOf(Packet.Marker.class, decode(frames.get(0)));
+        assertEquals(Packet.Marker.Kind.EXPIRED, expired.kind());
+        Packet.Marker claimed = assertInstanceOf(Packet.Marker.class, decode(author.encode(expired)));
+        assertEquals(Packet.Marker.Kind.PROOF, claimed.kind(), "a partner cannot declare a batch expired");
         assertEquals(Map.of("too-old", 1L, "unknown-source", 1L), counters.dropped());
     }
 
