@@ -3,8 +3,10 @@ package egoist.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.node.files.internal.SetupLock;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.CatchUp;
 import egoist.node.topic.Subscription;
@@ -72,6 +74,48 @@ class DurableMessagesTest {
             assertTrue(hub.topics().traffic().bytesIn() < 100_000);
             assertTrue(source.topics().confirmation(position).get());
             assertTrue(hub.topics().traffic().bytesIn() > 500_000);
+        }
+    }
+
+    @Test
+    void aBacklogReachesOnlyTheMemberThatLacksIt() throws Exception {
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
+            Node bystander = start(overlay, 0, "meter from all");
+            Node source = start(overlay, 1, "");
+            Node hub = start(overlay, 2, "meter from all");
+            Subscription current = session(bystander);
+            try (Subscription meter = session(hub)) {
+                publish(source, "1");
+                assertEquals(List.of("1", "1"), List.of(next(meter), next(current)));
+            }
+            overlay.crash(hub);
+            String large = "x".repeat(500_000);
+            source.topics().publishDurably("meter", large.getBytes(UTF_8)).get();
+            assertEquals(large, next(current));
+            overlay.crash(source);
+            source = start(overlay, 1, "");
+            long before = bystander.topics().traffic().receivedBytes();
+            Subscription meter = session(start(overlay, 2, "meter from all"));
+            assertEquals(List.of("1", large), List.of(next(meter), next(meter)));
+            publish(source, "2");
+            assertEquals(List.of("2", "2"), List.of(next(meter), next(current)));
+            assertTrue(bystander.topics().traffic().receivedBytes() - before < 100_000);
+        }
+    }
+
+    @Test
+    void aNodeAcknowledgesNothingWhileItsSetupMayBeUndone() throws Exception {
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
+            SetupLock lock =
+                    new SetupLock(Files.createDirectories(overlay.settings(0).dataDirectory()));
+            Node node = start(overlay, 0, "meter from all");
+            assertThrows(IllegalStateException.class, () -> publish(node, "1"));
+            assertThrows(IllegalStateException.class, () -> node.topics().retain("meter", new byte[1]));
+            assertThrows(IllegalStateException.class, () -> session(node));
+            lock.close();
+            Subscription meter = session(node);
+            publish(node, "2");
+            assertEquals("2", next(meter));
         }
     }
 

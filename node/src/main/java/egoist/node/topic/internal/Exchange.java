@@ -11,17 +11,23 @@ import egoist.node.topic.internal.message.DurableWire.Parcel;
 import egoist.node.topic.internal.store.DurableLog;
 import egoist.protocol.forwarding.internal.Interest;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Sends this node's requests for the retained messages and the logs of other members, and answers theirs. Both travel in
- * the sender's own stream. What the node asks itself does not leave it. Thread-safe.
+ * the sender's own stream, except that a backlog is fetched over {@link egoist.node.topic.internal.forwarding.DirectLinks}.
+ * What the node asks itself does not leave it. Thread-safe.
  */
 final class Exchange implements Publisher {
     /** Covers the time that a request spends on links, which nobody measures. */
     static final long TRANSIT_MILLIS = 10_000;
 
+    /** How long a page in the stream answers the repetitions of its request. Versions before 0.9 do not report its loss. */
+    private static final long ANSWERED_MILLIS = 40_000;
+
+    private final Surroundings surroundings;
     private final TopicState state;
     private final PublishQueue queue;
     private final GlobalId self;
@@ -30,10 +36,23 @@ final class Exchange implements Publisher {
     /** The members whose page is being read. One request at a time bounds the work that a member can cause. */
     private final Set<GlobalId> reading = ConcurrentHashMap.newKeySet();
 
-    Exchange(TopicState state, GlobalId self) {
+    /** Each member's direct request that waits for the disk or for memory. Its asker does not repeat it. */
+    private final Map<GlobalId, Runnable> deferred = new ConcurrentHashMap<>();
+
+    /** Each member's last request whose messages went into the stream. */
+    private final Map<GlobalId, Answered> answered = new ConcurrentHashMap<>();
+
+    private record Answered(long ticket, long after, int losses, long millis) {
+        boolean covers(Ask ask) {
+            return ticket == ask.getTicket() && after == ask.getAfter() && losses == ask.getLosses();
+        }
+    }
+
+    Exchange(TopicState state, Surroundings surroundings) {
+        this.surroundings = surroundings;
         this.state = state;
         this.queue = state.queue;
-        this.self = self;
+        this.self = surroundings.self();
         this.selfBytes = Items.bytes(self);
     }
 
@@ -94,6 +113,11 @@ final class Exchange implements Publisher {
     public void ask(Ask ask, long ageMillis) {
         if (ask.getSource().equals(selfBytes)) {
             asked(self, ask, ageMillis);
+        } else if (ask.hasReferral()) {
+            Parcel parcel = Parcel.newBuilder()
+                    .setAsk(ask.toBuilder().setAgeMillis(ageMillis))
+                    .build();
+            surroundings.direct().sendAsk(GlobalId.of(ask.getSource().toByteArray()), parcel.toByteString());
         } else {
             queue.addAsk(Parcel.newBuilder().setAsk(ask).build(), ageMillis);
         }
@@ -121,7 +145,8 @@ final class Exchange implements Publisher {
 
     @Override
     public void asked(GlobalId asker, Ask ask, long ageMillis) {
-        if (ask.getInterestCount() > Interest.MAX_PATTERNS) {
+        Answered last = answered.get(asker);
+        if (ask.getInterestCount() > Interest.MAX_PATTERNS || (last != null && last.covers(ask))) {
             return;
         }
         Page.Builder page = Page.newBuilder().setAsker(Items.bytes(asker)).setTicket(ask.getTicket());
@@ -136,15 +161,27 @@ final class Exchange implements Publisher {
                 return;
             }
         }
+        deferred.remove(asker);
+        // The time is fixed here, because the disk may stall before the page is read.
+        read(asker, ask, state.clock.olderThan(ageMillis + TRANSIT_MILLIS), page);
+    }
+
+    private void read(GlobalId asker, Ask ask, long startMillis, Page.Builder page) {
+        boolean direct = ask.hasReferral() && ask.getReferral().getIncarnation() == surroundings.incarnation();
+        Runnable defer = () -> {
+            if (direct) {
+                deferred.put(asker, () -> read(asker, ask, startMillis, page));
+            }
+        };
         if (!asker.equals(self) && !reading.add(asker)) {
+            defer.run();
             return;
         }
-        // The time is fixed here, because the disk may stall before the page is read.
-        long startMillis = state.clock.olderThan(ageMillis + TRANSIT_MILLIS);
-        int maxBytes = Math.max(0, Math.min(Positions.MAX_PAGE_BYTES, ask.getMaxBytes()));
+        int maxBytes = Math.max(0, Math.min(PageRequests.MAX_PAGE_BYTES, ask.getMaxBytes()));
         state.store.read(
                 database -> {
-                    if (asker.equals(self) || queue.hasRoomForPage()) {
+                    if (asker.equals(self)
+                            || (direct ? surroundings.direct().hasRoomForPage() : queue.hasRoomForPage())) {
                         state.log.read(database, ask, startMillis, maxBytes, page);
                     }
                 },
@@ -152,12 +189,25 @@ final class Exchange implements Publisher {
                     reading.remove(asker);
                     if (failure != null) {
                         page.clearItems().clearGaps().clearSkippedAgeMillis().addGaps(DurableLog.unknownGap());
-                        page.setEnd(state.log.tail()).setLast(true);
-                    }
-                    if (page.hasEnd()) {
+                        send(asker, ask, page.setEnd(state.log.tail()).setLast(true));
+                    } else if (!page.hasEnd()) {
+                        defer.run();
+                    } else if (direct) {
+                        sendDirectly(asker, ask.getReferral().getUntil(), page);
+                    } else {
                         send(asker, ask, page);
                     }
                 });
+    }
+
+    /** Must be called once a second. */
+    void poll() {
+        answered.values().removeIf(last -> state.clock.steadyMillis() - last.millis >= ANSWERED_MILLIS);
+        Map.copyOf(deferred).forEach((asker, request) -> {
+            if (deferred.remove(asker, request)) {
+                request.run();
+            }
+        });
     }
 
     /** An asker with a position has followed a log that this node no longer has. */
@@ -167,21 +217,52 @@ final class Exchange implements Publisher {
                 .setLast(true);
     }
 
-    private void send(GlobalId asker, Ask ask, Page.Builder page) {
+    private void addClockAndRuns(GlobalId asker, Page.Builder page) {
         page.setNowMillis(state.clock.wallMillis()).setUptimeMillis(state.clock.uptimeMillis());
         state.deliveries.addRuns(asker, page);
+    }
+
+    /** A direct page is never the last, because only the stream can show which messages follow it. */
+    private void sendDirectly(GlobalId asker, long until, Page.Builder page) {
+        if (page.getGapsCount() == 0 && page.getEnd() > until) {
+            List<Item> earlier = page.getItemsList().stream()
+                    .filter(item -> item.getMark().getSequence() <= until)
+                    .toList();
+            page.clearItems().addAllItems(earlier).setEnd(until);
+        }
+        addClockAndRuns(asker, page.setLast(false).setIncarnation(surroundings.incarnation()));
+        surroundings
+                .direct()
+                .sendPage(asker, Parcel.newBuilder().setPage(page).build().toByteString());
+    }
+
+    private void send(GlobalId asker, Ask ask, Page.Builder page) {
+        addClockAndRuns(asker, page);
         synchronized (queue) {
             if (asker.equals(self)) {
                 state.deliveries.streams.deliverOwn(page.build());
                 return;
             }
-            if (page.getItemsList().stream().mapToLong(Item::getSerializedSize).sum() > Positions.MAX_PAGE_BYTES) {
+            String topic = page.getItemsCount() > 0 ? page.getItems(0).getTopic() : Body.NO_TOPIC;
+            long bytes = page.getItemsList().stream()
+                    .mapToLong(Item::getSerializedSize)
+                    .sum();
+            if (ask.getDirectAboveBytes() > 0 && bytes > (page.getLast() ? ask.getDirectAboveBytes() : 0)) {
+                page.clearItems().clearEnd().clearLast();
+                page.getReferralBuilder()
+                        .setIncarnation(surroundings.incarnation())
+                        .setUntil(state.log.tail());
+            } else if (bytes > 0) {
+                answered.put(
+                        asker,
+                        new Answered(ask.getTicket(), ask.getAfter(), ask.getLosses(), state.clock.steadyMillis()));
+            }
+            if (bytes > PageRequests.MAX_PAGE_BYTES) {
                 page.setLast(false); // the wills would not fit beside a large message
             }
             if (page.getLast()) {
                 page.addAllWills(state.wills.matching(new Interest(ask.getInterestList())));
             }
-            String topic = page.getItemsCount() > 0 ? page.getItems(0).getTopic() : Body.NO_TOPIC;
             queue.addParcel(topic, Parcel.newBuilder().setPage(page).build());
         }
     }

@@ -3,6 +3,7 @@ package egoist.node.topic.internal;
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.Streams;
 import egoist.node.stream.rule.Audience;
+import egoist.node.topic.internal.forwarding.DirectLinks;
 import egoist.node.transport.MessageLinks;
 import egoist.node.view.Member;
 import egoist.protocol.forwarding.internal.Interest;
@@ -26,9 +27,12 @@ final class NodeSurroundings implements Surroundings {
     private final MessageLinks links;
     private final Streams streams;
     private final Supplier<List<Member>> members;
+    private final Supplier<DirectLinks> direct;
     private volatile long incarnation;
 
-    NodeSurroundings(MessageLinks links, Streams streams, Supplier<List<Member>> members) {
+    NodeSurroundings(
+            MessageLinks links, Streams streams, Supplier<List<Member>> members, Supplier<DirectLinks> direct) {
+        this.direct = direct;
         this.links = links;
         this.streams = streams;
         this.members = members;
@@ -37,6 +41,11 @@ final class NodeSurroundings implements Surroundings {
     @Override
     public GlobalId self() {
         return links.self();
+    }
+
+    @Override
+    public DirectLinks direct() {
+        return direct.get();
     }
 
     /** Until the node can sign, local subscribers may get a lower incarnation than the members will. */

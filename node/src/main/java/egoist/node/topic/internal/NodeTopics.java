@@ -16,6 +16,7 @@ import egoist.node.topic.StoreLimits;
 import egoist.node.topic.Subscription;
 import egoist.node.topic.Topics;
 import egoist.node.topic.internal.forwarding.Core;
+import egoist.node.topic.internal.forwarding.DirectLinks;
 import egoist.node.topic.internal.forwarding.Engine;
 import egoist.node.topic.internal.forwarding.HeapShare;
 import egoist.node.topic.internal.forwarding.Outcomes;
@@ -118,6 +119,10 @@ public final class NodeTopics implements Topics, AutoCloseable {
             links.accept(engine.lanes()::accepted);
             engine.want(Interest.NONE);
         }
+    }
+
+    private DirectLinks direct() {
+        return engine.lanes();
     }
 
     @Override

@@ -2,6 +2,7 @@ package egoist.node.topic.internal;
 
 import static egoist.node.topic.internal.store.Position.NONE;
 
+import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
 import egoist.node.topic.internal.SourceState.Event;
 import egoist.node.topic.internal.message.DurableWire.Ask;
@@ -9,6 +10,7 @@ import egoist.node.topic.internal.message.DurableWire.Mark;
 import egoist.node.topic.internal.message.DurableWire.Page;
 import egoist.node.topic.internal.message.MessageClock;
 import egoist.node.topic.internal.store.Position;
+import egoist.node.wire.ParcelFrame;
 import egoist.protocol.forwarding.internal.Interest;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,22 +20,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How far this node has got in the log of each source, and in which {@link SourceState}. It asks for pages, one at a time.
  * Guarded by {@link Deliveries}.
  */
 final class Positions {
-    static final int MAX_PAGE_BYTES = 1 << 20;
-
-    private static final int MIN_PAGE_BYTES = 32 << 10;
-
-    private static final int FIRST_PAUSE_SECONDS = 3;
-    private static final int MAX_PAUSE_SECONDS = 48;
-
-    /** Pages grow while they arrive within this time, so that they do not hold up a slow uplink for long. */
-    private static final long PAGE_MILLIS = 1000;
-
     private final MessageClock clock;
     private final BiConsumer<Ask, Boolean> asker;
     private final Map<GlobalId, Source> sources = new LinkedHashMap<>();
@@ -66,14 +59,11 @@ final class Positions {
         private OptionalLong liveAfter = OptionalLong.empty();
 
         private long askedAfter;
-        private long askedMillis;
 
         /** The {@link Surroundings.Standing#run} that was last polled. */
         private long run;
 
-        private int waitSeconds;
-        private int pauseSeconds = FIRST_PAUSE_SECONDS;
-        private int pageBytes = MIN_PAGE_BYTES;
+        private final PageRequests requests = new PageRequests();
 
         private void on(Event event) {
             state = state.after(event);
@@ -113,6 +103,7 @@ final class Positions {
 
     private static void rewind(Source source, long position, long settled) {
         source.on(Event.REWOUND);
+        source.requests.missed();
         source.position = position;
         source.settled = settled;
     }
@@ -217,7 +208,12 @@ final class Positions {
         sources.forEach((id, source) -> {
             source.on(Event.REQUEST_ENDED);
             if (!source.state.isBehind() && !next.equals(Interest.NONE)) {
-                asker.accept(request(id).clearAfter().build(), true);
+                asker.accept(
+                        request(id)
+                                .clearAfter()
+                                .setMaxBytes(PageRequests.MIN_STREAMED_BYTES)
+                                .build(),
+                        true);
             }
         });
     }
@@ -238,6 +234,7 @@ final class Positions {
                 live(id, NONE);
             }
             source.on(Event.MISSED);
+            source.requests.missed();
         }
     }
 
@@ -288,11 +285,29 @@ final class Positions {
         if (page.getLast()) {
             source.on(Event.REACHED_END);
         }
-        source.pauseSeconds = FIRST_PAUSE_SECONDS;
-        boolean quick = clock.steadyMillis() - source.askedMillis < PAGE_MILLIS;
-        source.pageBytes =
-                quick ? Math.min(MAX_PAGE_BYTES, 4 * source.pageBytes) : Math.max(MIN_PAGE_BYTES, source.pageBytes / 2);
+        source.requests.answered(page.getLast(), clock.steadyMillis());
         return true;
+    }
+
+    /** Takes a page that holds only a referral. */
+    void refer(GlobalId id, Page page, long connection) {
+        Source source = source(id);
+        if (page.getTicket() == ticket
+                && source.state.isBehind()
+                && (page.hasAfter() ? page.getAfter() : NONE) == source.askedAfter
+                && source.requests.follow(page.getReferral(), connection)) {
+            source.on(Event.REQUEST_ENDED);
+            ask(id);
+        }
+    }
+
+    /** Returns the parcel that a part completes, or null. Only a source that was asked can make this node keep parts. */
+    @Nullable
+    ByteString assemble(GlobalId id, ParcelFrame part) {
+        if (part.getData().size() == part.getSize()) {
+            return part.getData();
+        }
+        return isBehind(id) ? source(id).requests.assemble(part) : null;
     }
 
     /** Asks a source for its next page, unless none is needed or one is under way. */
@@ -301,34 +316,27 @@ final class Positions {
         if (source.state == SourceState.BEHIND && !interest.equals(Interest.NONE)) {
             source.on(Event.ASKED);
             source.askedAfter = source.position;
-            source.askedMillis = clock.steadyMillis();
-            source.waitSeconds = source.pauseSeconds;
-            source.pauseSeconds = Math.min(MAX_PAUSE_SECONDS, 2 * source.pauseSeconds);
-            asker.accept(request(id).build(), false);
+            asker.accept(source.requests.sending(request(id), clock.steadyMillis()), false);
         }
     }
 
     private Ask.Builder request(GlobalId id) {
         Source source = source(id);
-        Ask.Builder ask = Ask.newBuilder()
-                .setSource(Items.bytes(id))
-                .setTicket(ticket)
-                .setMaxBytes(source.pageBytes)
-                .addAllInterest(interest.patterns());
+        Ask.Builder ask =
+                Ask.newBuilder().setSource(Items.bytes(id)).setTicket(ticket).addAllInterest(interest.patterns());
         return source.position == NONE ? ask : ask.setAfter(source.position);
     }
 
     /** Lets a second pass for a source that answers requests. */
-    void poll(GlobalId id, Surroundings.Standing standing, boolean mayAsk) {
+    void poll(GlobalId id, Surroundings.Standing standing, long connection, boolean mayAsk) {
         Source source = source(id);
         boolean restarted = source.run != standing.run() && source.run != 0;
         source.run = standing.run();
         if (restarted || source.state == SourceState.IDLE || !standing.alive()) {
             missed(id);
-            source.waitSeconds = 0;
-            source.pauseSeconds = FIRST_PAUSE_SECONDS;
+            source.requests.resetPause();
         }
-        if (--source.waitSeconds <= 0) {
+        if (source.requests.poll(connection)) {
             source.on(Event.REQUEST_ENDED);
         }
         if (standing.alive() && mayAsk) {

@@ -1,5 +1,6 @@
 package egoist.node.topic.internal;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.rule.Audience;
@@ -17,6 +18,7 @@ import egoist.node.topic.internal.message.DurableWire.Testament;
 import egoist.node.topic.internal.message.MessageClock;
 import egoist.node.topic.internal.store.DurableLog;
 import egoist.node.topic.internal.store.Position;
+import egoist.node.wire.ParcelFrame;
 import egoist.protocol.forwarding.internal.Interest;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Brings this node up to date with each source: first the pages of its log, then its wills, then its retained messages. In
@@ -204,13 +207,7 @@ final class Recovery {
     /** Takes an entry of the kind {@code ASK} or {@code PARCEL}, with the age of its mark. */
     void receive(SourceRun source, Body.Entry entry, long ageMillis) {
         GlobalId id = source.origin.member();
-        Parcel parcel;
-        try {
-            parcel = Parcel.parseFrom(entry.payload());
-        } catch (InvalidProtocolBufferException e) {
-            return; // only a faulty source sends this, and harms only its own messages
-        }
-
+        Parcel parcel = parse(entry.payload());
         switch (parcel.getContentCase()) {
             case ASK -> asked(id, parcel.getAsk(), ageMillis);
             case OUTDATED -> outdated(parcel.getOutdated());
@@ -223,6 +220,28 @@ final class Recovery {
                         parcel.getCancelled().getSince());
             case RESET -> missed(id);
             case CONTENT_NOT_SET -> {}
+        }
+    }
+
+    private static Parcel parse(ByteString encoded) {
+        try {
+            return Parcel.parseFrom(encoded);
+        } catch (InvalidProtocolBufferException e) {
+            return Parcel.getDefaultInstance(); // only a faulty source sends this, and harms only its own messages
+        }
+    }
+
+    /** Takes a part of a direct request or page, with the member's run whose stream this node follows, if any. */
+    void receiveDirect(GlobalId id, @Nullable SourceRun source, ParcelFrame part) {
+        ByteString whole = positions.assemble(id, part);
+        if (whole == null) {
+            return;
+        }
+        Parcel parcel = parse(whole);
+        if (parcel.getAsk().hasReferral()) {
+            asked(id, parcel.getAsk(), parcel.getAsk().getAgeMillis());
+        } else if (source != null && parcel.getPage().getIncarnation() == source.origin.incarnation()) {
+            receive(source, parcel.getPage(), 0);
         }
     }
 
@@ -266,6 +285,10 @@ final class Recovery {
         }
         heard(id, page.getRuns());
         intake.store.protect(id, page.getRestored());
+        if (page.hasReferral()) {
+            positions.refer(id, page, surroundings.direct().connection(id));
+            return;
+        }
         Position known = positions.of(id);
 
         boolean restored =
@@ -335,7 +358,7 @@ final class Recovery {
                     ? Set.of()
                     : intake.rules().audiences(from -> surroundings.admits(from, origin));
             if (standing.answers() && !audiences.isEmpty()) {
-                positions.poll(id, standing, mayAsk);
+                positions.poll(id, standing, surroundings.direct().connection(id), mayAsk);
             } else if (standing.run() != 0) {
                 positions.stopFollowing(id);
             } else if (standing.alive() && positions.seenEmpty(id, history.unchangedSince())) {

@@ -19,6 +19,9 @@ final class RetainedSources {
     private static final int FIRST_PAUSE_SECONDS = 2;
     private static final int MAX_PAUSE_SECONDS = 64;
 
+    /** Longer than the time between two batches of a restatement on a slow line. */
+    private static final int QUIET_SECONDS = 16;
+
     /** How long a source's first retained message may be ahead of the record that announces it. */
     private static final int GRACE_SECONDS = 5;
 
@@ -51,6 +54,9 @@ final class RetainedSources {
         /** The {@link Subscriptions#version} when the store was last complete under the current rules, or -1. */
         private long completeVersion = -1;
 
+        /** Whether a request is unanswered, and the stream has lost nothing since. */
+        private boolean awaited;
+
         private int unannouncedSeconds;
         private int waitSeconds;
         private int pauseSeconds = FIRST_PAUSE_SECONDS;
@@ -78,9 +84,18 @@ final class RetainedSources {
                 : store.put(message, replayed);
     }
 
+    /** Notes a restated message. The answer to this node's request comes after those to others, so it is not late yet. */
+    void sawRestated(GlobalId id) {
+        Source source = sources.get(id);
+        if (source != null && source.awaited) {
+            source.waitSeconds = Math.max(source.waitSeconds, QUIET_SECONDS);
+        }
+    }
+
     void begin(GlobalId id, Set<Audience> audiences) {
         if (source(id).state == State.INCOMPLETE) {
             source(id).state = State.RESTATING;
+            source(id).awaited = false;
             source(id).audiences = audiences;
             store.doubt(id);
         }
@@ -101,6 +116,7 @@ final class RetainedSources {
         Source source = sources.get(id);
         if (source != null) {
             source.state = State.INCOMPLETE;
+            source.awaited = false;
         }
     }
 
@@ -124,6 +140,7 @@ final class RetainedSources {
         if (source.state != State.INCOMPLETE || source.waitSeconds > 0) {
             return List.of();
         }
+        source.awaited = true;
         source.waitSeconds = source.pauseSeconds;
         source.pauseSeconds = Math.min(MAX_PAUSE_SECONDS, 2 * source.pauseSeconds);
         return List.of(id);

@@ -5,6 +5,7 @@ import egoist.node.topic.internal.forwarding.Inbox;
 import egoist.node.topic.internal.message.Body;
 import egoist.node.topic.internal.message.DurableWire.Page;
 import egoist.node.topic.internal.message.MessageClock;
+import egoist.node.wire.ParcelFrame;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -146,6 +147,14 @@ final class SourceStreams implements Inbox {
         });
     }
 
+    @Override
+    public void deliverDirect(GlobalId id, ParcelFrame part) {
+        change.accept(() -> {
+            SourceRun known = sources.get(id);
+            recovery.receiveDirect(id, known == null ? null : source(id, known.origin.incarnation()), part);
+        });
+    }
+
     private void deliver(SourceRun source, Body body, long ageMillis) {
         long signedMillis = clock.wallMillis() - ageMillis;
         GlobalId id = source.origin.member();
@@ -162,6 +171,7 @@ final class SourceStreams implements Inbox {
             switch (entry.kind()) {
                 case MESSAGE -> published(source, entry, signedMillis, live);
                 case RESTATED, RESTATED_LAST -> {
+                    intake.retained.sawRestated(id);
                     if (!positions.isBehind(id)) {
                         intake.restated(source, message(source, entry, signedMillis));
                     }

@@ -2,6 +2,7 @@ package egoist.node.topic.internal;
 
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.rule.Audience;
+import egoist.node.topic.internal.forwarding.DirectLinks;
 import java.util.Map;
 
 /** What {@link TopicState} needs to know about its node and the overlay. No method blocks or calls back. */
@@ -25,6 +26,8 @@ interface Surroundings {
     GlobalId self();
 
     long incarnation();
+
+    DirectLinks direct();
 
     /** States in this node's record that it has retained messages, a log or wills, and returns its {@link Standing#run}. */
     long announce();

@@ -31,6 +31,7 @@ final class TopicState {
     final OwnWills wills;
 
     private final Surroundings surroundings;
+    private final Exchange exchange;
 
     private final long storeBytes;
 
@@ -66,8 +67,8 @@ final class TopicState {
         this.subscriptions = new Subscriptions(settings.subscriberBytes(), settings.retention(), clock);
         this.sessions = new StoredSessions(store, subscriptions, settings.store(), clock, surroundings);
         RetainedStore retained = new RetainedStore(settings.retainedBytes(), () -> counters.dropped("retained-memory"));
-        this.deliveries = new Deliveries(
-                sessions, retained, surroundings, new Exchange(this, surroundings.self()), settings.sources());
+        this.exchange = new Exchange(this, surroundings);
+        this.deliveries = new Deliveries(sessions, retained, surroundings, exchange, settings.sources());
         this.publishing = new Publishing(queue, deliveries, store, log, clock, surroundings);
         this.wills = new OwnWills(queue, publishing, deliveries, store, clock, surroundings);
     }
@@ -128,6 +129,7 @@ final class TopicState {
         queue.update(OwnTopics::tick);
         wills.poll();
         deliveries.poll();
+        exchange.poll();
         publishing.saveRetained();
         if (++seconds % RETRY_SECONDS != 0 || !store.isFailing()) {
             return;

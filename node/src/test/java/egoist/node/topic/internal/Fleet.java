@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
 import egoist.node.topic.StoreLimits;
 import egoist.node.topic.internal.message.Body;
+import egoist.node.wire.ParcelFrame;
 import egoist.protocol.forwarding.internal.Interest;
 import egoist.protocol.forwarding.internal.TopicClasses;
 import java.io.IOException;
@@ -20,12 +21,16 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Nodes with real stores on virtual time. In place of the forwarding core, it gives each node the encoded batches of each
- * source in order, skips the unwanted ones, and reports those that it has held for a minute as missed.
+ * source in order, skips the unwanted ones, and reports those that it has held for a minute as missed. A source sends
+ * every copy itself, over an uplink that may be slow.
  */
 final class Fleet implements AutoCloseable {
     private static final long SECOND = 1_000_000_000L;
     private static final long RETENTION = 60 * SECOND;
     private static final long DETECTION = 5 * SECOND;
+
+    /** What a batch or a part costs besides its content. */
+    private static final int HEADER_BYTES = 300;
 
     private static final List<String> FILES = List.of("messages.db", "messages.db-wal");
 
@@ -35,7 +40,9 @@ final class Fleet implements AutoCloseable {
     /** When any node has last sent a batch. */
     long sentNanos;
 
-    private record Batch(long first, Body body, ByteString encoded, long nanos) {}
+    private record Batch(long first, Body body, ByteString encoded, long nanos, long arrivalNanos) {}
+
+    private record Part(Member from, long connection, ParcelFrame frame, long arrivalNanos) {}
 
     /** A node, and its view of the others. */
     final class Member extends Machine {
@@ -44,6 +51,18 @@ final class Fleet implements AutoCloseable {
         String rules;
         boolean up;
         boolean cut;
+
+        /** Whether the node has no direct connections, but only those of the stream. */
+        boolean hidden;
+
+        /** Raising this replaces the node's direct connections, and loses what is on them. */
+        int reconnections;
+
+        long uplinkBitsPerSecond = Long.MAX_VALUE;
+        long sentBytes;
+
+        private long uplinkFreeNanos;
+        private final List<Part> parts = new ArrayList<>();
 
         private final List<Batch> sent = new ArrayList<>();
         private final Map<Member, Integer> received = new HashMap<>();
@@ -168,11 +187,62 @@ final class Fleet implements AutoCloseable {
             return up && other.up && !cut && !other.cut && !removed.contains(other.id) && !other.removed.contains(id);
         }
 
+        /** Queues bytes on the uplink, and returns when they will have left it. */
+        private long transmit(int bytes, long copies) {
+            long total = (HEADER_BYTES + bytes) * copies;
+            sentBytes += total;
+            uplinkFreeNanos = Math.max(uplinkFreeNanos, nanos) + total * Byte.SIZE * SECOND / uplinkBitsPerSecond;
+            return uplinkFreeNanos;
+        }
+
+        @Override
+        public long connection(GlobalId member) {
+            Member other = node((int) member.low());
+            return reaches(other) && !hidden && !other.hidden
+                    ? incarnation + other.incarnation + reconnections + other.reconnections
+                    : 0;
+        }
+
+        @Override
+        public void sendAsk(GlobalId member, ByteString parcel) {
+            for (int offset = 0; connection(member) != 0 && offset < parcel.size(); offset += PART_BYTES) {
+                ByteString data = parcel.substring(offset, Math.min(parcel.size(), offset + PART_BYTES));
+                ParcelFrame frame = ParcelFrame.newBuilder()
+                        .setData(data)
+                        .setOffset(offset)
+                        .setSize(parcel.size())
+                        .build();
+                node((int) member.low()).parts.add(new Part(this, connection(member), frame, transmit(data.size(), 1)));
+            }
+        }
+
+        private boolean receivePart(Member source) {
+            Part part =
+                    parts.stream().filter(one -> one.from == source).findFirst().orElse(null);
+            if (part == null || part.arrivalNanos > nanos) {
+                return false;
+            }
+            parts.remove(part);
+            if (part.connection == connection(source.id)) {
+                state.deliveries.streams.deliverDirect(source.id, part.frame);
+            } else if (!reaches(source)) {
+                reconnections++;
+            }
+            return true;
+        }
+
+        private long audience(Body body) {
+            return nodes.stream()
+                    .filter(other -> other != this && reaches(other) && other.wants(body))
+                    .count();
+        }
+
         /** Signs what is queued. */
         boolean send() {
             boolean any = false;
             for (Body body = state.queue.poll(64 << 10); body != null; body = state.queue.poll(64 << 10)) {
-                sent.add(new Batch(next, body, body.encode(), nanos));
+                ByteString encoded = body.encode();
+                sent.add(new Batch(next, body, encoded, nanos, transmit(encoded.size(), audience(body))));
                 next += body.count();
                 sentNanos = nanos;
                 any = true;
@@ -180,13 +250,19 @@ final class Fleet implements AutoCloseable {
             return any;
         }
 
-        /** Takes the next batch of a source, and returns whether there was one. */
+        /** Takes the next part or batch of a source, and returns whether there was one. */
         boolean receive(Member source) {
+            if (receivePart(source)) {
+                return true;
+            }
             int index = received.getOrDefault(source, 0);
             if (source == this || !reaches(source) || index == source.sent.size()) {
                 return false;
             }
             Batch batch = source.sent.get(index);
+            if (batch.arrivalNanos > nanos) {
+                return false;
+            }
             if (nanos - batch.nanos > RETENTION && heardNanos.getOrDefault(source, -1L) != nanos) {
                 return false; // the core waits for some seconds before it gives up, and the records arrive meanwhile
             }

@@ -1,5 +1,6 @@
 package egoist.node.topic.internal;
 
+import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.rule.Audience;
 import egoist.node.stream.rule.TopicRules;
@@ -7,6 +8,7 @@ import egoist.node.topic.CatchUp;
 import egoist.node.topic.MessageSettings;
 import egoist.node.topic.StoreLimits;
 import egoist.node.topic.TopicGap;
+import egoist.node.topic.internal.forwarding.DirectLinks;
 import egoist.node.topic.internal.message.Boot;
 import egoist.node.topic.internal.message.MessageClock;
 import egoist.node.topic.internal.message.MessageCounters;
@@ -21,7 +23,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** The {@link TopicState} of a node, without threads or a network. The member with the id 1 is called n1. */
-class Machine implements Surroundings, Store.Host {
+class Machine implements Surroundings, Store.Host, DirectLinks {
     GlobalId id;
     final Map<GlobalId, Standing> members = new HashMap<>();
     final Set<GlobalId> removed = new HashSet<>();
@@ -48,6 +50,7 @@ class Machine implements Surroundings, Store.Host {
     long run;
     boolean diskFails;
     boolean diskStalls;
+    boolean roomForPage = true;
     int changes;
     String problem = "";
     String overlay = "home";
@@ -134,6 +137,30 @@ class Machine implements Surroundings, Store.Host {
     @Override
     public long incarnation() {
         return incarnation;
+    }
+
+    @Override
+    public DirectLinks direct() {
+        return this;
+    }
+
+    /** A lone machine has no connections, so its parcels are lost. */
+    @Override
+    public void sendAsk(GlobalId member, ByteString parcel) {}
+
+    @Override
+    public void sendPage(GlobalId member, ByteString parcel) {
+        sendAsk(member, parcel);
+    }
+
+    @Override
+    public boolean hasRoomForPage() {
+        return roomForPage;
+    }
+
+    @Override
+    public long connection(GlobalId member) {
+        return 0;
     }
 
     @Override

@@ -122,7 +122,7 @@ final class Answers {
             }
             BitSet has = BitSet.valueOf(stored.batch.first() == request.first() ? request.have() : new long[0]);
             for (int chunk = stored.have.length() - 1; chunk >= 0; chunk = stored.have.previousSetBit(chunk - 1)) {
-                if (!has.get(chunk)) {
+                if (!has.get(chunk) && !context.environment.isInFlight(partner.id, stored.batch, chunk)) {
                     forwarder.send(partner, stream, stored, chunk, true);
                 }
             }

@@ -29,6 +29,11 @@ public interface SpreadEnvironment {
         return true;
     }
 
+    /** Returns whether a chunk was still on its way to a partner when that sent its latest request, and is certain to arrive. */
+    default boolean isInFlight(int partner, Batch batch, int index) {
+        return false;
+    }
+
     /**
      * Delivers a batch, once and in its source's order. A peer's own batches are delivered too.
      *

@@ -245,6 +245,11 @@ final class SpreadWorld {
         final long startedMicros = now;
         final Spreader spreader;
         final Map<StreamId, Account> accounts = new HashMap<>();
+        /** Whether its driver reports each chunk that it sends as certain to arrive. */
+        boolean reliable;
+
+        private final List<List<Object>> inFlight = new ArrayList<>();
+
         boolean alive = true;
         /** Whether it sends no pieces, although its notices offer them. */
         boolean withholds;
@@ -339,6 +344,11 @@ final class SpreadWorld {
         }
 
         @Override
+        public boolean isInFlight(int partner, Batch batch, int index) {
+            return inFlight.contains(List.of(partner, batch, index));
+        }
+
+        @Override
         public boolean hasRoom(int partner) {
             return queued[partner] < QUEUE_BYTES && !members[partner].stalled;
         }
@@ -351,6 +361,9 @@ final class SpreadWorld {
                     && packet instanceof Packet.Piece piece
                     && piece.batch().source() != id) {
                 return;
+            }
+            if (reliable && packet instanceof Packet.Piece piece) {
+                inFlight.add(List.of(to, piece.batch(), piece.index()));
             }
             int bytes = packet.wireBytes();
             freeMicros = Math.max(freeMicros, now) + (long) (bytes / uplinkBytesPerMicro);

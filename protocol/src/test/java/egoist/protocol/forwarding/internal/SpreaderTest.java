@@ -86,6 +86,36 @@ class SpreaderTest {
     }
 
     @Test
+    void aBatchThatTheDriverFindsExpiredHoldsUpNoLaterOne() {
+        SpreadWorld world = new SpreadWorld(2, "tree", SpreadLimits.DEFAULT, 1);
+        world.dropped = packet -> {
+            if (packet instanceof Packet.Piece piece && piece.batch().first() < 3) {
+                Packet expired = new Packet.Marker(piece.batch(), 1500 * SECOND, Packet.Marker.Kind.EXPIRED);
+                world.at(0, () -> world.members[1].spreader.receive(0, expired));
+                return true;
+            }
+            return false;
+        };
+        publish(world, 0, 5, 100, SECOND);
+        assertEquals("{3, 4}", world.members[1].of(0).delivered.toString());
+        assertEquals(3, world.missed("expired"));
+    }
+
+    @Test
+    void repeatedRequestsBringNoCopiesOfChunksInFlight() {
+        SpreadWorld world = new SpreadWorld(2, "tree", SpreadLimits.DEFAULT, 1);
+        world.loss = 1;
+        publish(world, 0, 10, 16_000, 10_000);
+        world.run(SECOND);
+        world.loss = 0;
+        world.members[0].uplinkBytesPerMicro = 0.008;
+        world.members[0].reliable = true;
+        world.run(50 * SECOND);
+        assertEquals(0, world.missed("in flight"));
+        assertEquals(1, world.copies());
+    }
+
+    @Test
     void peersThatWithholdDelayMessagesByLittle() {
         SpreadWorld world = world("tree");
         Arrays.stream(world.partners(0)).skip(1).forEach(peer -> world.members[peer].withholds = true);

@@ -105,6 +105,9 @@ final class Channel {
                 }
                 for (MessageFrame frame : frames.isEmpty() ? List.of(MessageFrame.getDefaultInstance()) : frames) {
                     write(frame, out);
+                    if (frame.hasParcel()) {
+                        out.flush(); // ends the TLS record, of which the partner can read nothing until it has all
+                    }
                 }
                 for (MessageFrame frame : timing.takeFrames()) {
                     write(frame, out);
@@ -155,6 +158,10 @@ final class Channel {
 
     long idleNanos() {
         return context.nanos() - usedNanos;
+    }
+
+    long openedNanos() {
+        return openedNanos;
     }
 
     long ageNanos() {

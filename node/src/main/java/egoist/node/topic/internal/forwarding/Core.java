@@ -244,9 +244,28 @@ public final class Core implements SpreadEnvironment {
     @Override
     public void send(int to, Packet packet) {
         MessageFrame frame = encoder.encode(packet);
-        if (parts.outcomes.sends(packet, frame)) {
-            parts.lanes.send(links.global(to), frame);
+        if (!parts.outcomes.sends(packet, frame)) {
+            return;
         }
+        GlobalId partner = links.global(to);
+        if (packet instanceof Packet.Piece piece) {
+            parts.lanes.inFlight(partner).add(chunkId(piece.batch(), piece.index()));
+        } else if (frame.hasRequest()) {
+            long lastRead = parts.lanes.inFlight(partner).lastRead;
+            frame = frame.toBuilder()
+                    .setRequest(frame.getRequest().toBuilder().setLastChunk(lastRead))
+                    .build();
+        }
+        parts.lanes.send(partner, frame);
+    }
+
+    private static long chunkId(Batch batch, int index) {
+        return ChunksInFlight.id(batch.incarnation(), batch.first(), index);
+    }
+
+    @Override
+    public boolean isInFlight(int partner, Batch batch, int index) {
+        return parts.lanes.inFlight(links.global(partner)).contains(chunkId(batch, index));
     }
 
     @Override

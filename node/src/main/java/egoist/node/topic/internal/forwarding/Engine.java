@@ -233,7 +233,7 @@ public final class Engine implements Lanes.Owner {
         } finally {
             lock.unlock();
         }
-        return new Ingress(partner, ingress);
+        return new Ingress(partner, lanes.inFlight(partner), ingress);
     }
 
     @Override

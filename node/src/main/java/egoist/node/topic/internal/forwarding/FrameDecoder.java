@@ -66,6 +66,9 @@ final class FrameDecoder {
 
         /** Sees a chunk before any check. */
         default void preview(BatchHeader header, ChunkFrame frame) {}
+
+        /** Sees each frame, for the fields that concern the connection rather than the core. */
+        default void read(MessageFrame frame) {}
     }
 
     FrameDecoder(String overlay, long retentionMillis, MessageCounters counters) {
@@ -74,11 +77,12 @@ final class FrameDecoder {
         this.counters = counters;
     }
 
-    /** Returns the packet in a frame, or null if it is dropped through no fault of the partner. */
+    /** Returns the packet in a frame, or null if it has none or is dropped through no fault of the partner. */
     @Nullable
     Packet decode(byte[] bytes, int length, Sources sources) throws BadFrame, InterruptedException {
         try {
             MessageFrame frame = MessageFrame.parser().parseFrom(bytes, 0, length);
+            sources.read(frame);
             return switch (frame.getBodyCase()) {
                 case CHUNK -> piece(frame.getChunk(), sources);
                 case MARKER -> marker(frame.getMarker(), sources);
@@ -87,6 +91,7 @@ final class FrameDecoder {
                 case MISS -> miss(frame.getMiss(), sources);
                 case REQUEST -> request(frame.getRequest(), sources);
                 case NOTICES -> notices(frame.getNotices(), sources);
+                case PARCEL -> null;
                 case BODY_NOT_SET -> frame.hasTiming() ? null : drop("unknown-frame");
             };
         } catch (InvalidProtocolBufferException e) {

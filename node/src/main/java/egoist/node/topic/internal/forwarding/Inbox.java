@@ -2,6 +2,7 @@ package egoist.node.topic.internal.forwarding;
 
 import egoist.node.identity.GlobalId;
 import egoist.node.topic.internal.message.Body;
+import egoist.node.wire.ParcelFrame;
 
 /** Takes each source's stream in its order. Ranges count the source's messages on all topics. Thread-safe. */
 public interface Inbox {
@@ -18,6 +19,9 @@ public interface Inbox {
 
     /** Delivers a batch that the core has not seen yet, if it directly follows the last one of its source. Runs {@code before} if so. */
     void deliverIfNext(GlobalId id, long incarnation, long first, Body body, long ageMillis, Runnable before);
+
+    /** Takes a part of what a member has sent through its {@link DirectLinks}. */
+    void deliverDirect(GlobalId id, ParcelFrame part);
 
     /** Notes that a range of a source's messages has none for this node. */
     void skipped(GlobalId id, long incarnation, long first, long end);

@@ -5,6 +5,7 @@ import egoist.node.identity.GlobalId;
 import egoist.node.transport.MessageLinks;
 import egoist.node.wire.BatchHeader;
 import egoist.node.wire.ChunkFrame;
+import egoist.node.wire.MessageFrame;
 import egoist.protocol.forwarding.internal.Packet;
 import java.util.HashMap;
 import java.util.Map;
@@ -35,7 +36,10 @@ final class Ingress implements Channel.Receiver, FrameDecoder.Sources {
     /** When the partner was last asked for each unknown source's record. */
     private final Map<GlobalId, Long> asked = new HashMap<>();
 
+    private final ChunksInFlight inFlight;
+
     private long chunkNanos;
+    private long lastChunk;
 
     /**
      * What the connections share.
@@ -54,7 +58,8 @@ final class Ingress implements Channel.Receiver, FrameDecoder.Sources {
             Outcomes outcomes,
             Consumer<GlobalId> unknown) {}
 
-    Ingress(GlobalId partner, Shared shared) {
+    Ingress(GlobalId partner, ChunksInFlight inFlight, Shared shared) {
+        this.inFlight = inFlight;
         this.partner = partner;
         this.partnerText = partner.toString();
         this.shared = shared;
@@ -68,11 +73,25 @@ final class Ingress implements Channel.Receiver, FrameDecoder.Sources {
         if (packet != null) {
             shared.core.accept(partner, packet);
         }
+        if (lastChunk != 0) { // only now, so that no request both lacks the chunk and names it as read
+            inFlight.lastRead = lastChunk;
+            lastChunk = 0;
+        }
+    }
+
+    @Override
+    public void read(MessageFrame frame) {
+        if (frame.hasRequest()) {
+            inFlight.requested(frame.getRequest());
+        } else if (frame.hasParcel() && links.mayConnect(partner)) {
+            shared.outcomes.deliverDirect(partner, frame.getParcel());
+        }
     }
 
     /** The connection proves who sent a partner's own batch, so only its forwarding must wait for the signature's check. */
     @Override
     public void preview(BatchHeader header, ChunkFrame frame) {
+        lastChunk = ChunksInFlight.id(header.getIncarnation(), header.getFirst(), frame.getIndex());
         long before = chunkNanos;
         chunkNanos = links.clock().nanos();
         if (chunkNanos - before >= QUIET_NANOS

@@ -1,8 +1,10 @@
 package egoist.node.topic.internal.forwarding;
 
+import com.google.protobuf.ByteString;
 import egoist.node.identity.GlobalId;
 import egoist.node.topic.MessageTraffic;
 import egoist.node.wire.MessageFrame;
+import egoist.node.wire.ParcelFrame;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +33,7 @@ final class Lane {
     private static final long MAX_PAUSE_NANOS = 5_000_000_000L;
 
     final GlobalId partner;
+    final ChunksInFlight inFlight = new ChunksInFlight();
     final LongAdder bytesIn = new LongAdder();
     final LongAdder bytesOut = new LongAdder();
 
@@ -44,6 +47,11 @@ final class Lane {
     private boolean dialling;
     private long pauseNanos;
     private long retryNanos;
+
+    /** The direct page whose parts from {@link #pageOffset} on are not in the queue yet. */
+    private volatile ByteString page = ByteString.EMPTY;
+
+    private int pageOffset;
 
     /** A frame, with the time at which the uplink has had room for it. */
     private record Queued(MessageFrame frame, int bytes, long dueNanos) {}
@@ -85,15 +93,55 @@ final class Lane {
                 context.counters().dropped("slow-partner");
                 return false;
             }
-            queue.add(new Queued(frame, size, context.uplink().reserve(size)));
-            bytes += size;
-            if (queue.size() == 1) {
-                changed.signalAll();
-            }
+            add(frame, size);
             return mustDial();
         } finally {
             lock.unlock();
         }
+    }
+
+    private void add(MessageFrame frame, int size) {
+        queue.add(new Queued(frame, size, context.uplink().reserve(size)));
+        bytes += size;
+        if (queue.size() == 1) {
+            changed.signalAll();
+        }
+    }
+
+    /** Starts to send a direct page, unless the connection that has asked for it has ended. */
+    void sendPage(ByteString parcel) {
+        lock.lock();
+        try {
+            page = channels.isEmpty() ? ByteString.EMPTY : parcel;
+            pageOffset = 0;
+            continuePage();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Queues more of the page, and leaves half of the room to chunks. */
+    private void continuePage() {
+        while (pageOffset < page.size() && bytes < ROOM_BYTES / 2) {
+            MessageFrame frame = part(page, pageOffset);
+            add(frame, frame.getSerializedSize() + FRAME_BYTES);
+            pageOffset += DirectLinks.PART_BYTES;
+        }
+        if (pageOffset >= page.size()) {
+            page = ByteString.EMPTY;
+        }
+    }
+
+    static MessageFrame part(ByteString parcel, int offset) {
+        ByteString data = parcel.substring(offset, Math.min(parcel.size(), offset + DirectLinks.PART_BYTES));
+        return MessageFrame.newBuilder()
+                .setParcel(
+                        ParcelFrame.newBuilder().setData(data).setOffset(offset).setSize(parcel.size()))
+                .build();
+    }
+
+    int pageBytes() {
+        return page.size();
     }
 
     /** Returns true if frames wait for a connection. The caller must then dial, and call {@link #dialled}. */
@@ -116,6 +164,7 @@ final class Lane {
             if (channels.isEmpty()) {
                 queue.forEach(one -> context.counters().dropped("no-connection"));
                 queue.clear();
+                inFlight.clear();
                 bytes = 0;
                 backOff();
             }
@@ -134,6 +183,9 @@ final class Lane {
     Channel add(Channel channel) {
         lock.lock();
         try {
+            if (!channels.isEmpty()) {
+                inFlight.clear(); // the partner may have dialled because the old connection is broken
+            }
             channels.addFirst(channel);
             changed.signalAll();
             return channels.size() > MAX_CHANNELS ? channels.removeLast() : null;
@@ -145,7 +197,9 @@ final class Lane {
     void remove(Channel channel) {
         lock.lock();
         try {
+            inFlight.clear();
             if (channels.remove(channel) && channels.isEmpty()) {
+                page = ByteString.EMPTY;
                 // A partner that accepts connections and closes them at once must not be dialled in a tight loop.
                 pauseNanos = channel.ageNanos() > MAX_PAUSE_NANOS ? 0 : pauseNanos;
                 backOff();
@@ -183,6 +237,7 @@ final class Lane {
                     frames.add(queue.remove().frame);
                 }
                 bytes -= taken;
+                continuePage();
                 long wait = channel.nanosToAcknowledgement(now);
                 if (taken > 0 || wait <= 0) {
                     break;

@@ -1,5 +1,6 @@
 package egoist.node.topic.internal.forwarding;
 
+import com.google.protobuf.ByteString;
 import egoist.node.NodeThreads;
 import egoist.node.identity.GlobalId;
 import egoist.node.topic.MessageTraffic;
@@ -17,12 +18,15 @@ import java.util.concurrent.ConcurrentHashMap;
  * The lanes to all partners. The first frame for a partner opens a connection, and disuse closes it. Sending never blocks.
  * Thread-safe.
  */
-public final class Lanes {
+public final class Lanes implements DirectLinks {
     /** The disuse that closes a connection, in multiples of {@code limits.silence}: three minutes, which NATs tolerate. */
     private static final int IDLE_SILENCES = 12;
 
     /** Well above the second for which a partner may delay its answer. */
     private static final long MIN_ANSWER_NANOS = 5_000_000_000L;
+
+    /** The memory for the direct pages of all lanes, which the last page may exceed. */
+    private static final int PAGES_BYTES = 8 << 20;
 
     private final Context context;
     private final Owner owner;
@@ -68,6 +72,33 @@ public final class Lanes {
         if (!closed && lane.send(frame)) {
             startDial(lane);
         }
+    }
+
+    ChunksInFlight inFlight(GlobalId partner) {
+        return lane(partner).inFlight;
+    }
+
+    @Override
+    public void sendAsk(GlobalId member, ByteString parcel) {
+        send(member, Lane.part(parcel, 0));
+    }
+
+    @Override
+    public void sendPage(GlobalId member, ByteString parcel) {
+        lane(member).sendPage(parcel);
+    }
+
+    @Override
+    public boolean hasRoomForPage() {
+        return lanes.values().stream().mapToLong(Lane::pageBytes).sum() < PAGES_BYTES;
+    }
+
+    @Override
+    public long connection(GlobalId member) {
+        Lane lane = lanes.get(member);
+        return lane == null
+                ? 0
+                : lane.channels().stream().mapToLong(Channel::openedNanos).sum();
     }
 
     private Lane lane(GlobalId partner) {

@@ -9,6 +9,7 @@ import egoist.node.topic.internal.message.MessageCounters;
 import egoist.node.transport.MessageLinks;
 import egoist.node.wire.BatchHeader;
 import egoist.node.wire.MessageFrame;
+import egoist.node.wire.ParcelFrame;
 import egoist.protocol.forwarding.internal.Batch;
 import egoist.protocol.forwarding.internal.Packet;
 import java.io.IOException;
@@ -88,6 +89,11 @@ public final class Outcomes {
         } catch (IOException e) {
             // It is reported when the core brings it.
         }
+    }
+
+    void deliverDirect(GlobalId from, ParcelFrame part) {
+        counters.receivedBytes.add(part.getData().size());
+        inbox.deliverDirect(from, part);
     }
 
     void missed(GlobalId source, long incarnation, long first, long end) {
