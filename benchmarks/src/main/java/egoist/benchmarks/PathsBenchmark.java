@@ -4,7 +4,9 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.JGraphTDijkstra;
 import egoist.protocol.overlay.PrimitiveDijkstra;
 import egoist.protocol.overlay.ShortestPaths;
+import egoist.protocol.overlay.internal.MultiSourcePaths;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -16,6 +18,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.Blackhole;
 
 /**
  * Computes the shortest ({@code delay}) or widest ({@code bandwidth}) paths from one peer to all others in a settled
@@ -34,7 +37,7 @@ public class PathsBenchmark {
     @Param({"50", "295", "1000"})
     int peers;
 
-    @Param({"delay", "bandwidth"})
+    @Param({"delay", "geographic", "bandwidth"})
     String metric = "";
 
     private final ShortestPaths primitive = new PrimitiveDijkstra();
@@ -59,6 +62,13 @@ public class PathsBenchmark {
     @Benchmark
     public long[] jgrapht() {
         return paths(jgrapht);
+    }
+
+    /** Searches from all peers at once. Its time divided by the number of peers compares with the others. */
+    @Benchmark
+    public void allSources(Blackhole sink) {
+        int[] all = IntStream.range(0, peers).toArray();
+        MultiSourcePaths.search(game.overlay(), algebra, all, ShortestPaths.NOBODY, (i, found) -> sink.consume(found));
     }
 
     private long[] paths(ShortestPaths kernel) {
