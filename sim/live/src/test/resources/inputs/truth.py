@@ -77,10 +77,10 @@ class Truth:
             return now - lag
         return max((left for joined, left in self.sessions[peer] if joined + lag <= left <= now), default=0) - lag
 
-    def noticed_start(self, peer: int, now: float) -> float:
-        """The latest restart of a peer that all others must know of, or 0. With full views, they need its announcement."""
+    def noticed_start(self, peer: int, since: float, now: float) -> float:
+        """The latest restart that an observer must have noticed, or 0. With full views, it needs announcements from before and after it."""
         lag = 0 if self.kind == "partial" else self.lag(ANNOUNCEMENT_LAG)
-        return max((joined for joined, left in self.sessions[peer][1:] if joined + lag <= min(now, left)), default=0)
+        return max((joined for joined, left in self.sessions[peer][1:] if since + lag <= joined <= min(now, left) - lag), default=0)
 
     def has_cost(self, peer: int, other: int, micros: float, start: float, end: float) -> bool:
         """Whether a cost that was measured in a period is true. Pings to an absent peer are lost, which adds the time to resend."""
@@ -141,7 +141,7 @@ def link_ages(call: Call, truth: Truth) -> None:
         since = call.now - age / truth.speed_up
         pairs = (peer, call.me), (call.me, peer)
         starts = [call.now, *(span[0] for pair in pairs for span in truth.spans[pair]), *truth.accepted[pairs[0]]]
-        assert age >= 0 and since >= max(call.joined, truth.noticed_start(peer, call.now)) - tolerance, peer
+        assert age >= 0 and since >= max(call.joined, truth.noticed_start(peer, call.joined, call.now)) - tolerance, peer
         if any(-truth.trip <= since - joined <= truth.lag(ANNOUNCEMENT_LAG) for joined, _ in truth.sessions[peer][1:]):
             continue  # the age began when the restart was noticed
         assert any(abs(start - since) <= tolerance for start in starts), peer
@@ -152,7 +152,7 @@ def known_for(call: Call, truth: Truth) -> None:
     known = call.values("known_for")
     assert list(known) == call.peers("members")
     assert all(0 <= age / truth.speed_up <= call.now - call.joined + truth.trip for age in known.values())
-    assert all(age / truth.speed_up <= call.now - truth.noticed_start(peer, call.now) + truth.trip for peer, age in known.items())
+    assert all(age / truth.speed_up <= call.now - truth.noticed_start(peer, call.joined, call.now) + truth.trip for peer, age in known.items())
     assert not truth.game or set(known.values()) == {call.told["time"]}
 
 
