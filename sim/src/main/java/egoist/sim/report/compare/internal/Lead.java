@@ -12,9 +12,6 @@ import java.util.Set;
 
 /** Orders the candidates of one setting, and finds the leader's margin over each, and the doubts that each casts. */
 final class Lead {
-    /** A trend is assumed to last at most for this many further lengths of the run. */
-    private static final int FURTHER_RUNS = 2;
-
     private final Ranking ranking;
     private final ResultColumn outcome;
     private final List<Candidate> order;
@@ -117,9 +114,9 @@ final class Lead {
         return loss(rival) + Math.min(0, worsening(rival)) < loss(leader) + Math.max(0, worsening(leader));
     }
 
-    /** Returns how much worse the outcome may still become. The trend of the cost says nothing on the size of other outcomes. */
+    /** Returns how much worse the outcome may become in a run of twice the length. The trend of the cost says nothing on the size of other outcomes. */
     private double worsening(Candidate candidate) {
         boolean isCost = ResultColumn.COST.isCalled(outcome.name()) || ResultColumn.PATH_COST.isCalled(outcome.name());
-        return isCost ? sign * FURTHER_RUNS * candidate.paths().trend().change() : 0;
+        return isCost ? sign * candidate.paths().trend().change() : 0;
     }
 }
