@@ -25,7 +25,10 @@ final class PathBatch {
     private static final int PEER_COST = 12;
 
     /** The number of lanes that are read together, which share a cache line. */
-    private static final int READ_LANES = 8;
+    private static final int READ_LANES = 16;
+
+    /** The number of rows that are read together, so that their cache lines last from one lane to the next. */
+    private static final int READ_ROWS = 64;
 
     private final Overlay incoming;
     private final int[][] rows;
@@ -138,20 +141,22 @@ final class PathBatch {
     void read(int lanes, MultiSourcePaths.Reader reader) {
         for (int first = 0; first < lanes; first += READ_LANES) {
             int count = Math.min(READ_LANES, lanes - first);
-            transpose(first, count);
+            for (int from = 0; from < rows.length; from += READ_ROWS) {
+                for (int i = 0; i < count; i++) {
+                    copyLane(first + i, from, Math.min(rows.length, from + READ_ROWS), columns[i]);
+                }
+            }
             for (int i = 0; i < count; i++) {
                 reader.read(first + i, columns[i]);
             }
         }
     }
 
-    private void transpose(int first, int count) {
+    private void copyLane(int lane, int from, int to, long[] column) {
         long unreachable = PathAlgebra.ADDITIVE.unreachable();
-        for (int peer = 0; peer < rows.length; peer++) {
-            int[] row = rows[peer];
-            for (int i = 0; i < count; i++) {
-                columns[i][peer] = row[first + i] == FAR ? unreachable : row[first + i];
-            }
+        for (int peer = from; peer < to; peer++) {
+            int length = rows[peer][lane];
+            column[peer] = length == FAR ? unreachable : length;
         }
     }
 }
