@@ -28,6 +28,9 @@ public final class TimeLeft {
      */
     private static final double MIN_PROGRESS = 0.002;
 
+    /** Until a cell has done this share, a finished seed of the same policy predicts its time better. */
+    private static final double RELIABLE_PROGRESS = 0.1;
+
     private final Grid grid;
     private final int atOnce;
     private final Set<Cell> waiting;
@@ -107,15 +110,13 @@ public final class TimeLeft {
 
     /** Records the progress of a game, which is expected to play as many epochs as a waiting one. */
     void played(Cell cell, GameProgress game, double now) {
-        if (game.even()) {
-            afterPreparation(cell, game.share(), now);
-        } else {
-            at(cell, game.share(TimeEstimate.epochs(grid, cell), TimeEstimate.firstEpoch(grid, cell)));
-        }
+        int epochs = TimeEstimate.epochs(grid, cell);
+        double share = game.even() ? game.share() : game.share(epochs, TimeEstimate.firstEpoch(grid, cell));
+        afterPreparation(cell, share, now);
     }
 
     /**
-     * Records the progress of a cell that spends a long time on preparation, such as a game of a million peers. Its
+     * Records the progress of a cell that spends a long time on preparation, such as a game with its network. Its
      * speed is measured from its first progress on.
      */
     synchronized void afterPreparation(Cell cell, double share, double now) {
@@ -160,7 +161,8 @@ public final class TimeLeft {
         double longest = 0;
         double work = 0;
         underway.forEach((cell, progress) -> {
-            if (progress.share - progress.first > MIN_PROGRESS && progress.first >= 0) {
+            double needed = hasFinishedSeed(cell) ? RELIABLE_PROGRESS : MIN_PROGRESS;
+            if (progress.share - progress.first > needed && progress.first >= 0) {
                 known.put(cell, progress.whole(now));
             }
         });
@@ -177,6 +179,13 @@ public final class TimeLeft {
         }
         work += estimate(waiting, known);
         return Math.max(longest, work / atOnce);
+    }
+
+    private boolean hasFinishedSeed(Cell cell) {
+        return took.keySet().stream()
+                .filter(other -> other.policy() == cell.policy())
+                .map(Grid.Setting::of)
+                .anyMatch(Grid.Setting.of(cell)::equals);
     }
 
     private double estimate(Collection<Cell> cells, Map<Cell, Double> known) {

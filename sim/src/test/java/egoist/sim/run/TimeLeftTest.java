@@ -136,6 +136,9 @@ class TimeLeftTest {
         left.ended(slow.get(0), 103);
         left.began(slow.get(1), 103);
         assertEquals(70 + 100, left.seconds(133), 1e-6);
+        left.at(slow.get(1), 0);
+        left.at(slow.get(1), 0.02);
+        assertEquals(70 + 100, left.seconds(133), 1e-6, "a slow start is not extrapolated");
     }
 
     @Test
