@@ -240,6 +240,20 @@
                   </arguments>
                 </configuration>
               </execution>
+              <execution>
+                <id>build-482cc6a0</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${root}/.ci/build-release</executable>
+                  <arguments>
+                    <argument>482cc6a0</argument>
+                    <argument>${released}/482cc6a0</argument>
+                  </arguments>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
           <plugin>
@@ -421,6 +435,22 @@
                     <configurationFile><path>${released}/c5a6c912/sim/spark/target/egoist-spark-0.7.0.jar</path></configurationFile>
                     <configurationFile><path>${released}/c5a6c912/node/target/egoist-node-0.7.0.jar</path></configurationFile>
                     <configurationFile><path>${released}/c5a6c912/benchmarks/target/egoist-benchmarks-0.7.0.jar</path></configurationFile>
+                  </oldVersions>
+                </configuration>
+              </execution>
+              <execution>
+                <id>482cc6a0</id>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+                <configuration>
+                  <oldVersions>
+                    <configurationFile><path>${released}/482cc6a0/protocol/target/egoist-protocol-0.8.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/482cc6a0/protocol/common/target/egoist-common-0.8.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/482cc6a0/sim/target/egoist-sim-0.8.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/482cc6a0/sim/spark/target/egoist-spark-0.8.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/482cc6a0/node/target/egoist-node-0.8.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/482cc6a0/benchmarks/target/egoist-benchmarks-0.8.0.jar</path></configurationFile>
                   </oldVersions>
                 </configuration>
               </execution>
