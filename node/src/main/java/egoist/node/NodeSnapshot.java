@@ -310,8 +310,13 @@ record NodeSnapshot(
     Set<String> withPath() {
         Map<String, List<Announced.Target>> targets = new HashMap<>();
         database.forEach(one -> targets.put(one.origin(), one.links()));
-        Set<String> reached = new HashSet<>();
-        Deque<String> queue = new ArrayDeque<>(List.of(members.get(0).id()));
+        // This node's own announcement is outdated while it has no partner to send a new one to. It only tells which
+        // in-links carry traffic both ways.
+        List<Announced.Target> own =
+                Objects.requireNonNullElse(targets.remove(members.get(0).id()), List.of());
+        Set<String> reached = ends(true);
+        own.stream().map(Announced.Target::peer).filter(ends(false)::contains).forEach(reached::add);
+        Deque<String> queue = new ArrayDeque<>(reached);
         while (!queue.isEmpty()) {
             for (Announced.Target link : targets.getOrDefault(queue.remove(), List.of())) {
                 if (link.counted() != PathAlgebra.NO_LINK && reached.add(link.peer())) {

@@ -3,9 +3,15 @@ package egoist.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.node.view.Announced;
+import egoist.node.view.Link;
 import egoist.node.view.LostMember;
+import egoist.node.view.Member;
+import egoist.protocol.message.Leaving;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +60,27 @@ class ApartTest {
             assertTrue(first.forgetName("n3"));
             assertEquals(List.of(), first.lostMembers());
         }
+    }
+
+    @Test
+    void aPathBeginsWithAnOpenLinkWhateverTheNodeHasAnnounced() {
+        assertEquals(Set.of(), withPath());
+        assertEquals(Set.of("b", "c"), withPath(new Link("b", true, false, 1)));
+        assertEquals(Set.of("b", "c"), withPath(new Link("b", false, false, -1)));
+        assertEquals(Set.of(), withPath(new Link("c", false, false, -1)), "a one-way link");
+    }
+
+    /** Returns whom a reaches, if the announced links are a chain from a to d whose last link is not counted. */
+    private static Set<String> withPath(Link... open) {
+        List<Member> members = Stream.of("a", "b", "c", "d")
+                .map(id -> new Member(id, id, "", Member.State.ALIVE, id.equals("a"), -1, -1, "none"))
+                .toList();
+        List<Announced> chain = List.of(link("a", "b", 1), link("b", "c", 1), link("c", "d", -1));
+        return new NodeSnapshot(null, members, List.of(open), chain, 0, "").withPath();
+    }
+
+    private static Announced link(String from, String to, int counted) {
+        return new Announced(from, 1, 1, Leaving.NO, List.of(new Announced.Target(to, 1, counted)));
     }
 
     private static void assertLogged(LocalOverlay overlay, String pattern) {
