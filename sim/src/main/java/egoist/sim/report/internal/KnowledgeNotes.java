@@ -13,6 +13,8 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -24,7 +26,7 @@ final class KnowledgeNotes {
     /** Returns the notes. With partial views they name the search that each policy is given. */
     static List<String> of(Scenario scenario) {
         Map<String, TreeSet<String>> labels = new TreeMap<>();
-        TreeMap<Integer, TreeSet<String>> byExtent = new TreeMap<>();
+        NavigableMap<Integer, Set<String>> byExtent = new TreeMap<>();
         TreeSet<String> undeclared = new TreeSet<>();
         for (Scenario.Chosen<WiringPolicy> policy : scenario.everyPolicy()) {
             WiringPolicy made = policy.made();
@@ -71,7 +73,7 @@ final class KnowledgeNotes {
         return notes;
     }
 
-    private static String whoKnowsMore(TreeMap<Integer, TreeSet<String>> byExtent) {
+    private static String whoKnowsMore(NavigableMap<Integer, Set<String>> byExtent) {
         String most = String.join(", ", byExtent.lastEntry().getValue());
         String least = String.join(", ", byExtent.firstEntry().getValue());
         return switch (byExtent.size()) {

@@ -87,7 +87,8 @@ class JudgeTest {
             for (int seeds = 2; seeds <= 20; seeds++) {
                 int significant = 0;
                 for (int test = 0; test < 2_000; test++) {
-                    double[] differences = DoubleStream.generate(() -> draw.getAsDouble() - draw.getAsDouble())
+                    double[] differences = DoubleStream.generate(draw)
+                            .map(first -> first - draw.getAsDouble())
                             .limit(seeds)
                             .toArray();
                     significant += Judge.pValue(differences) < Ranking.LEVEL ? 1 : 0;
