@@ -21,7 +21,11 @@ final class OwnLinks {
 
     private static final long UNDAMPED_TICK_MICROS = 1_000_000;
 
+    /** Nodes reject a whole announcement if it has a longer delay, which late pongs and losses can add up to. */
+    private static final long MAX_DELAY_MICROS = 10_000_000;
+
     private final int self;
+    private final long maxCost;
     private final PeerConfig.Announcing config;
     private final Environment environment;
     private final RandomGenerator random;
@@ -47,6 +51,10 @@ final class OwnLinks {
             FarEndReports reports,
             LinkState linkState) {
         this.self = context.id();
+        // A simulated network with longer delays needs a longer timeout too.
+        this.maxCost = context.heals() && context.config().metric().name().equals("delay")
+                ? Math.max(MAX_DELAY_MICROS, context.config().probing().timeoutMicros())
+                : Long.MAX_VALUE;
         this.config = context.config().announcing();
         this.environment = context.environment();
         this.random = context.random();
@@ -172,7 +180,7 @@ final class OwnLinks {
             int cost = prober.steadyCost(wiring.neighbour(i));
             if (cost != PathAlgebra.NO_LINK) {
                 neighbours[count] = wiring.neighbour(i);
-                costs[count] = cost;
+                costs[count] = (int) Math.min(cost, maxCost);
                 donated[count++] = wiring.donated(i);
             }
         }

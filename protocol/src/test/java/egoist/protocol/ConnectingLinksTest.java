@@ -45,6 +45,22 @@ class ConnectingLinksTest {
         }
     }
 
+    @Test
+    void aSlowAndLossyLinkIsAnnouncedWithADelayThatNodesAccept() {
+        TinyWorld world =
+                new TinyWorld(2, Configs.of(1, "ping-timeout", "10s", "link-ping", "11s", "keep-alive", "0s"), 1);
+        world.delays(new int[][] {{0, 4_900_000}, {4_900_000, 0}});
+        world.joinAll();
+        world.run(60);
+        world.loss(0.3);
+        int longest = 0;
+        for (int step = 0; step < 1000; step++) {
+            world.run(5);
+            longest = Math.max(longest, world.peer(0).announcement(0).costTo(1));
+        }
+        assertEquals(10_000_000, longest);
+    }
+
     private static NodeWorld started(int members, PeerConfig config) {
         NodeWorld world = new NodeWorld(members, members, config, 1);
         IntStream.range(0, members).forEach(world::start);
@@ -68,12 +84,12 @@ class ConnectingLinksTest {
     @ValueSource(booleans = {false, true})
     void aHealthyOverlaySendsNothingToStayConnected(boolean bothWays) {
         PeerConfig config = NodeWorld.config(bothWays);
-        long with = idleMessages(config);
-        long without = idleMessages(config.withPolicy(new WithoutHealing(config.policy()), config.degree()));
+        int with = idleMessages(config);
+        int without = idleMessages(config.withPolicy(new WithoutHealing(config.policy()), config.degree()));
         assertEquals(without, with, without / 100.0);
     }
 
-    private static long idleMessages(PeerConfig config) {
+    private static int idleMessages(PeerConfig config) {
         TinyWorld world = started(12, config).peers;
         world.logging(true);
         world.run(300);
