@@ -1,6 +1,7 @@
 package egoist.sim.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import egoist.protocol.metric.Metrics;
 import egoist.sim.Programs;
@@ -12,6 +13,7 @@ import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows;
 import egoist.sim.report.results.internal.ObservationTable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,6 +101,7 @@ class OneTruthTest {
                                 + Metrics.widerIsBetter(metric) + "}")
                 .expect(0);
 
+        assertFalse(Files.exists(folder.resolve("out/truth.py.log")), "the measure got a warning");
         ResultFolder results = new ResultFolder(folder.resolve("out"));
         ObservationTable measured = ObservationTable.of(results, true);
         assertEquals(96, results.samples().size());
