@@ -74,7 +74,7 @@ public record QuickStart(List<String> options, String classPath) {
     }
 
     /** Returns the archive of a jar, which the first test process to need it builds for all. */
-    private static Path sharedArchive(Path jar) throws IOException {
+    private static synchronized Path sharedArchive(Path jar) throws IOException {
         Path folder = Files.createDirectories(jar.resolveSibling("live-archive"));
         Path archive = folder.resolve("classes.jsa");
         try (FileChannel lock =

@@ -81,6 +81,9 @@ final class HostNode implements AutoCloseable {
 
     /** Starts the node and waits for its banner, so that the tests' deadlines do not include the start of a JVM. */
     HostNode start() throws Exception {
+        if (process != null) {
+            Await.until("the end of " + name, () -> !process.isAlive(), () -> command);
+        }
         int logged = log().length();
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(directory.toFile())

@@ -8,22 +8,24 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * Emulated hosts on one network: each is a namespace with an interface {@code eth0} on a shared switch. Each test
- * process can have one such network at a time.
+ * Emulated hosts on one network: each is a namespace with an interface {@code eth0} on a shared switch.
  */
 final class Hosts implements AutoCloseable {
     private static final String CARD = "eth0";
     /** The router's address as seen from the hosts behind it. */
     private static final String ROUTER = "192.168.9.1";
 
-    private static final String SWITCH = namespace("switch");
-    private static final Path NAMESPACES = Path.of("/run/netns");
+    private static final AtomicInteger NETWORKS = new AtomicInteger();
     private static final Path RESOLVERS = Path.of("/etc/netns");
 
     final Path directory;
+    private final String prefix = "egh-" + ProcessHandle.current().pid() + "-" + NETWORKS.incrementAndGet() + "-";
+    private final String bridge = namespace("switch");
     private final List<String> names = new ArrayList<>();
     private final List<HostNode> nodes = new ArrayList<>();
     private final List<Process> servers = new ArrayList<>();
@@ -35,9 +37,9 @@ final class Hosts implements AutoCloseable {
         Path key = directory.resolve("overlay.key");
         Files.createFile(key, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         Files.writeString(key, "a secret that only these machines share\n");
-        space(SWITCH);
-        in(SWITCH, "ip", "link", "add", "br0", "type", "bridge");
-        in(SWITCH, "ip", "link", "set", "br0", "up");
+        space(bridge);
+        in(bridge, "ip", "link", "add", "br0", "type", "bridge");
+        in(bridge, "ip", "link", "set", "br0", "up");
     }
 
     /** Creates the network, or skips the test if a prerequisite is missing. */
@@ -48,23 +50,22 @@ final class Hosts implements AutoCloseable {
     }
 
     /** Returns the missing prerequisite for such a network, if any. */
-    static Optional<String> missing() {
+    static Optional<String> missing(String... morePrograms) {
         if (!"root".equals(System.getProperty("user.name"))) {
             return Optional.of("this needs root");
         }
-        for (String program : List.of("ip", "curl")) {
+        for (String program :
+                Stream.concat(Stream.of("ip", "curl"), Stream.of(morePrograms)).toList()) {
             if (!succeeds("sh", "-c", "command -v " + program)) {
                 return Optional.of("there is no program '" + program + "' here");
             }
         }
-        return Files.exists(NAMESPACES.resolve(SWITCH))
-                ? Optional.of("there is a namespace " + SWITCH + " already")
-                : Optional.empty();
+        return Optional.empty();
     }
 
     /** Returns the namespace of the host with that name. */
-    static String namespace(String name) {
-        return "egh-" + ProcessHandle.current().pid() + "-" + name;
+    String namespace(String name) {
+        return prefix + name;
     }
 
     private void space(String name) throws IOException, InterruptedException {
@@ -120,8 +121,8 @@ final class Hosts implements AutoCloseable {
     /** Connects a host to the switch through an interface with the given name. */
     void plug(String host, String card) throws IOException, InterruptedException {
         String end = "e" + ++ends;
-        in(SWITCH, "ip", "link", "add", end, "type", "veth", "peer", "name", card, "netns", host);
-        in(SWITCH, "ip", "link", "set", end, "master", "br0", "up");
+        in(bridge, "ip", "link", "add", end, "type", "veth", "peer", "name", card, "netns", host);
+        in(bridge, "ip", "link", "set", end, "master", "br0", "up");
         in(host, "ip", "link", "set", card, "up");
     }
 
@@ -171,10 +172,15 @@ final class Hosts implements AutoCloseable {
     void serve(String host, Class<?> program, String... arguments) throws IOException {
         List<String> command = HostNode.java(host, program);
         command.addAll(List.of(arguments));
+        serve(program.getSimpleName(), command);
+    }
+
+    /** Runs a command in the network's directory until the network is closed. */
+    void serve(String logName, List<String> command) throws IOException {
         servers.add(new ProcessBuilder(command)
+                .directory(directory.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(
-                        directory.resolve(program.getSimpleName() + ".log").toFile())
+                .redirectOutput(directory.resolve(logName + ".log").toFile())
                 .start());
     }
 

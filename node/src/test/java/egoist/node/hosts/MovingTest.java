@@ -67,7 +67,7 @@ class MovingTest {
     void machinesWithContainersReachEachOther() throws Exception {
         List<HostNode> nodes = prepareThree(hosts.host("b", "10.2.0.2/24"), "10.2.0.1:61223");
         for (String host : List.of("a", "b", "c")) {
-            hosts.containers(Hosts.namespace(host));
+            hosts.containers(hosts.namespace(host));
         }
         for (HostNode node : nodes) {
             node.start();
@@ -81,7 +81,7 @@ class MovingTest {
     void containersThatComeLaterChangeNothing() throws Exception {
         List<HostNode> nodes = three(hosts.host("b", "10.2.0.2/24"), "10.2.0.1:61223");
         hosts.await("joining", 60, () -> nodes.get(1).reached().equals(BOTH_BY_UDP));
-        hosts.containers(Hosts.namespace("b"));
+        hosts.containers(hosts.namespace("b"));
         Thread.sleep(8000);
         assertEquals("10.2.0.2:61223", nodes.get(1).address());
         assertFalse(nodes.get(1).log().contains("address:"), nodes.get(1).log());
@@ -131,7 +131,7 @@ class MovingTest {
         String both = hosts.host("b", "10.2.0.2/24");
         List<HostNode> nodes = prepareThree(both, "10.2.0.1:61223");
         // Without a route, n3 would not advertise its IPv6 address, and n2 could not dial it.
-        hosts.defaultRoute(Hosts.namespace("c"), "fd00:2::1");
+        hosts.defaultRoute(hosts.namespace("c"), "fd00:2::1");
         for (HostNode node : nodes) {
             node.start();
         }
@@ -155,7 +155,7 @@ class MovingTest {
     void aNameServerOutageBlocksNoNode() throws Exception {
         Path answers = directory.resolve("answers");
         for (String name : List.of("a", "b", "c")) {
-            hosts.nameServer(Hosts.namespace(name), "10.2.0.9");
+            hosts.nameServer(hosts.namespace(name), "10.2.0.9");
         }
         hosts.serve(hosts.host("dns", "10.2.0.9/24"), NameServer.class, "10.2.0.9", answers.toString());
         String named = hosts.host("b", "10.2.0.2/24");

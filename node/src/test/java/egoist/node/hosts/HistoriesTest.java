@@ -1,0 +1,58 @@
+package egoist.node.hosts;
+
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import egoist.node.Effort;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks on real nodes that an overlay which can be connected is connected two epochs after any {@link History}. */
+@Tag("live")
+class HistoriesTest {
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path directory;
+
+    private static IntStream seeds() {
+        String given = System.getProperty("egoist.histories.seeds");
+        return given == null
+                ? IntStream.range(0, Effort.cases(2, 40))
+                : Arrays.stream(given.split(",")).mapToInt(Integer::parseInt);
+    }
+
+    @Test
+    void messagesAndServicesWorkBetweenAllPairsThatHaveARoute() throws InterruptedException {
+        Optional<String> missing = Hosts.missing("nft", "python3");
+        assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
+        List<Callable<Long>> runs =
+                seeds().<Callable<Long>>mapToObj(seed -> () -> run(seed)).toList();
+        ExecutorService threads = Executors.newFixedThreadPool(Integer.getInteger("egoist.histories.parallel", 3));
+        try {
+            assertAll(threads.invokeAll(runs).stream().map(result -> result::get));
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    private long run(int seed) throws Exception {
+        try (Hosts hosts = new Hosts(Files.createDirectory(directory.resolve("seed" + seed)))) {
+            long seconds = new HistoryRun(new History(seed), hosts).run();
+            System.out.printf("seed %d: everything works %d s after the last change%n", seed, seconds);
+            return seconds;
+        } catch (Exception | AssertionError e) {
+            System.out.printf("seed %d: %s%n", seed, e);
+            throw new AssertionError("seed " + seed, e);
+        }
+    }
+}

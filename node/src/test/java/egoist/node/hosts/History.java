@@ -1,0 +1,197 @@
+package egoist.node.hosts;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * A random history of a small overlay, after which its members can still be connected. The members are numbered from 1.
+ * The <em>founders</em> have met when the history begins, and the others join during it.
+ */
+final class History {
+    static final int SECONDS = 60;
+
+    /** The time at which the founders start. */
+    static final int BEFORE = -1;
+
+    private static final int NEVER = Integer.MAX_VALUE;
+
+    final int size;
+    final int founders;
+    final boolean bothWays;
+    final int k;
+
+    /** Whether services are used all the time. That leaves stale connections, but also makes nodes dial. */
+    final boolean busy;
+
+    final List<Integer> relays;
+    final List<Event> events = new ArrayList<>();
+
+    private final SplittableRandom random;
+    private final List<Integer> bootstraps = new ArrayList<>();
+    private final List<Cut> cuts = new ArrayList<>();
+
+    enum Action {
+        START,
+        STOP,
+        CRASH,
+        PAUSE,
+        RESUME,
+        CHANGE_CUTS
+    }
+
+    record Event(int second, Action action, int member) {}
+
+    /** What a host does with the packets from another, as a rule of nftables. */
+    enum Filter {
+        ALL("drop"),
+        TCP("meta l4proto tcp drop"),
+        UDP("meta l4proto udp drop"),
+        FIREWALL("ct state new drop"),
+        DROP_DIALS("tcp flags & (syn | ack) == syn drop"),
+        REFUSE_DIALS("tcp flags & (syn | ack) == syn reject with tcp reset");
+
+        final String rule;
+
+        Filter(String rule) {
+            this.rule = rule;
+        }
+    }
+
+    private record Cut(Filter filter, List<Integer> from, List<Integer> to, boolean mutual, int start, int end) {
+        boolean applies(int sender, int receiver, int second) {
+            boolean forwards = from.contains(sender) && to.contains(receiver);
+            boolean backwards = mutual && from.contains(receiver) && to.contains(sender);
+            return start <= second && second < end && (forwards || backwards);
+        }
+
+        @Override
+        public String toString() {
+            return filter + " " + from + (mutual ? " <-> " : " -> ") + to + " from " + start
+                    + (end == NEVER ? " on" : " to " + end);
+        }
+    }
+
+    History(long seed) {
+        random = new SplittableRandom(seed);
+        size = Math.max(random.nextInt(2, 7), random.nextInt(2, 7));
+        founders = Math.max(2, size - random.nextInt(3));
+        bothWays = random.nextBoolean();
+        busy = random.nextBoolean();
+        relays = someMembers();
+        for (int member : members()) {
+            bootstraps.add(member == 1 ? 0 : random.nextInt(1, member));
+            drawEvents(member);
+        }
+        for (int wanted = random.nextInt(2, 7); cuts.size() < wanted; ) {
+            cuts.add(drawCut());
+            if (!canBeConnected()) {
+                cuts.remove(cuts.size() - 1);
+            }
+        }
+        cuts.stream()
+                .flatMapToInt(cut -> IntStream.of(cut.start, cut.end))
+                .filter(second -> second != BEFORE && second != NEVER)
+                .forEach(second -> events.add(new Event(second, Action.CHANGE_CUTS, 0)));
+        events.sort(Comparator.comparingInt(Event::second));
+        // If some pairs stay apart, one member may need a link to every other.
+        boolean allConnect = members().stream().allMatch(a -> members().stream().allMatch(b -> connects(a, b)));
+        k = !allConnect ? 6 : bothWays ? 4 : 2;
+    }
+
+    List<Integer> members() {
+        return IntStream.rangeClosed(1, size).boxed().toList();
+    }
+
+    /** Returns the member through which another joins, or 0 for the first. */
+    int bootstrap(int member) {
+        return bootstraps.get(member - 1);
+    }
+
+    /** Draws at least one member, but not all. */
+    private List<Integer> someMembers() {
+        int bits = random.nextInt(1, (1 << size) - 1);
+        return members().stream()
+                .filter(member -> (bits & (1 << (member - 1))) != 0)
+                .toList();
+    }
+
+    private void drawEvents(int member) {
+        int start = random.nextInt(SECONDS - 10);
+        if (member > founders) {
+            events.add(new Event(start, Action.START, member));
+        } else if (random.nextBoolean()) {
+            Action action = pick(List.of(Action.STOP, Action.CRASH, Action.PAUSE));
+            Action end = action == Action.PAUSE ? Action.RESUME : Action.START;
+            events.add(new Event(start, action, member));
+            events.add(new Event(random.nextInt(start + 1, SECONDS), end, member));
+        }
+    }
+
+    /** Draws a cut between two sites, or between one member of each. */
+    private Cut drawCut() {
+        List<Integer> site = someMembers();
+        List<Integer> rest =
+                members().stream().filter(member -> !site.contains(member)).toList();
+        boolean onePair = random.nextBoolean();
+        int start = random.nextInt(4) == 0 ? BEFORE : random.nextInt(SECONDS / 2);
+        return new Cut(
+                pick(List.of(Filter.values())),
+                onePair ? List.of(pick(site)) : site,
+                onePair ? List.of(pick(rest)) : rest,
+                random.nextBoolean(),
+                start,
+                random.nextBoolean() ? NEVER : random.nextInt(start + 5, SECONDS));
+    }
+
+    private <T> T pick(List<T> from) {
+        return from.get(random.nextInt(from.size()));
+    }
+
+    /** Returns whether every member can join, and the founders can connect in the end. */
+    private boolean canBeConnected() {
+        Set<Integer> reached = new HashSet<>(Set.of(1));
+        for (int round = 1; round < founders; round++) {
+            for (int member : members().subList(0, founders)) {
+                if (reached.stream().anyMatch(other -> connects(member, other))) {
+                    reached.add(member);
+                }
+            }
+        }
+        return reached.size() == founders
+                && members().stream()
+                        .allMatch(member -> dials(member, bootstrap(member), member > founders ? SECONDS : BEFORE));
+    }
+
+    List<Filter> filters(int sender, int receiver, int second) {
+        return cuts.stream()
+                .filter(cut -> cut.applies(sender, receiver, second))
+                .map(Cut::filter)
+                .toList();
+    }
+
+    private boolean dials(int from, int to, int second) {
+        return filters(from, to, second).stream().allMatch(filter -> filter == Filter.UDP)
+                && filters(to, from, second).stream().noneMatch(filter -> filter == Filter.ALL || filter == Filter.TCP);
+    }
+
+    /** Returns whether either member can dial the other after the history. */
+    boolean connects(int a, int b) {
+        return dials(a, b, SECONDS) || dials(b, a, SECONDS);
+    }
+
+    @Override
+    public String toString() {
+        String actions = events.stream()
+                .filter(event -> event.action != Action.CHANGE_CUTS)
+                .map(event -> event.action + " " + event.member + " at " + event.second)
+                .collect(Collectors.joining(", "));
+        return "%d members, bootstraps %s, relays %s, k %d, both ways %b, busy %b%n%s%n%s"
+                .formatted(size, bootstraps, relays, k, bothWays, busy, actions, cuts);
+    }
+}

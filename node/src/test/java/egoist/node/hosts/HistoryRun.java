@@ -1,0 +1,219 @@
+package egoist.node.hosts;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+
+/** Plays a {@link History} on real nodes, each with the program {@code traffic.py} beside it. */
+final class HistoryRun {
+    /** Two epochs. Nodes keep their default timers, because those of TCP and of the transport cannot be shortened. */
+    private static final long LIMIT_MILLIS = 120_000;
+
+    /** The age up to which a success counts, so that all routes must work at about the same time. */
+    private static final long FRESH_MILLIS = 15_000;
+
+    /** The time within which a node stores the members that it has met. */
+    private static final long STORE_MILLIS = 7000;
+
+    private static final Path TRAFFIC = Path.of("src/test/python/traffic.py").toAbsolutePath();
+
+    private final History history;
+    private final Hosts hosts;
+    private final Map<Integer, HostNode> nodes = new TreeMap<>();
+    private final Map<Integer, String> appliedRules = new TreeMap<>();
+    private long changedMillis;
+
+    HistoryRun(History history, Hosts hosts) {
+        this.history = history;
+        this.hosts = hosts;
+    }
+
+    /** Returns the seconds from the last change until everything worked. */
+    long run() throws Exception {
+        for (int member : history.members()) {
+            create(member);
+        }
+        applyCuts(History.BEFORE);
+        for (int member = 1; member <= history.founders; member++) {
+            nodes.get(member).start();
+        }
+        changed("the founders have started");
+        await(() -> missingMessages(history.founders));
+        if (history.busy) {
+            useServices();
+        }
+        Thread.sleep(STORE_MILLIS);
+        int second = 0;
+        for (History.Event event : history.events) {
+            Thread.sleep(1000L * (event.second() - second));
+            second = event.second();
+            play(event);
+        }
+        // Until then, a connection that the last cut has broken may still count as a link.
+        Thread.sleep(FRESH_MILLIS);
+        await(() -> missingMessages(history.size));
+        useServices();
+        return await(this::missing) / 1000;
+    }
+
+    private static String address(int member) {
+        return "10.2.0." + member;
+    }
+
+    private void create(int member) throws Exception {
+        String host = hosts.host("n" + member, address(member) + "/24");
+        StringJoiner forwards = new StringJoiner(", ");
+        for (int other : others(member, history.size)) {
+            forwards.add("700%1$d -> n%1$d:7000, 700%1$d/udp -> n%1$d:7000".formatted(other));
+        }
+        String bootstrap = member == 1 ? "" : address(history.bootstrap(member)) + ":61223";
+        HostNode node = hosts.node(host, "n" + member, bootstrap)
+                .with("policy", history.bothWays ? "{policy: best-response, links: both-ways}" : "best-response")
+                .with("k", Integer.toString(history.k))
+                .with("topics", "times from all")
+                .with("expose", "7000 to all, 7000/udp to all")
+                .with("forward", forwards.toString())
+                .with("relay", history.relays.contains(member) ? "all" : "nobody")
+                .with("log.level", "debug")
+                .with("log.access", "false");
+        nodes.put(member, node);
+        hosts.serve(
+                "traffic" + member,
+                List.of("ip", "netns", "exec", host, "python3", TRAFFIC.toString(), "" + member, "" + history.size));
+    }
+
+    private List<Integer> others(int member, int upTo) {
+        return history.members().stream()
+                .filter(other -> other != member && other <= upTo)
+                .toList();
+    }
+
+    private void useServices() throws IOException {
+        Files.writeString(hosts.directory.resolve("use-services"), "");
+    }
+
+    private void play(History.Event event) throws Exception {
+        HostNode node = nodes.get(event.member());
+        switch (event.action()) {
+            case START -> node.start();
+            case STOP -> node.signal("TERM");
+            case CRASH -> node.signal("KILL");
+            case PAUSE -> node.signal("STOP");
+            case RESUME -> node.signal("CONT");
+            case CHANGE_CUTS -> applyCuts(event.second());
+        }
+        changed(event.toString());
+    }
+
+    private void changed(String what) throws IOException {
+        changedMillis = System.currentTimeMillis();
+        Files.writeString(
+                hosts.directory.resolve("history.log"),
+                Instant.ofEpochMilli(changedMillis) + " " + what + "\n",
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
+    }
+
+    private void applyCuts(int second) throws Exception {
+        for (int receiver : history.members()) {
+            StringJoiner rules = new StringJoiner("; ")
+                    .add("add table ip cuts")
+                    .add("add chain ip cuts in { type filter hook input priority 0; }")
+                    .add("flush chain ip cuts in");
+            for (int sender : history.members()) {
+                for (History.Filter filter : history.filters(sender, receiver, second)) {
+                    rules.add("add rule ip cuts in ip saddr " + address(sender) + " " + filter.rule);
+                }
+            }
+            String text = rules.toString();
+            if (!text.equals(appliedRules.put(receiver, text))) {
+                Hosts.in(hosts.namespace("n" + receiver), "nft", text);
+            }
+        }
+    }
+
+    /** Returns the time from the last change to the start of the first check that finds nothing missing. */
+    private long await(Callable<List<String>> check) throws Exception {
+        while (true) {
+            long millis = System.currentTimeMillis() - changedMillis;
+            List<String> missing = check.call();
+            if (millis > LIMIT_MILLIS) {
+                saveStates();
+                throw new AssertionError(
+                        "missing after two epochs: " + missing + "\n" + history + "\nlogs: " + hosts.directory);
+            }
+            if (missing.isEmpty()) {
+                return millis;
+            }
+            Thread.sleep(2000);
+        }
+    }
+
+    private void saveStates() throws Exception {
+        for (HostNode node : nodes.values()) {
+            for (String page : List.of("status", "members", "neighbors")) {
+                Files.writeString(
+                        hosts.directory.resolve(node.name + "-" + page + ".json"),
+                        node.get("/v1/" + page).toString());
+            }
+        }
+    }
+
+    private List<String> missingMessages(int upTo) {
+        List<String> missing = new ArrayList<>();
+        for (int from = 1; from <= upTo; from++) {
+            for (int to : others(from, upTo)) {
+                expect("message", from, to, missing);
+            }
+        }
+        return missing;
+    }
+
+    private List<String> missing() throws InterruptedException {
+        List<Integer> openRelays = new ArrayList<>();
+        for (int relay : history.relays) {
+            if (!nodes.get(relay).get("/v1/status").path("hidden").asBoolean(false)) {
+                openRelays.add(relay);
+            }
+        }
+        List<String> missing = missingMessages(history.size);
+        for (int from : history.members()) {
+            for (int to : others(from, history.size)) {
+                if (history.connects(from, to)
+                        || openRelays.stream()
+                                .anyMatch(relay -> history.connects(from, relay) && history.connects(relay, to))) {
+                    expect("tcp", from, to, missing);
+                    expect("udp", from, to, missing);
+                }
+            }
+        }
+        return missing.isEmpty() ? missingPaths() : missing;
+    }
+
+    private List<String> missingPaths() throws InterruptedException {
+        for (int from : history.members()) {
+            for (int to : others(from, history.size)) {
+                if (!nodes.get(from).get("/v1/path?to=n" + to).path("reachable").asBoolean(false)) {
+                    return List.of("path-" + from + "-" + to);
+                }
+            }
+        }
+        return List.of();
+    }
+
+    private void expect(String kind, int from, int to, List<String> missing) {
+        String name = kind + "-" + from + "-" + to;
+        long sentMillis = hosts.directory.resolve(name).toFile().lastModified();
+        if (sentMillis <= Math.max(changedMillis, System.currentTimeMillis() - FRESH_MILLIS)) {
+            missing.add(name);
+        }
+    }
+}
