@@ -74,24 +74,44 @@ class TwoLiarsTest {
         for (long seed = 1; seed <= SEEDS; seed++) {
             TinyWorld world = overlay(seed, delays, pathProbe);
             double honest = cost(world);
-            for (int id = PEERS - LIARS; id < PEERS; id++) {
-                int liar = id;
-                world.leave(liar);
-                world.run(1);
-                world.lens(liar, seen -> new LyingEnvironment(seen, liar, invented.apply(liar), swallow));
-                world.join(liar);
-            }
-            world.run(60);
+            startLying(world, swallow, invented);
             harm += cost(world) / honest / SEEDS;
         }
         return harm;
     }
 
+    private static void startLying(TinyWorld world, boolean swallow, IntFunction<int[]> invented) {
+        for (int id = PEERS - LIARS; id < PEERS; id++) {
+            int liar = id;
+            world.leave(liar);
+            world.run(1);
+            world.lens(liar, seen -> new LyingEnvironment(seen, liar, invented.apply(liar), swallow));
+            world.join(liar);
+        }
+        world.run(60);
+    }
+
+    /** Returns the number of honest peers that count both links between the liars at under half their true delay. */
+    private static long deceived(long seed, String pathProbe) {
+        TinyWorld world = overlay(seed, delays(), pathProbe);
+        startLying(world, false, liar -> ALL);
+        int half = world.delayMicros(PEERS - 2, PEERS - 1) / 2;
+        return IntStream.of(HONEST)
+                .mapToObj(id -> world.peer(id).countedLinks())
+                .filter(links -> IntStream.of(links.cost(PEERS - 2, PEERS - 1), links.cost(PEERS - 1, PEERS - 2))
+                        .allMatch(cost -> cost > 0 && cost < half))
+                .count();
+    }
+
     @Test
     void pathTrialsDetectLiarsThatConfirmEachOther() {
-        double believed = harm(NEVER, false, liar -> ALL);
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            assertEquals(HONEST.length, deceived(seed, NEVER), "seed " + seed);
+            long still = deceived(seed, EVERY);
+            // A peer tests only the paths that it uses.
+            assertTrue(still <= 2 * HONEST.length / 3, "seed " + seed + ": " + still + " peers believe the lie");
+        }
         double tried = harm(EVERY, false, liar -> ALL);
-        assertTrue(believed > TOLERANCE, "the lies do harm without path tests: " + believed);
         assertTrue(tried <= TOLERANCE, "tried: " + tried);
     }
 
