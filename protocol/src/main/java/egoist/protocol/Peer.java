@@ -187,8 +187,8 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
                 distantWatch.tick();
                 partners.tick();
                 pathProber.tick();
-                rewirer.decideIfDue();
                 splitWatch.tick();
+                rewirer.decideIfDue();
                 departure.tick();
             }
             case KEEP_ALIVE -> partners.keepAlive();

@@ -1,7 +1,6 @@
 package egoist.protocol;
 
 import egoist.protocol.policy.internal.DeclaredPolicy;
-import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.protocol.policy.internal.WithoutHealing;
 import java.util.random.RandomGenerator;
 
@@ -14,7 +13,7 @@ import java.util.random.RandomGenerator;
 record PeerContext(int id, PeerConfig config, Environment environment, RandomGenerator random, Counters counters) {
     /** Returns false only while a journal of version 0.8 or earlier is replayed. */
     boolean heals() {
-        return ForwardingPolicy.find(config.policy(), WithoutHealing.class) == null;
+        return !WithoutHealing.marks(config.policy());
     }
 
     /** Returns whether the policy may come to read more inputs, as when a node takes a corrected script. */

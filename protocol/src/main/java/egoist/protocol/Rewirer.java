@@ -78,6 +78,9 @@ final class Rewirer {
     /** Whether this peer has lost all its links, and has found no member to link to since. */
     private boolean stranded;
 
+    /** Whether a member that was apart has answered since the links last settled. */
+    private boolean regained;
+
     private long retryMicros;
     private long retryPauseMicros;
 
@@ -159,6 +162,7 @@ final class Rewirer {
         if (config.rewiring().retriesLinks() && chosen.size() < config.degree() && !unsettled && pending == null) {
             retry();
         }
+        regained &= unsettled || pending != null;
     }
 
     /**
@@ -166,6 +170,11 @@ final class Rewirer {
      * of seconds would otherwise cost a link for {@link #REFUSAL_EPOCHS} epochs.
      */
     private void retry() {
+        if (regained) {
+            regained = false;
+            decideSoon();
+            return;
+        }
         long now = environment.nowMicros();
         if (!refused.isEmpty()
                 && now >= retryMicros
@@ -448,6 +457,12 @@ final class Rewirer {
         } else if (urgent) {
             decideSoon();
         }
+    }
+
+    /** Makes a member that was apart a candidate again. A rescue link gives one path, so the policy must fill the other slots. */
+    void regain(int id) {
+        refused.clear(id);
+        regained = true;
     }
 
     /** Treats a peer as if it had refused a link. */

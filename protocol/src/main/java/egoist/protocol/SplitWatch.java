@@ -151,7 +151,7 @@ final class SplitWatch {
     void onAnswer(int from) {
         if (asked.get(from) && apart.get(from)) {
             answered.set(from);
-            rewirer.forget(from);
+            rewirer.regain(from);
             membership.heardFrom(from);
             if (prober.cost(from) < 0) {
                 prober.pingSoon(from);

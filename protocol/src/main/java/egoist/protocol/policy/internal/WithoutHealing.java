@@ -7,6 +7,10 @@ import egoist.protocol.policy.WiringPolicy;
  * overlay, and treats keep-alives and other peers' restarts as that version did.
  */
 public record WithoutHealing(WiringPolicy policy) implements ForwardingPolicy {
+    public static boolean marks(WiringPolicy policy) {
+        return ForwardingPolicy.find(policy, WithoutHealing.class) != null;
+    }
+
     @Override
     public WiringPolicy around(WiringPolicy other) {
         return new WithoutHealing(other);
