@@ -133,7 +133,7 @@ final class Shortcuts {
                             "it needs all " + MANY_EPOCHS + " epochs to come close to the exact cost"),
                     new Shortcut(
                             key,
-                            "bounded-best-response",
+                            PolicyProfile.nameOfOnly(PolicyProfile.Trait.FASTEST_SUBSTITUTE),
                             share * (1 - BOUNDED_SHARE),
                             "its peers know less and use their links both ways, so its cost is not that of best-response"));
         });

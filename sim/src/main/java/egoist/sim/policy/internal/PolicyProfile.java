@@ -78,6 +78,8 @@ public record PolicyProfile(
         IGNORES_PREFERENCES,
         /** No overlay is better, so reports show it as the bound. */
         BOUND,
+        /** A long game of exact best response offers it as the fastest substitute. */
+        FASTEST_SUBSTITUTE,
         /** Its links are those of the flood workload. */
         FLOOD_WORKLOAD
     }
