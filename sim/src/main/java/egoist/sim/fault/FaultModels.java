@@ -9,6 +9,7 @@ import egoist.sim.network.internal.PeerList;
 import egoist.sim.network.internal.PeerResolver;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -104,16 +105,51 @@ public final class FaultModels {
 
     /** Returns the values of a fault's parameters that list their peers. */
     public static List<String> lists(Fault fault) {
-        List<String> lists = new ArrayList<>();
+        return sets(fault).stream()
+                .filter(PeerSet::isListed)
+                .map(PeerSet::toString)
+                .toList();
+    }
+
+    /** Returns why a fault's shares leave it without effect among the given number of peers. A share of 0 % is meant to. */
+    public static Optional<String> whyIdle(Fault fault, int peers) {
+        List<PeerSet> asked = sets(fault);
+        List<PeerSet> selected = sets(fault.among(peers));
+        for (int i = 0; i < asked.size(); i++) {
+            if (asked.get(i).share() > 0) {
+                int count = selected.get(i).countAmong(peers);
+                if (count == 0) {
+                    return Optional.of(asked.get(i) + " selects none of the " + peers + " peers");
+                }
+                if (count == peers && fault instanceof Partition) {
+                    return Optional.of("all " + peers + " peers are on one side");
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Describes the first share of a fault that is off by more than one peer and more than a tenth. */
+    public static Optional<String> inexactShare(Fault fault, int peers) {
+        return sets(fault.among(peers)).stream()
+                .filter(set -> set.share() > 0)
+                .filter(set ->
+                        Math.abs(set.countAmong(peers) - set.share() * peers) > Math.max(1, set.share() * peers / 10))
+                .map(set -> set + " selects " + set.countAmong(peers) + " of the " + peers
+                        + " peers in every seed; for an exact number, write a range such as 0-"
+                        + Math.max(0, Math.round(set.share() * peers) - 1))
+                .findFirst();
+    }
+
+    private static List<PeerSet> sets(Fault fault) {
+        List<PeerSet> sets = new ArrayList<>();
         if (fault instanceof Timed timed) {
             timed.with(set -> {
-                if (set.isListed()) {
-                    lists.add(set.toString());
-                }
+                sets.add(set);
                 return set;
             });
         }
-        return lists;
+        return sets;
     }
 
     /** Returns the nodes and peers that the value of such a parameter lists. */

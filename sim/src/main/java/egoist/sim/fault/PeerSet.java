@@ -168,6 +168,15 @@ public final class PeerSet {
         return share == 1 || rank(peer) < share;
     }
 
+    /** Returns the fraction of all peers that the text asks for; 0 if it lists peers. */
+    double share() {
+        return share;
+    }
+
+    int countAmong(int peers) {
+        return (int) IntStream.range(0, peers).filter(this::contains).count();
+    }
+
     private double rank(int peer) {
         return (SplitMix64.mix(draw * 0x9E3779B97F4A7C15L + peer + 1) >>> 11) * 0x1p-53;
     }

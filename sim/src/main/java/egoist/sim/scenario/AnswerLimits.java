@@ -5,6 +5,8 @@ import egoist.config.Setting;
 import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.forwarding.Pieces;
 import egoist.sim.application.propagation.Propagation;
+import egoist.sim.fault.Fault;
+import egoist.sim.fault.FaultModels;
 import egoist.sim.result.internal.Limit;
 import egoist.sim.sweep.Point;
 import java.util.ArrayList;
@@ -19,7 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the swept settings that have no effect, and the knowledge that forwarding rules have for free. */
+/** Finds the swept settings and faults that have no effect, and the knowledge that forwarding rules have for free. */
 final class AnswerLimits {
     /** The points that differ only along one axis, which has no effect there for the same reason. */
     private record Alike(Map<String, String> otherAxes, String reason) {}
@@ -28,16 +30,16 @@ final class AnswerLimits {
 
     static List<Limit> of(Sweep sweep) {
         Set<Limit> limits = new LinkedHashSet<>();
-        Map<String, List<String>> knowledge = new LinkedHashMap<>();
+        Map<String, List<String>> pointsByNote = new LinkedHashMap<>();
         Map<Point, List<UnusedRules.Rule>> rules = new HashMap<>();
         sweep.scenarios().forEach((point, scenario) -> {
             rules.put(point, UnusedRules.of(scenario));
-            freeKnowledge(scenario)
-                    .forEach(note -> knowledge
+            Stream.concat(freeKnowledge(scenario), unseenFaults(scenario).stream())
+                    .forEach(note -> pointsByNote
                             .computeIfAbsent(note, key -> new ArrayList<>())
                             .add(point.toString()));
         });
-        knowledge.forEach((note, points) -> limits.add(new Limit(note, "", points)));
+        pointsByNote.forEach((note, points) -> limits.add(new Limit(note, "", points)));
         for (Axis axis : sweep.base().axes()) {
             Map<Alike, List<Point>> alike = new LinkedHashMap<>();
             sweep.scenarios().forEach((point, scenario) -> {
@@ -70,6 +72,29 @@ final class AnswerLimits {
             byNote.forEach((note, points) -> limits.add(new Limit(note, axis.name(), points)));
         }
         return List.copyOf(limits);
+    }
+
+    /** Returns notes on the faults that the costs cannot show, so that the policies would seem to withstand them. */
+    private static List<String> unseenFaults(Scenario scenario) {
+        if (!scenario.simulated()) {
+            return List.of();
+        }
+        List<String> notes = new ArrayList<>();
+        long sample = scenario.timing().sampleMicros();
+        for (int i = 0; i < scenario.faults().size(); i++) {
+            Fault fault = scenario.faults().get(i);
+            String subject = "faults[" + i + "]";
+            for (int peers : scenario.peers()) {
+                FaultModels.whyIdle(fault, peers)
+                        .ifPresent(why -> notes.add(subject + " has no effect between peers, because " + why));
+            }
+            long nextSample = (fault.fromMicros() + sample - 1) / sample * sample;
+            long start = Math.max(fault.fromMicros(), scenario.timing().warmupMicros());
+            if (start < fault.untilMicros() && fault.untilMicros() <= nextSample) {
+                notes.add(subject + " falls between two samples of the cost, so shorten 'sample' to see it");
+            }
+        }
+        return notes;
     }
 
     /** Returns the settings that an axis sets. A key without an index applies to every item of a list. */
