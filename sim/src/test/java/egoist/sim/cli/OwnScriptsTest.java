@@ -143,7 +143,8 @@ class OwnScriptsTest {
         own.write("helper.py", "skip = 0");
         own.write("late.py", """
             def choose(problem):
-                import helper, fractions
+                import fractions
+                helper = __import__("helper")
                 return problem.nearest()[helper.skip + int(open("skip.txt").read()):][:problem.k]
             """);
         run("late.py").expect(0);

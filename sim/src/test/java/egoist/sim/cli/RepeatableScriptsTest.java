@@ -70,7 +70,13 @@ class RepeatableScriptsTest {
         String python = pythonWithNumPy(numPy);
         assumeTrue(!python.isEmpty(), "needs NumPy " + numPy);
         List<String> measures = new ArrayList<>();
-        for (String draw : List.of("random.random()", "numpy.random.rand()", "numpy.random.default_rng().random()")) {
+        for (String draw : List.of(
+                "random.random()",
+                "numpy.random.rand()",
+                "numpy.random.default_rng().random()",
+                "random.Random().random()",
+                "1 / (random.Random().random() - random.Random().random())",
+                "random.seed() or numpy.random.default_rng().random()")) {
             for (String script : List.of(
                     "import random, numpy\nx = DRAW\ndef measure(history): return x",
                     "def measure(history):\n import random, numpy\n return DRAW")) {
@@ -82,7 +88,7 @@ class RepeatableScriptsTest {
         runs.write("mine.py", """
             import random, numpy
             reads = []
-            ORDER = random.sample(range(8), 8)
+            ORDER = random.Random().sample(range(8), 8)
             def choose(problem):
                 return numpy.random.choice(sorted(problem.candidates, key=ORDER.index), problem.k, replace=False)
             """);
@@ -132,6 +138,25 @@ class RepeatableScriptsTest {
         runs.write("data", "");
         measure(script, "out");
         assertEquals(List.of("1", "1"), values("own"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"import tools.skip as skip", "from tools import skip", "from tools.indirect import skip"})
+    void aChangeOfAModuleThatADecisionImportsRunsTheCellsAgain(String statement) throws IOException {
+        Files.createDirectory(folder.resolve("tools"));
+        runs.write("tools/indirect.py", "from . import skip");
+        runs.write(
+                "mine.py",
+                "def choose(problem):\n " + statement + "\n return problem.nearest()[::skip.STEP][:problem.k]");
+        runs.write("s.yaml", SCENARIO + "policies: [mine.py]");
+        List<String> results = new ArrayList<>();
+        for (int step : new int[] {1, -1}) {
+            runs.write("tools/skip.py", "STEP = " + step);
+            Run.egoist("run", path("s.yaml"), "--allow-programs", "--out", path("out"))
+                    .expect(0);
+            results.add(Files.readString(folder.resolve("out/runs.csv")));
+        }
+        assertEquals(2, Set.copyOf(results).size());
     }
 
     @Test

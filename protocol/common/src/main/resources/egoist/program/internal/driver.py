@@ -354,6 +354,10 @@ class Reads:
         if not self.during or not (opens or connects):
             return
         file = os.path.abspath(os.fsdecode(arguments[0]))
+        if file.endswith(".pyc") and os.path.basename(os.path.dirname(file)) == "__pycache__":
+            cache, name = os.path.split(file)
+            if os.path.join(os.path.dirname(cache), name.partition(".")[0] + ".py") in self.watched:
+                return
         beside = file.startswith(folder + os.sep)
         installed = any(file.startswith(each) and not (beside and path.startswith(each)) for each in self.INSTALLED)
         # A missing file counts, because it may appear later. Imports and tracebacks, however, try names that never exist.
@@ -446,6 +450,33 @@ def syntax() -> tuple[list[ast.AST], set[str]]:
     return nodes, {node.id for node in nodes if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Load)}
 
 
+def imported_by(file: str) -> Iterable[str]:
+    """The files beside the script that the import statements of a file name, even those that have not run yet."""
+    try:
+        with open(file, "rb") as source:
+            nodes = ast.walk(ast.parse(source.read()))
+    except (OSError, SyntaxError, ValueError):  # the import reports this, if it ever runs
+        return
+    for node in nodes:
+        if isinstance(node, (ast.Import, ast.ImportFrom)):
+            level = getattr(node, "level", 0)
+            for alias in node.names:
+                stem = os.path.normpath(os.path.join(file, *[os.pardir] * level)) if level else folder
+                for part in filter(None, [*(getattr(node, "module", None) or "").split("."), *alias.name.split(".")]):
+                    stem = os.path.join(stem, part)
+                    if stem.startswith(folder + os.sep):
+                        yield from filter(os.path.isfile, (stem + ".py", os.path.join(stem, "__init__.py")))
+
+
+def watch_imports() -> None:
+    """Watches the modules that are imported inside functions, which loading the script does not reveal."""
+    waiting = [path, *(file for file in reads.watched if file.endswith(".py"))]
+    while waiting:
+        found = set(imported_by(waiting.pop())) - reads.watched - {path}
+        reads.watched |= found
+        waiting.extend(found)
+
+
 def called(function: Any, values: Mapping[str, Any]) -> Any:
     """Calls a function with those of the values that it names."""
     return function(**{name: values[name] for name in inspect.signature(function).parameters if name in values})
@@ -511,6 +542,7 @@ def describe(module: types.ModuleType, role: str) -> dict[str, Any]:
             reads.watched.add(each.__file__)
         elif "." not in name and name not in sys.stdlib_module_names and isinstance(version, str):
             packages[name] = version
+    watch_imports()
     for name in filter(os.path.isfile, reads.watched):
         with open(name, "rb") as file:
             beside[os.path.relpath(name, folder)] = hashlib.sha256(file.read()).hexdigest()
@@ -547,10 +579,34 @@ class Seeds:
 
     def __init__(self) -> None:
         self.seed = 0
+        self.unseeded: dict[str, int] = {}
+
+    def install(self) -> None:
+        """Adds the import hook, and keeps random.Random() and random.seed() from taking a seed from the system."""
+        sys.meta_path.insert(0, self)
+        original = random.Random.seed
+
+        def seed(generator: random.Random, a: Any = None, version: int = 2) -> None:
+            original(generator, self.next_seed(sys._getframe(1)) if a is None else a, version)
+
+        module: Any = random
+        module.Random.seed = seed
+        module.seed = module.seed.__self__.seed
+
+    def next_seed(self, caller: types.FrameType) -> str | None:
+        """A seed for a caller that gave none. Each module has its own count, because a library may ask only once in a process."""
+        while caller.f_globals is vars(random) and caller.f_back:
+            caller = caller.f_back
+        name = caller.f_globals.get("__name__", "")
+        if name == "tempfile":  # processes with equal seeds must not share files
+            return None
+        self.unseeded[name] = self.unseeded.get(name, 0) + 1
+        return f"{self.seed} {name} {self.unseeded[name]}"
 
     def reseed(self, seed: int) -> None:
         """Makes the script's next random choices depend on the seed alone."""
         self.seed = seed
+        self.unseeded.clear()
         random.seed(seed)
         if "numpy.random" in sys.modules:
             self.seed_numpy(sys.modules["numpy.random"])
@@ -747,7 +803,7 @@ def main() -> None:
     if hasattr(os, "register_at_fork"):  # Windows has no fork
         os.register_at_fork(after_in_child=leave_pipes)
     sys.addaudithook(reads.hear)
-    sys.meta_path.insert(0, seeds)
+    seeds.install()
     if not debug_port:
         sys.breakpointhook = skip_breakpoint
     cell: Cell | Rule | None = None
