@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import egoist.node.Await;
 import egoist.node.NodeSettings;
+import egoist.node.files.internal.SetupLock;
 import egoist.node.http.Token;
 import egoist.node.topic.MessageSettings;
 import egoist.protocol.PeerRecipe;
@@ -292,5 +293,23 @@ class MqttRestartTest {
         RawClient reader = rig.connect("reader").subscribe("t", 0);
         rig.resume("till", true).send("34 't' 0001 <sale>").expect("50 0001");
         reader.send("30 't' <mark>").expect("30 't' <sale>", "30 't' <mark>");
+    }
+
+    @Test
+    void clientsAreRefusedUntilJoinHasFinished() throws Exception {
+        SetupLock lock = new SetupLock(Files.createDirectories(folder.resolve("n1")));
+        try (lock) {
+            start();
+            rig.open()
+                    .send("10 'MQTT' 04 c2 0000 'a' 'u' 'secret'")
+                    .expect("20 00 03")
+                    .expectClosed();
+            rig.open()
+                    .send("10 'MQTT' 04 c0 0000 'b' 'u' 'secret'")
+                    .expect("20 00 03")
+                    .expectClosed();
+        }
+        rig.connect("a").send("32 't' 0001 <x>").expect("40 0001");
+        rig.resume("b", false).ping();
     }
 }
