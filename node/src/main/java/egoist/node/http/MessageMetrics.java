@@ -44,7 +44,7 @@ final class MessageMetrics {
                 now -> now.publishWaitMicros() / 1e6);
         counter(
                 "egoist.messages.missed",
-                "messages that this node has given up on, on any topic",
+                "messages that this node has given up on in transit, on any topic; includes durable ones that it fetches later",
                 none,
                 MessageTraffic::missed);
         counter("egoist.message.requests", "requests for missing messages", none, MessageTraffic::requestsOut);

@@ -1,12 +1,15 @@
 package egoist.node.transport;
 
 import egoist.node.FileTrouble;
+import egoist.node.identity.GlobalId;
 import egoist.node.transport.internal.admission.SecretFiles;
 import egoist.node.transport.internal.frame.Outbound;
 import egoist.node.transport.internal.link.LinkContext;
+import egoist.node.transport.internal.member.KnownNode;
 import egoist.node.transport.internal.member.LostMembers;
 import egoist.node.transport.internal.member.StoredReach;
 import egoist.node.transport.internal.probe.ProbeSocket;
+import egoist.node.view.NodeEvent;
 import egoist.node.view.NodeProblem;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,6 +39,7 @@ final class Housekeeping {
     private final LostMembers lost;
     private final ProbeSocket probes;
     private final StoredReach storedReach;
+    private final RefusedCallers refusedCallers;
     private int rounds;
 
     interface FileWork {
@@ -51,7 +55,9 @@ final class Housekeeping {
             Reconnector reconnector,
             Redialler redialler,
             LostMembers lost,
-            ProbeSocket probes) {
+            ProbeSocket probes,
+            LinkTransport links) {
+        this.refusedCallers = links.refusedCallers();
         this.probes = probes;
         this.reconnector = reconnector;
         this.redialler = redialler;
@@ -95,6 +101,25 @@ final class Housekeeping {
         reconnector.poll();
         redialler.poll();
         outbound.retry();
+        reportContacts();
+    }
+
+    private void reportContacts() {
+        context.reporter().problems("stalls", context.stalls().poll(lost::hasPath, this::name));
+        context.reporter().problems("callers", refusedCallers.problems());
+        for (String id : lost.takeMissingSinceStart()) {
+            context.reporter()
+                    .happened(new NodeEvent(
+                            NodeEvent.Kind.MEMBER_GONE,
+                            id,
+                            "lost",
+                            name(GlobalId.parse(id)) + " has not been found since this node started"));
+        }
+    }
+
+    private String name(GlobalId id) {
+        KnownNode node = context.directory().record(id);
+        return node == null || node.name().isEmpty() ? id.brief() : node.name();
     }
 
     /** Runs a file operation and reports its failure, so that one unusable file does not stop the remaining work. */

@@ -66,6 +66,7 @@ public final class LinkTransport implements AutoCloseable {
     private final AtomicInteger handshakes = new AtomicInteger();
     private final AtomicInteger numbers = new AtomicInteger();
     private final Dialler dialler;
+    private final RefusedCallers refusedCallers;
     private final NodeThreads.Standing acceptor;
     private volatile @Nullable Legs legs;
     private volatile Function<X509Certificate, Optional<X509Certificate>> successors = expired -> Optional.empty();
@@ -96,6 +97,7 @@ public final class LinkTransport implements AutoCloseable {
         this.open = new OpenLinks(context.directory().self().id(), context.clock());
         NodeLimits limits = context.settings().limits();
         this.quota = new ConnectionQuota(limits.connections(), limits.perAddress());
+        this.refusedCallers = new RefusedCallers(context);
         this.dialler = new Dialler(context, quota, server.getInetAddress(), this::shake);
         this.acceptor = context.threads().standing("accept", "accept-failed", this::accept);
     }
@@ -182,6 +184,7 @@ public final class LinkTransport implements AutoCloseable {
                 if (!leg) {
                     Sockets.close(socket);
                     failed(e, remote, false);
+                    refusedCallers.failed(from.getHostAddress(), HandshakeFailures.reason(e));
                 }
             } finally {
                 handshakes.decrementAndGet();
@@ -424,6 +427,10 @@ public final class LinkTransport implements AutoCloseable {
     /** Returns the recent refusals by other nodes that make this node wait before it dials those nodes again. */
     List<Refusal> refusals() {
         return dialler.refusals();
+    }
+
+    RefusedCallers refusedCallers() {
+        return refusedCallers;
     }
 
     /** Closes all connections that match the condition. */

@@ -14,6 +14,7 @@ import egoist.node.view.NodeProblem;
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.forwarding.internal.MemberProfile;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLSocket;
@@ -33,6 +34,9 @@ public final class MessageLinks {
     private static final int MAX_FROM_MEMBER = 4;
 
     private static final int MAX_LOSSES = 15;
+
+    /** A handshake that fails sooner was refused, and has not timed out. */
+    private static final long STALL_NANOS = 3_000_000_000L;
 
     private final LinkContext context;
     private final WallClock clock;
@@ -107,15 +111,33 @@ public final class MessageLinks {
     }
 
     private Secured secure(Leg leg, boolean client) throws IOException {
-        SSLSocket tls = LegTls.prove(
-                leg,
-                leg.next(),
-                client,
-                context.settings().credentials(),
-                context.settings().overlay(),
-                PROTOCOL);
-        leg.holdOutput();
-        return new Secured(leg, tls);
+        long began = clock.nanos();
+        try {
+            SSLSocket tls = LegTls.prove(
+                    leg,
+                    leg.next(),
+                    client,
+                    context.settings().credentials(),
+                    context.settings().overlay(),
+                    PROTOCOL);
+            leg.holdOutput();
+            return new Secured(leg, tls);
+        } catch (IOException e) {
+            if (clock.nanos() - began >= STALL_NANOS) {
+                stalled(leg.next());
+            }
+            throw e;
+        }
+    }
+
+    /** Notes that a connection has timed out after it had opened. */
+    public void stalled(GlobalId partner) {
+        context.stalls().stalled(partner, Instant.ofEpochMilli(clock.wallMillis()));
+    }
+
+    /** Notes that a connection works, however slowly. */
+    public void works(GlobalId partner) {
+        context.stalls().works(partner);
     }
 
     /** Returns whether a node is a member now, and is not banned for invalid input. */

@@ -217,7 +217,7 @@ public class NodeTransport implements AutoCloseable {
                 delivery::reached,
                 messages::askForMembers);
         Housekeeping work = new Housekeeping(
-                context, secrets, surroundings, outbound, ownReach, reconnector, redialler, lost, probes);
+                context, secrets, surroundings, outbound, ownReach, reconnector, redialler, lost, probes, links);
         this.housekeeper = threads.standing("housekeeping", work::round);
     }
 

@@ -33,7 +33,9 @@ public record NodeProblem(Cause cause, String text, boolean blocking) {
         /** The node lacks memory, threads or file descriptors. */
         RESOURCES,
         /** A rule has no effect, or may refer to another member than intended. */
-        RULE;
+        RULE,
+        /** The line to a member passes only a part of the traffic. */
+        NETWORK;
 
         /** Returns the name that users see, such as {@code disk}. */
         public String label() {

@@ -4,12 +4,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.cli.ExitCodes;
+import egoist.node.Await;
 import egoist.node.Endpoint;
+import egoist.node.Loopback;
+import egoist.node.Node;
+import egoist.node.NodeSettings;
 import egoist.node.http.About;
 import egoist.node.http.StatusServer;
 import egoist.node.http.Token;
+import egoist.node.identity.Credentials;
+import egoist.node.identity.DenyList;
+import egoist.node.identity.Identity;
+import egoist.node.identity.OverlayKeys;
 import egoist.node.view.FakeNode;
 import egoist.node.view.Measurements;
+import egoist.node.view.NodeView;
 import egoist.protocol.PeerRecipe;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,19 +47,23 @@ class RunningDoctorTest {
                         FakeNode.id(0), Map.of(FakeNode.id(1), first, FakeNode.id(2), second),
                         FakeNode.id(1), Map.of(FakeNode.id(2), between),
                         FakeNode.id(2), Map.of())));
+        return examined(node, "n0");
+    }
+
+    private String examined(NodeView node, String name) throws IOException {
         About about = new About("1", List::of, PeerRecipe.bestResponse(2).config());
         try (StatusServer pages = StatusServer.start(
                 new Endpoint("127.0.0.1", 0), node, about, Token.keptIn(folder.resolve("api.token")))) {
             CommandRun run = CommandRun.of(
                     "doctor",
-                    "--name=n0",
+                    "--name=" + name,
                     "--overlay.name=test",
                     "--listen=127.0.0.1:" + pages.port(),
                     "--api.listen=127.0.0.1:" + pages.port(),
                     "--data-dir=" + folder,
                     "--security.insecure");
             assertEquals(ExitCodes.OK, run.code(), run.out() + run.err());
-            assertTrue(run.out().contains("is in use by n0, which is running"), run.out());
+            assertTrue(run.out().contains("is in use by " + name + ", which is running"), run.out());
             return run.out();
         }
     }
@@ -75,5 +88,33 @@ class RunningDoctorTest {
         assertTrue(
                 found.matches("(?s).*nas \\(\\w{8}\\) since 2026-01-01T00:00:00Z: it answers pings.*--forget.*"),
                 found);
+    }
+
+    private Node start(String name, Endpoint... bootstraps) throws Exception {
+        Credentials credentials = Credentials.sharedKey(
+                Identity.selfSigned(name, "test"),
+                OverlayKeys.of("a key that only " + name + " has"),
+                DenyList.empty());
+        return Node.start(NodeSettings.of(
+                        "test", Loopback.freeEndpoint(), folder.resolve(name), credentials, PeerRecipe.bestResponse(2))
+                .withBootstraps(List.of(bootstraps)));
+    }
+
+    @Test
+    void bothEndsReportDifferentKeys() throws Exception {
+        try (Node seed = start("seed");
+                Node member = start("member", seed.settings().listen())) {
+            Await.until(
+                    "the refusal",
+                    () -> !member.status().refusals().isEmpty()
+                            && !seed.problems().isEmpty(),
+                    member::status);
+            String found = examined(member, "member");
+            assertTrue(
+                    found.contains(seed.settings().listen() + ": seed refused this node: another overlay key"), found);
+            found = examined(seed, "seed");
+            assertTrue(found.contains("this node knows no member, and has refused a node at"), found);
+            assertTrue(found.contains("the node is not ready"), found);
+        }
     }
 }

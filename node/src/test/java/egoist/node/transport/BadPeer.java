@@ -18,6 +18,7 @@ import egoist.node.transport.internal.frame.Frames;
 import egoist.node.transport.internal.frame.ProbeRecord;
 import egoist.node.transport.internal.link.Handshake;
 import egoist.node.transport.internal.link.LinkContext;
+import egoist.node.transport.internal.link.MessageStalls;
 import egoist.node.transport.internal.member.AddressBook;
 import egoist.node.transport.internal.member.Directory;
 import egoist.node.transport.internal.member.KnownNode;
@@ -74,6 +75,7 @@ final class BadPeer implements AutoCloseable {
                 new OwnEndpoints(own, List.of(), LocalNetwork.KERNEL),
                 counters,
                 new Penalties(clock::nanos),
+                new MessageStalls(System::nanoTime),
                 threads,
                 new Deadlines(threads, clock::nanos),
                 new TokenBucket(1e9, 1e9, clock::nanos),

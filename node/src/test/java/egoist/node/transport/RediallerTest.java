@@ -191,7 +191,10 @@ class RediallerTest {
         Files.writeString(data.resolve("contacts"), "damaged\n", StandardOpenOption.APPEND);
         start();
         alive(3, 4);
+        assertEquals(List.of(), lost.takeMissingSinceStart(), "they may yet be found");
         dialled(30);
+        assertEquals(members(1, 2), Set.copyOf(lost.takeMissingSinceStart()));
+        assertEquals(List.of(), lost.takeMissingSinceStart());
         assertEquals(List.of("n1 140 no-answer", "n2 100 no-answer"), listed());
         assertTrue(lost.forget(new GlobalId(2, 2).toString()));
         alive(1, 3, 4);

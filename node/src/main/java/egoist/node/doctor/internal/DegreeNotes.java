@@ -21,10 +21,13 @@ public final class DegreeNotes {
 
     /** Returns advice if a running node's status shows that the overlay's links do not reach all members. */
     static List<String> unreached(PeerRecipe recipe, JsonNode status) {
-        int others = status.path("cost").path("unreachable").asInt(0);
+        int others = Math.max(
+                0,
+                status.path("cost").path("unreachable").asInt(0)
+                        - ReachNotes.withoutTcp(status).size());
         boolean self = status.path("cost").path("reachable").asInt(0) > 0
                 && status.path("inLinks").asInt(0) == 0;
-        if (others == 0 && !self) {
+        if ((others == 0 && !self) || ReachNotes.isCutOff(status)) {
             return List.of();
         }
         return List.of("no links lead to "

@@ -85,6 +85,7 @@ public final class Examination {
         mqtt();
         if (running != null) {
             problems(running);
+            admission(running.status());
             reach(running);
             relaying(running);
         }
@@ -255,10 +256,26 @@ public final class Examination {
         }
     }
 
+    private void admission(JsonNode status) {
+        if (status.has("notReady")) {
+            found(
+                    Verdict.NOTE,
+                    "ready",
+                    "the node is not ready: " + status.path("notReady").asString());
+        }
+        for (JsonNode refusal : status.path("refusals")) {
+            found(
+                    Verdict.NOTE,
+                    "refused",
+                    refusal.path("address").asString() + ": "
+                            + refusal.path("text").asString());
+        }
+    }
+
     private void reach(RunningNode node) {
         String summary = ReachNotes.summary(node.status());
         if (!summary.isEmpty()) {
-            found(Verdict.OK, "reach", summary);
+            found(ReachNotes.isCutOff(node.status()) ? Verdict.NOTE : Verdict.OK, "reach", summary);
         }
         boolean detected = node.status().path("hidden").asBoolean() && config.hidden() == NodeSettings.Hidden.AUTO;
         if (detected && AddressNotes.isSetToRelay(config)) {

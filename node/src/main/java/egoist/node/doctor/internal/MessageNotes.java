@@ -45,7 +45,7 @@ public final class MessageNotes {
         long missed = messages.path("missed").asLong(0);
         long uplink = messages.path("uplinkBitsPerSecond").asLong(0);
         return published + " published, " + messages.path("received").asLong(0) + " received"
-                + (missed > 0 ? ", " + missed + " missed" : "")
+                + (missed > 0 ? ", " + missed + " missed in transit (durable ones are fetched later)" : "")
                 + "; " + Texts.bytes(bytesIn) + " in, "
                 + Texts.bytes(messages.path("bytesOut").asLong(0)) + " out, "
                 + Texts.bytes(messages.path("retainedBytes").asLong(0)) + " kept"

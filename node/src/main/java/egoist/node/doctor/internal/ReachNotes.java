@@ -19,10 +19,14 @@ public final class ReachNotes {
             return "";
         }
         if (!status.path("hidden").asBoolean()) {
-            return "open: other members dial this node";
+            return isCutOff(status)
+                    ? "open, but no member has a link with this node"
+                    : "open: other members dial this node";
         }
         JsonNode vias = status.path("vias");
-        return vias.isEmpty() ? "hidden" : "hidden: called back through " + names(vias);
+        return vias.isEmpty()
+                ? "hidden"
+                : "hidden: called back through " + names(vias.valueStream().toList());
     }
 
     /** Returns the problems that the operator can solve, each with what to set. */
@@ -32,17 +36,38 @@ public final class ReachNotes {
             warnings.add("no open member of this version is in reach to forward call-back requests;"
                     + " run 'egoist node start' on a machine with an open port");
         }
-        JsonNode stranded = status.path("withoutRelay");
-        if (!stranded.isEmpty()) {
+        List<String> blocked = withoutTcp(status);
+        List<JsonNode> stranded = status.path("withoutRelay")
+                .valueStream()
+                .filter(member -> !blocked.contains(member.path("id").asString()))
+                .toList();
+        if (!stranded.isEmpty() && !isCutOff(status)) {
             warnings.add("streams cannot reach " + names(stranded) + " directly; set relay: all on an open member");
         }
         return warnings;
     }
 
-    private static String names(JsonNode members) {
+    /** Returns whether the node knows of other members, but has no link. */
+    static boolean isCutOff(JsonNode status) {
+        return status.path("inLinks").asInt(-1) == 0
+                && status.path("outLinks").asInt(-1) == 0
+                && !status.path("ready").asBoolean()
+                && (status.path("members").asInt(0) > 1 || !status.path("lost").isEmpty());
+    }
+
+    /** Returns the ids of the members that are lost because TCP fails, which no setting repairs. */
+    static List<String> withoutTcp(JsonNode status) {
+        return status.path("lost")
+                .valueStream()
+                .filter(member -> member.path("cause").asString("").equals("no-tcp"))
+                .map(member -> member.path("id").asString())
+                .toList();
+    }
+
+    private static String names(List<JsonNode> members) {
         List<String> names = new ArrayList<>();
         for (int i = 0; i < Math.min(MAX_NAMES, members.size()); i++) {
-            names.add(Texts.label(members.path(i)));
+            names.add(Texts.label(members.get(i)));
         }
         int more = members.size() - names.size();
         return String.join(", ", names) + (more > 0 ? " and " + more + " more" : "");

@@ -7,6 +7,7 @@ import egoist.protocol.PeerRecipe;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 class DegreeNotesTest {
@@ -38,5 +39,17 @@ class DegreeNotesTest {
         assertTrue(notes(1, "close-random").get(0).contains("opens 1, as with k 2"));
         assertEquals(List.of(), notes(4, "bounded-best-response"));
         assertEquals(List.of(), notes(5, "best-response"));
+    }
+
+    @Test
+    void blockedTcpGetsNoAdviceOnSettings() {
+        for (int links = 0; links <= 1; links++) {
+            JsonNode status = JsonMapper.shared().readTree("""
+                    {"hidden": false, "inLinks": %d, "outLinks": 0, "cost": {"unreachable": 1},
+                     "withoutRelay": [{"id": "01"}], "lost": [{"id": "01", "cause": "no-tcp"}]}""".formatted(links));
+            assertEquals(List.of(), DegreeNotes.unreached(PeerRecipe.bestResponse(6), status));
+            assertEquals(List.of(), ReachNotes.warnings(status));
+            assertEquals(links > 0, ReachNotes.summary(status).contains("other members dial"));
+        }
     }
 }

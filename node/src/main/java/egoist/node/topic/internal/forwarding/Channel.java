@@ -7,6 +7,7 @@ import egoist.node.wire.MessageFrame;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * One connection for messages, with a reader thread and a writer thread.
@@ -18,6 +19,9 @@ final class Channel {
     private static final int LENGTH_BYTES = 2;
     private static final int SMALL_BUFFER = 1024;
     private static final int WRITE_BUFFER = 16 << 10;
+    /** A longer frame fills a packet on most lines. */
+    private static final int PACKET_BYTES = 1500;
+
     private static final long ACKNOWLEDGE_NANOS = 1_000_000_000L;
 
     private final MessageLinks.Secured socket;
@@ -25,12 +29,15 @@ final class Channel {
     private final Lanes.Context context;
     private final ChannelTiming timing;
     private final long openedNanos;
+    private final AtomicInteger longestRead = new AtomicInteger(-1);
     private volatile boolean open = true;
     private volatile boolean owesAnswer;
     private volatile long wroteNanos;
     private volatile boolean awaitsAnswer;
     private volatile long askedNanos;
     private volatile long usedNanos;
+    private volatile boolean wroteLarge;
+    private volatile long firstLargeNanos;
 
     /** Handles the frames of one connection, on its reader thread. */
     interface Receiver {
@@ -57,6 +64,7 @@ final class Channel {
                 buffer = length > buffer.length ? new byte[length] : buffer;
                 in.readFully(buffer, 0, length);
                 awaitsAnswer = false;
+                longestRead.accumulateAndGet(length, Math::max);
                 lane.bytesIn.add(LENGTH_BYTES + length);
                 context.counters().bytesIn.add(LENGTH_BYTES + length);
                 if (length > 0) {
@@ -130,6 +138,10 @@ final class Channel {
     private void write(MessageFrame frame, CodedOutputStream out) throws IOException {
         ByteString prefix = timing.prefix(frame);
         int length = prefix.size() + frame.getSerializedSize();
+        if (length > PACKET_BYTES && !wroteLarge) {
+            firstLargeNanos = context.nanos();
+            wroteLarge = true;
+        }
         out.writeRawByte(length >>> Byte.SIZE);
         out.writeRawByte(length);
         out.writeRawBytes(prefix);
@@ -154,6 +166,16 @@ final class Channel {
     /** Returns for how long the partner has not answered what this end wrote. */
     long unansweredNanos() {
         return awaitsAnswer ? context.nanos() - askedNanos : 0;
+    }
+
+    /**
+     * Returns whether the input since the last call shows that large packets pass. A small frame shows it only if the
+     * connection has outlived its first large write by the given time.
+     */
+    boolean takeProgress(long provenNanos) {
+        int longest = longestRead.getAndSet(-1);
+        return longest > PACKET_BYTES
+                || (longest >= 0 && wroteLarge && context.nanos() - firstLargeNanos > provenNanos);
     }
 
     long idleNanos() {

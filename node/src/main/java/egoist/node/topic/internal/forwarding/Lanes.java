@@ -162,12 +162,17 @@ public final class Lanes implements DirectLinks {
     /** Closes broken and idle connections and those of former members, and dials again where frames wait. */
     void maintain() {
         context.uplink().update();
+        long answerNanos = Math.max(silenceNanos, MIN_ANSWER_NANOS);
         for (Lane lane : lanes.values()) {
             boolean admitted = context.links().mayConnect(lane.partner);
             for (Channel channel : lane.channels()) {
-                if (!admitted
-                        || channel.unansweredNanos() > Math.max(silenceNanos, MIN_ANSWER_NANOS)
-                        || channel.idleNanos() > IDLE_SILENCES * silenceNanos) {
+                boolean stalled = channel.unansweredNanos() > answerNanos;
+                if (channel.takeProgress(2 * answerNanos)) {
+                    context.links().works(lane.partner);
+                } else if (stalled) {
+                    context.links().stalled(lane.partner);
+                }
+                if (!admitted || stalled || channel.idleNanos() > IDLE_SILENCES * silenceNanos) {
                     channel.close();
                 }
             }

@@ -82,6 +82,8 @@ public final class Refusals {
         long now = nanoClock.getAsLong();
         return pauses.entrySet().stream()
                 .filter(entry -> !entry.getValue().accepted && now - entry.getValue().untilNanos < MAX_NANOS)
+                // A node reaches itself at the former address of a member, which has refused nothing.
+                .filter(entry -> !entry.getValue().reason.matches("(refused-)?self"))
                 .map(entry -> {
                     Pause pause = entry.getValue();
                     long seconds = Math.max(0, (pause.untilNanos - now) / FIRST_NANOS);

@@ -39,6 +39,7 @@ import javax.net.ssl.SSLContext;
  * @param own this node's advertised endpoints
  * @param counters the transport's counters
  * @param penalties the penalties for invalid input
+ * @param stalls the timeouts of connections for messages
  * @param threads the node's threads
  * @param deadlines the watchdog that enforces timeouts
  * @param pace the rate limit on all outgoing control traffic
@@ -54,6 +55,7 @@ public record LinkContext(
         OwnEndpoints own,
         NodeCounters counters,
         Penalties penalties,
+        MessageStalls stalls,
         NodeThreads threads,
         Deadlines deadlines,
         TokenBucket pace,
@@ -108,6 +110,7 @@ public record LinkContext(
                     own,
                     counters,
                     new Penalties(clock::nanos),
+                    new MessageStalls(clock::nanos),
                     threads,
                     new Deadlines(threads, clock::nanos),
                     new TokenBucket(

@@ -44,6 +44,8 @@ public final class LostMembers {
 
     private final Set<String> expected = new HashSet<>();
     private final Map<String, Loss> losses = new HashMap<>();
+    /** The members of the previous run that no event of this run has named. */
+    private final Set<String> unreported = new HashSet<>();
     /** Guards {@link #saved}. It is a lock of its own, so that the peer's thread never waits for the disk. */
     private final Object saving = new Object();
 
@@ -70,6 +72,7 @@ public final class LostMembers {
         String[] words = line.split(" ", 2);
         long since = words.length > 1 ? Long.parseLong(words[1]) : nowSeconds();
         expected.add(words[0]);
+        unreported.add(words[0]);
         losses.put(words[0], new Loss(since, clock.nanos(), false));
     }
 
@@ -86,6 +89,7 @@ public final class LostMembers {
     public synchronized void update(Set<String> nowAlive, Set<String> withPath, Set<String> left) {
         alive = nowAlive;
         expected.addAll(nowAlive);
+        unreported.removeAll(nowAlive);
         expected.removeAll(left);
         losses.keySet().removeIf(id -> withPath.contains(id) || left.contains(id));
         for (String id : expected) {
@@ -98,6 +102,24 @@ public final class LostMembers {
     /** Returns whether the peer counts a member as alive. */
     public synchronized boolean isAlive(GlobalId id) {
         return alive.contains(id.toString());
+    }
+
+    /** Returns whether a member is alive, and a path of links leads to it. */
+    public synchronized boolean hasPath(GlobalId id) {
+        return isAlive(id) && since(id).isEmpty();
+    }
+
+    /** Returns, once each, the ids of the lost members that this run has never seen alive. */
+    public synchronized List<String> takeMissingSinceStart() {
+        if (unreported.isEmpty()) {
+            return List.of();
+        }
+        List<String> missing = list(List.of(), id -> false).stream()
+                .map(LostMember::id)
+                .filter(unreported::contains)
+                .toList();
+        missing.forEach(unreported::remove);
+        return missing;
     }
 
     /** Returns since when a member is lost, in seconds since 1970; empty if it is not lost. */

@@ -79,4 +79,13 @@ class RefusalsTest {
         refusals.forget();
         assertFalse(refusals.tooEarly(THERE));
     }
+
+    @Test
+    void aNodeThatReachesItselfBacksOffButIsNotRefused() {
+        for (String reason : List.of("self", "refused-self")) {
+            refusals.refused(THERE, reason, "has this node's own key");
+            assertTrue(refusals.tooEarly(THERE));
+            assertEquals(List.of(), refusals.all());
+        }
+    }
 }

@@ -34,7 +34,7 @@ class PingerTest implements Delivery {
     private final FakeLinks links = new FakeLinks();
     private final Outbound outbound = new Outbound(directory, links, clock);
     private final LinkContext context =
-            new LinkContext(null, directory, null, null, null, null, null, null, null, null, null, clock, 0);
+            new LinkContext(null, directory, null, null, null, null, null, null, null, null, null, null, clock, 0);
     private final Pinger pinger = new Pinger(context, null, outbound, this, 3_000_000, 8);
     private final int other = directory.local(OTHER.id());
     private final List<Long> measuredMicros = new ArrayList<>();
