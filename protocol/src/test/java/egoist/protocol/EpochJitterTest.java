@@ -3,6 +3,8 @@ package egoist.protocol;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.protocol.policy.BestResponse;
+import egoist.protocol.policy.internal.RingSetting;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -49,7 +51,9 @@ class EpochJitterTest {
 
     /** Returns the number of steps, out of {@link #STEPS}, at which some pair of peers had no path over open links. */
     private static int lost(long seed, double jitter) throws IOException {
-        TinyWorld world = TwoLiarsTest.overlay(seed, planetLab(), "0s", "epoch-jitter", jitter);
+        // With ring: false, no rescue link hides the oscillation.
+        TinyWorld world = TwoLiarsTest.overlay(
+                new RingSetting(new BestResponse(), false), seed, planetLab(), "0s", "epoch-jitter", jitter);
         int lost = 0;
         for (int step = 0; step < STEPS; step++) {
             world.run(STEP_SECONDS);

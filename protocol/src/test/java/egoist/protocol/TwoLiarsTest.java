@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.protocol.message.Message;
+import egoist.protocol.policy.BestResponse;
+import egoist.protocol.policy.WiringPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -47,10 +49,14 @@ class TwoLiarsTest {
      * than those of live nodes.
      */
     static TinyWorld overlay(long seed, int[][] delays, String pathProbe, Object... settings) {
+        return overlay(new BestResponse(), seed, delays, pathProbe, settings);
+    }
+
+    static TinyWorld overlay(WiringPolicy policy, long seed, int[][] delays, String pathProbe, Object... settings) {
         List<Object> keys = new ArrayList<>(List.of("ping", "3s", "ping-timeout", "1s", "keep-alive", "2s"));
         keys.addAll(List.of("announce-interval", "1s", "epoch", "6s", "repair", "immediate", "path-probe", pathProbe));
         keys.addAll(List.of(settings));
-        PeerConfig config = Configs.of(3, keys.toArray());
+        PeerConfig config = Configs.of(3, policy, keys.toArray());
         TinyWorld world = new TinyWorld(PEERS, config, seed);
         world.delays(delays);
         world.joinAll();
