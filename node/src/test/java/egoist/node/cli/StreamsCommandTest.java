@@ -66,7 +66,8 @@ class StreamsCommandTest {
         assertEquals(
                 List.of(
                         "topics | news; 1 subscriber",
-                        "messages 42 published, 3405 received, 7 missed in transit (durable ones are fetched later); 880 KiB in, 783 KiB out, 48.8 KiB kept; uplink 4.7 Mbit/s"),
+                        "messages 42 published, 3405 received, 7 missed in transit (durable ones are fetched later);"
+                                + " 880 KiB in, 783 KiB out, 48.8 KiB kept; uplink 4.7 Mbit/s"),
                 status.stream()
                         .filter(line -> line.startsWith("messages") || line.startsWith("topics"))
                         .toList());
