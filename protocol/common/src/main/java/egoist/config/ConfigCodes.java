@@ -42,8 +42,8 @@ public final class ConfigCodes {
         """);
 
     public static final Code DUPLICATE_KEY = new Code("E006", "duplicate key", """
-        A key appears twice in one block. Remove one of the two. To try several values of peers, k or metric in one
-        run, give a list: 'k: [2, 4, 8]'.\
+        A key appears twice in one block, or both in its block and with dots, like 'game.epochs'. Remove one of the
+        two. To try several values of peers, k or metric in one run, give a list: 'k: [2, 4, 8]'.\
         """);
 
     public static final Code TOO_DEEP = new Code("E007", "nested too deeply or repeated too often", """
@@ -113,7 +113,7 @@ public final class ConfigCodes {
         against the current directory.\
         """);
 
-    public static final Code BAD_SET = new Code("E020", "a --set that cannot be applied", """
+    public static final Code BAD_SET = new Code("E020", "a --set or dotted key that cannot be applied", """
         --set takes a key, an equals sign and a value: --set k=5, --set network.latency.file=rtt.csv, --set 'k=[2, 4]'. An entry
         of a list is chosen by its position, counted from 0: --set policies[0].epsilon=0.1. The value is read as YAML.\
         """);

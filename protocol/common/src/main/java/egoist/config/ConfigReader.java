@@ -10,10 +10,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Reads configuration files of one {@link Format} and reports all their errors at once.
+ * Reads configuration files of one {@link Format} and reports all their errors at once. A nested key may also be
+ * written with dots, as in {@code game.epochs}.
  *
  * @hidden
  */
@@ -22,11 +22,8 @@ public final class ConfigReader {
     private final Format format;
     private final CrossCheck crossCheck;
     private final boolean needsFiles;
-    /**
-     * The paths of the settings that accept a YAML list, each with the text that an empty list stands for. Null if
-     * this reader does not accept such shorthand notation.
-     */
-    private final @Nullable Map<String, String> lists;
+    /** The paths of the text settings that accept a YAML list, each with the text that an empty list stands for. */
+    private final Map<String, String> lists;
 
     /**
      * Caches the objects built from data files, so that reading a configuration again with other overrides does not
@@ -50,11 +47,10 @@ public final class ConfigReader {
     }
 
     public ConfigReader(Format format, CrossCheck crossCheck) {
-        this(format, crossCheck, null, true);
+        this(format, crossCheck, Map.of(), true);
     }
 
-    private ConfigReader(
-            Format format, CrossCheck crossCheck, @Nullable Map<String, String> lists, boolean needsFiles) {
+    private ConfigReader(Format format, CrossCheck crossCheck, Map<String, String> lists, boolean needsFiles) {
         this.needsFiles = needsFiles;
         this.format = format;
         this.crossCheck = crossCheck;
@@ -62,8 +58,7 @@ public final class ConfigReader {
     }
 
     /**
-     * Returns a reader that also accepts dotted keys like {@code links.exclude} in a file, and YAML lists for settings of
-     * comma-separated text.
+     * Returns a reader that also accepts YAML lists for settings of comma-separated text.
      *
      * @param textLists the paths of those settings, each with the text that an empty list stands for
      */
@@ -143,6 +138,9 @@ public final class ConfigReader {
     public List<Axis> axes(Source source, List<GivenSetting> over, String key) {
         List<Problem> ignored = new ArrayList<>();
         YamlValue value = YamlReader.read(source, ignored);
+        if (value instanceof YamlMap written) {
+            value = new Shorthands(format.root(), lists, ignored).expand(written);
+        }
         Overrides putOver = new Overrides(format.root(), ignored);
         for (GivenSetting setting : over) {
             value = value instanceof YamlMap map ? putOver.apply(map, setting) : value;
@@ -158,7 +156,7 @@ public final class ConfigReader {
     }
 
     private Checked<Section> check(YamlMap written, List<GivenSetting> over, List<Problem> problems) {
-        YamlMap map = lists == null ? written : new Shorthands(format.root(), lists, problems).expand(written);
+        YamlMap map = new Shorthands(format.root(), lists, problems).expand(written);
         Overrides putOver = new Overrides(format.root(), problems);
         for (GivenSetting setting : over) {
             map = putOver.apply(map, setting);

@@ -43,9 +43,12 @@ final class Defaults {
 
     /**
      * Expands a model or policy that is given only by its name, such as {@code matrix}, to the equivalent map, such as
-     * {@code {model: matrix}}.
+     * {@code {model: matrix}}. A file without a model is expanded by {@link ImpliedMatrix}.
      */
     static YamlValue expand(Shape.Selected selected, YamlValue value) {
+        if (ImpliedMatrix.isMeant(selected, value)) {
+            return ImpliedMatrix.expand(selected, value);
+        }
         return value instanceof YamlScalar name
                 ? new YamlMap(Map.of(selected.discriminator(), new YamlMap.Entry(name.origin(), name)), name.origin())
                 : value;

@@ -22,9 +22,27 @@ final class Overrides {
     private final Shape root;
     private final List<Problem> problems;
 
+    /** Whether a value may replace one that the configuration already has. */
+    private final boolean replaces;
+
     Overrides(Shape root, List<Problem> problems) {
+        this(root, problems, true);
+    }
+
+    private Overrides(Shape root, List<Problem> problems, boolean replaces) {
         this.root = root;
         this.problems = problems;
+        this.replaces = replaces;
+    }
+
+    /** Returns an instance for the dotted keys of a file, in which a second value for a key is an error. */
+    static Overrides refusingDuplicates(Shape root, List<Problem> problems) {
+        return new Overrides(root, problems, false);
+    }
+
+    /** Returns the keys and list indices of a dotted path; empty if it is malformed. */
+    static List<Object> keys(String path) {
+        return parts(Source.DEFAULTS, path).stream().map(Part::key).toList();
     }
 
     /** One key or list index of a dotted path, with its location in the override's text. */
@@ -163,7 +181,7 @@ final class Overrides {
     private @Nullable YamlValue put(
             @Nullable Shape shape, @Nullable YamlValue old, List<Part> parts, KeyPath path, YamlValue value) {
         if (path.parts().size() == parts.size()) {
-            return listed(shape, value);
+            return mayPut(old, parts.get(0).origin(), path) ? listed(shape, value) : null;
         }
         if (shape instanceof Shape.Sweeps) {
             return putAxis(old, parts, path, value);
@@ -236,7 +254,7 @@ final class Overrides {
      * Applies an override that sets an axis of a parameter sweep, that is, a setting to vary and its values. The
      * remaining parts of the override's key, joined by dots, are the name of the axis.
      */
-    private static YamlValue putAxis(@Nullable YamlValue old, List<Part> parts, KeyPath path, YamlValue value) {
+    private @Nullable YamlValue putAxis(@Nullable YamlValue old, List<Part> parts, KeyPath path, YamlValue value) {
         KeyPath name = KeyPath.ROOT;
         List<Part> rest = parts.subList(path.parts().size(), parts.size());
         for (Part part : rest) {
@@ -244,7 +262,21 @@ final class Overrides {
         }
         Origin origin = rest.get(0).origin();
         YamlMap axes = old instanceof YamlMap map ? map : new YamlMap(Map.of(), origin);
-        return axes.with(name.toString(), origin, value);
+        String axis = name.toString();
+        return mayPut(axes.get(axis), origin, path.child(axis)) ? axes.with(axis, origin, value) : null;
+    }
+
+    /** Returns false, and records an error, if the key has a value that must not be replaced. */
+    private boolean mayPut(@Nullable YamlValue old, Origin key, KeyPath path) {
+        if (old == null || replaces) {
+            return true;
+        }
+        problems.add(Problem.of(
+                ConfigCodes.DUPLICATE_KEY,
+                key,
+                path,
+                "'" + path + "' is given twice; also on line " + old.origin().line()));
+        return false;
     }
 
     /** Splits a value such as {@code policies=a,b} into a list. This is safe because names contain no commas. */
@@ -309,13 +341,14 @@ final class Overrides {
      * Expands a shorthand value so that a key can be set inside it: {@code latency: matrix} becomes
      * {@code {model: matrix}}.
      */
-    private static @Nullable YamlValue opened(@Nullable Shape shape, @Nullable YamlValue old, Part part) {
+    private @Nullable YamlValue opened(@Nullable Shape shape, @Nullable YamlValue old, Part part) {
         if (part.key() instanceof Integer && shape instanceof Shape.Several && old instanceof YamlScalar) {
             return new YamlList(List.of(old), old.origin());
         }
         Shape inner = shape == null ? null : shape.single();
         if (part.key() instanceof String && inner instanceof Shape.Selected selected && old != null) {
-            return Defaults.expand(selected, old);
+            // A later line of the same file may still name the model.
+            return old instanceof YamlMap && !replaces ? old : Defaults.expand(selected, old);
         }
         return old instanceof YamlScalar scalar && scalar.value() == null ? null : old;
     }

@@ -65,7 +65,20 @@ final class SchemaWriter {
             schema.set("else", shape(several.item()));
             return schema;
         }
-        return block(((Shape.Block) shape).keys());
+        List<Key> keys = ((Shape.Block) shape).keys();
+        return withDottedKeys(block(keys), keys);
+    }
+
+    /** Lets editors accept dotted keys. Only Egoist checks their values, because listing them all would double the schema. */
+    private static ObjectNode withDottedKeys(ObjectNode schema, List<Key> keys) {
+        List<String> outer = keys.stream()
+                .filter(key -> !(key.shape() instanceof Shape.Scalar || key.shape() instanceof Shape.Sweep))
+                .map(Key::name)
+                .toList();
+        if (!outer.isEmpty()) {
+            schema.putObject("patternProperties").put("^(?:" + String.join("|", outer) + ")[.\\[]", true);
+        }
+        return schema;
     }
 
     private ObjectNode block(List<Key> keys) {
@@ -223,7 +236,16 @@ final class SchemaWriter {
         schema.set("then", names(selected, JSON.objectNode()));
         ObjectNode named = names(selected, JSON.objectNode().put("type", "string"));
         schema.putObject("properties").set(selected.discriminator(), named);
-        schema.putArray("required").add(selected.discriminator());
+        if (ImpliedMatrix.isOffered(selected)) {
+            ObjectNode text = schema.putObject("then");
+            text.putObject("if").put("pattern", ImpliedMatrix.FILE_NAMES);
+            text.set("else", names(selected, JSON.objectNode()));
+            ObjectNode map = schema.putObject("else");
+            map.putObject("if").putArray("required").add(ImpliedMatrix.FILE);
+            map.putObject("else").putArray("required").add(selected.discriminator());
+        } else {
+            schema.putArray("required").add(selected.discriminator());
+        }
         // A schema may not have an empty list of cases.
         ArrayNode cases = selected.registry().names().isEmpty() ? JSON.arrayNode() : schema.putArray("allOf");
         for (Registry.Entry<?> entry : selected.registry().entries()) {

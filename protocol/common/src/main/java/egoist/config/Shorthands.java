@@ -4,12 +4,17 @@ import egoist.config.YamlValue.YamlList;
 import egoist.config.YamlValue.YamlMap;
 import egoist.config.YamlValue.YamlScalar;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Rewrites dotted keys as nested maps, and lists as the comma-separated text that flags and variables use. */
 final class Shorthands {
+    private static final Pattern DOTTED = Pattern.compile("[^.\\[\\]]+(\\.[^.\\[\\]]+|\\[[0-9]{1,6}\\]){1,8}");
+
     private final Shape.Block root;
     private final Map<String, String> lists;
     private final List<Problem> problems;
@@ -26,32 +31,48 @@ final class Shorthands {
     }
 
     private YamlMap nest(YamlMap written) {
-        Map<String, YamlMap.Entry> plain = new LinkedHashMap<>(written.entries());
-        plain.keySet().removeIf(Shorthands::isDotted);
-        YamlMap tree = new YamlMap(plain, written.origin());
-        Overrides overrides = new Overrides(root, problems);
-        for (Map.Entry<String, YamlMap.Entry> entry : written.entries().entrySet()) {
-            if (!isDotted(entry.getKey())) {
-                continue;
-            }
-            KeyPath path = new KeyPath(List.of((Object[]) entry.getKey().split("\\.", -1)));
-            Origin origin = entry.getValue().keyOrigin();
-            if (tree.at(path) == null) {
-                tree = overrides.apply(tree, path, origin, entry.getValue().value());
-            } else {
-                problems.add(Problem.of(
-                        ConfigCodes.DUPLICATE_KEY,
-                        origin,
-                        path,
-                        "'" + path + "' is given twice; also on line "
-                                + tree.keyOrigin(path).line()));
-            }
+        List<Dotted> dotted = new ArrayList<>();
+        YamlMap tree = withoutDotted(root, written, KeyPath.ROOT, dotted);
+        // A block comes before the keys inside it, so that the order of the lines does not matter.
+        dotted.sort(Comparator.comparingInt(key -> key.path().parts().size()));
+        Overrides additions = Overrides.refusingDuplicates(root, problems);
+        for (Dotted key : dotted) {
+            tree = additions.apply(
+                    tree, key.path(), key.entry().keyOrigin(), key.entry().value());
         }
         return tree;
     }
 
-    private static boolean isDotted(String key) {
-        return key.matches("[^.]+(\\.[^.]+){1,8}");
+    /** A dotted key, with its path from the top of the file. */
+    private record Dotted(KeyPath path, YamlMap.Entry entry) {}
+
+    /** Moves the dotted keys of all blocks to {@code dotted}. Names that users choose, as for axes, keep their dots. */
+    private static YamlMap withoutDotted(@Nullable Shape shape, YamlMap map, KeyPath path, List<Dotted> dotted) {
+        if (!(shape instanceof Shape.Block || shape instanceof Shape.Named)) {
+            return map;
+        }
+        Map<String, YamlMap.Entry> plain = new LinkedHashMap<>();
+        for (Map.Entry<String, YamlMap.Entry> written : map.entries().entrySet()) {
+            String key = written.getKey();
+            boolean isDotted =
+                    shape instanceof Shape.Block && DOTTED.matcher(key).matches();
+            KeyPath place = path;
+            Shape below = shape;
+            for (Object part : isDotted ? Overrides.keys(key) : List.of(key)) {
+                place = place.child(part);
+                below = below == null ? null : below.below(new YamlMap(Map.of(), map.origin()), part);
+            }
+            YamlMap.Entry entry = written.getValue();
+            if (entry.value() instanceof YamlMap inner) {
+                entry = new YamlMap.Entry(entry.keyOrigin(), withoutDotted(below, inner, place, dotted));
+            }
+            if (isDotted) {
+                dotted.add(new Dotted(place, entry));
+            } else {
+                plain.put(key, entry);
+            }
+        }
+        return new YamlMap(plain, map.origin());
     }
 
     private YamlMap joinLists(YamlMap map, String prefix) {

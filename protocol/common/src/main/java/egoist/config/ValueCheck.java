@@ -85,6 +85,8 @@ final class ValueCheck {
             scalar(scalar, reportedShape, value, path);
         } else if (shape instanceof Shape.Sweep sweep) {
             sweep(sweep, value, path);
+        } else if (shape instanceof Shape.Selected selected && ImpliedMatrix.isMeant(selected, value)) {
+            entry(selected, reportedShape, ImpliedMatrix.expand(selected, value), path);
         } else if (shape instanceof Shape.Selected selected && value instanceof YamlScalar name) {
             name(selected, reportedShape, name, path);
         } else if (!(value instanceof YamlMap map)) {
@@ -360,7 +362,7 @@ final class ValueCheck {
 
     private void found(KeyPath path, Problem problem) {
         if (bad.add(path)) {
-            problems.add(problem);
+            problems.add(Violations.withCommaHelp(problem));
         }
     }
 }

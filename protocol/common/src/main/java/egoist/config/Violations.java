@@ -19,6 +19,11 @@ final class Violations {
     private static final Pattern OTHER_RANGE =
             Pattern.compile("\\[?([0-9]{1,9}) *(?:-|\u2013|\\.|\\.{3}|:|to|\u2026) *([0-9]{1,9})\\]?");
 
+    private static final Pattern THOUSANDS = Pattern.compile("(?<![0-9])[1-9][0-9]{0,2}(?:,[0-9]{3}){1,3}(?![0-9])");
+
+    private static final List<Code> SPLIT_NUMBER_CODES =
+            List.of(ConfigCodes.OUT_OF_RANGE, ConfigCodes.NOT_A_RANGE, ConfigCodes.UNKNOWN_KEY);
+
     private final Format format;
 
     private final YamlMap root;
@@ -26,6 +31,24 @@ final class Violations {
     Violations(Format format, YamlMap root) {
         this.format = format;
         this.root = root;
+    }
+
+    /** Explains an error in a number like {@code 2,000}, which a range, a YAML list or a YAML map splits at the comma. */
+    static Problem withCommaHelp(Problem problem) {
+        Origin origin = problem.origin();
+        Matcher number = THOUSANDS.matcher(origin.source().line(origin.line()));
+        int start = origin.column() - 1;
+        while (SPLIT_NUMBER_CODES.contains(problem.code()) && number.find()) {
+            if (number.start() < start + origin.length() && start < number.end()) {
+                List<String> help = new ArrayList<>(problem.help());
+                help.add(
+                        0,
+                        "a comma separates values; if " + number.group() + " is one number, write "
+                                + number.group().replace(",", ""));
+                return new Problem(problem.code(), origin, problem.path(), problem.message(), help);
+            }
+        }
+        return problem;
     }
 
     Problem notFinite(YamlScalar value, KeyPath path) {

@@ -1,0 +1,43 @@
+package egoist.config;
+
+import egoist.config.YamlValue.YamlMap;
+import egoist.config.YamlValue.YamlScalar;
+import java.util.Map;
+
+/** Lets {@code d.csv} and {@code {file: d.csv}} stand for {@code {model: matrix, file: d.csv}}. */
+final class ImpliedMatrix {
+    static final String MODEL = "matrix";
+    static final String FILE = "file";
+
+    /** A data file has a dot or a slash, unlike a misspelt model, and is not a script. The JSON Schema uses this too. */
+    static final String FILE_NAMES = "^(?!\\{|.*\\.py$)[^./]*[./].*$";
+
+    private ImpliedMatrix() {}
+
+    static boolean isOffered(Shape.Selected selected) {
+        return selected.registry().names().contains(MODEL);
+    }
+
+    /** Returns whether a value names a data file and no model. */
+    static boolean isMeant(Shape.Selected selected, YamlValue value) {
+        if (!isOffered(selected)) {
+            return false;
+        }
+        if (value instanceof YamlMap map) {
+            return map.get(FILE) != null && map.get(selected.discriminator()) == null;
+        }
+        return value instanceof YamlScalar scalar
+                && scalar.value() instanceof String name
+                && name.matches(FILE_NAMES)
+                && !selected.registry().names().contains(name)
+                && !selected.isProgram(name);
+    }
+
+    static YamlMap expand(Shape.Selected selected, YamlValue value) {
+        Origin origin = value.origin();
+        YamlMap map = value instanceof YamlMap written
+                ? written
+                : new YamlMap(Map.of(FILE, new YamlMap.Entry(origin, value)), origin);
+        return map.with(selected.discriminator(), origin, new YamlScalar(MODEL, MODEL, origin));
+    }
+}
