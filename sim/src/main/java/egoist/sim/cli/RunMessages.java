@@ -94,6 +94,7 @@ final class RunMessages {
     /** Returns notes on settings that have no effect, or an effect that the user may not expect. */
     static List<String> notes(Sweep sweep) {
         return Stream.of(
+                        CommaNotes.of(sweep.base()),
                         Unused.notes(sweep),
                         SpeedUp.notes(sweep),
                         ofEachMode(sweep)
