@@ -5,17 +5,19 @@ import egoist.cli.UserError;
 import egoist.program.internal.ScriptProgram;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
-import egoist.sim.experiment.MemoryEstimate;
-import egoist.sim.experiment.TimeEstimate;
 import egoist.sim.program.KeptProgram;
 import egoist.sim.program.OwnPrograms;
+import egoist.sim.report.results.internal.FolderNames;
 import egoist.sim.result.internal.Limit;
 import egoist.sim.run.DryRun;
-import egoist.sim.run.Engine;
+import egoist.sim.run.RunFolder;
 import egoist.sim.scenario.ScenarioCodes;
 import egoist.sim.scenario.Sweep;
+import egoist.sim.store.CellKeys;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -55,22 +57,14 @@ final class ValidateCommand implements Callable<Integer> {
         }
         Grid grid = Grid.of(read);
         List<Cell> cells = grid.cells();
-        int[] twins = grid.twins(cells);
-        List<Cell> run = cells.stream()
-                .filter(cell -> twins[cell.index()] == cell.index())
-                .toList();
+
         if (cells.isEmpty()) {
             throw new UserError(ScenarioCodes.NOTHING_LEFT.id() + ": 'where' selects no cell; see 'egoist sim explain "
                     + ScenarioCodes.NOTHING_LEFT.id() + "'");
         }
-        Engine engine = new EngineArguments().engine();
-        MemoryEstimate memory = MemoryEstimate.of(grid, run, engine.atOnce());
-        TimeEstimate time = TimeEstimate.of(grid, run, Map.of());
-        new DryRun(cells, run, memory, time, engine, Runtime.getRuntime().maxMemory()).check();
-        spec.commandLine()
-                .getOut()
-                .println("ok: " + read.base().name() + ", " + cells.size() + " cells, "
-                        + DryRun.time(time, Runtime.getRuntime().availableProcessors()));
+        DryRun estimate = estimate(read, grid, cells);
+        estimate.check();
+        spec.commandLine().getOut().println("ok: " + read.base().name() + ", " + estimate.brief());
         RunMessages.data(read).forEach(line -> spec.commandLine().getOut().println(line));
         RunMessages.notes(read).forEach(line -> spec.commandLine().getOut().println(line));
         own.notes().forEach(line -> spec.commandLine().getOut().println("note: " + line));
@@ -82,5 +76,23 @@ final class ValidateCommand implements Callable<Integer> {
                         ScriptProgram.warnings(own.opened().stream().map(KeptProgram::facts)))
                 .forEach(line -> spec.commandLine().getOut().println("warning: " + line));
         return ExitCodes.OK;
+    }
+
+    /** Returns the estimate of {@code run --dry-run} without further options. */
+    private static DryRun estimate(Sweep sweep, Grid grid, List<Cell> cells) {
+        Path directory =
+                FolderNames.defaultFolder(Path.of("results"), sweep.base().name());
+        try {
+            return DryRun.of(
+                    grid,
+                    cells,
+                    CellKeys.of(sweep, grid),
+                    directory,
+                    false,
+                    new EngineArguments().engine(),
+                    Runtime.getRuntime().maxMemory());
+        } catch (IOException | UncheckedIOException e) {
+            throw new UserError("cannot read the scenario's data or " + directory + ": " + RunFolder.reason(e), e);
+        }
     }
 }

@@ -133,8 +133,18 @@ public record DryRun(
                 "seeds     " + cells.stream().map(Cell::seed).distinct().count(),
                 "memory    about " + MemoryEstimate.mebibytes(memory.bytes()) + biggest + "; " + fits
                         + " into the heap of " + MemoryEstimate.mebibytes(heapBytes),
-                "time      " + (live == null ? time(time, engine.atOnce()) : withLive(live)),
+                "time      " + needs(),
                 "");
+    }
+
+    /** Returns the part of the report that {@code validate} prints. */
+    public String brief() {
+        int finished = cells.size() - left.size();
+        return cells.size() + " cells, " + (finished == 0 ? "" : finished + " of them finished, ") + needs();
+    }
+
+    private String needs() {
+        return live == null ? time(time, engine.atOnce()) : withLive(live);
     }
 
     /** Returns how to shorten the run, if it is long. */

@@ -83,4 +83,38 @@ class DryRunTest {
         assertTrue(outcome.err().contains("JDK_JAVA_OPTIONS=-Xmx"), outcome.err());
         assertFalse(Files.exists(results()), "a refused run wrote something");
     }
+
+    @Test
+    void validateGivesTheEstimateOfADryRun() throws IOException {
+        String file = Files.writeString(
+                        folder.resolve("both.yaml"),
+                        "{mode: [protocol, live], peers: 4, k: 2, seeds: 2, policies: k-random}")
+                .toString();
+        String time = Run.egoist("run", file, "--dry-run")
+                .expect(0)
+                .out()
+                .lines()
+                .filter(line -> line.startsWith("time"))
+                .findFirst()
+                .orElseThrow();
+        assertTrue(time.contains("2 live cells"), time);
+        String valid = Run.egoist("validate", file).expect(0).out();
+        assertTrue(valid.contains(time.substring("time".length()).strip()), valid);
+    }
+
+    @Test
+    void twoValuesThatLookLikeOneNumberGetANote() throws IOException {
+        String file = Files.writeString(
+                        folder.resolve("comma.yaml"),
+                        "peers: 10,500\nk: 2,4\nseeds: 1\npolicies: k-random\nsweep.game.epochs: 20,100")
+                .toString();
+        String out = Run.egoist("validate", file).expect(0).out();
+        assertTrue(
+                out.contains("8 cells") && out.contains("write 10500 for one") && out.contains("write 20100 for one"),
+                out);
+        out = Run.egoist("validate", file, "--set", "peers=[10, 500]", "--set", "sweep.game.epochs=[20, 100]")
+                .expect(0)
+                .out();
+        assertFalse(out.contains("the comma"), out);
+    }
 }

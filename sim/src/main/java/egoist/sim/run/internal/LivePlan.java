@@ -174,7 +174,8 @@ public final class LivePlan {
                     throw new UserError(code + ": " + cell + " needs " + cell.peers()
                             + " real nodes, but this process has "
                             + resource.label + " for about " + needs(cell).mostNodes(room, resource)
-                            + "; use fewer peers or links, or raise the limit; see 'egoist sim explain " + code + "'");
+                            + ", so they do not fit; use fewer peers or links, or raise the limit; see 'egoist sim explain "
+                            + code + "'");
                 }
             });
         }
