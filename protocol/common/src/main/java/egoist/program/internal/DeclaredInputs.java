@@ -65,7 +65,7 @@ final class DeclaredInputs {
         return reads;
     }
 
-    /** Describes the inputs that have values for {@code driver.py}, as in {@code costs:SEARCH:BY_CANDIDATE,view:SEARCH:PEERS}. */
+    /** Describes the inputs that have values for the Python driver, as in {@code costs:SEARCH:BY_CANDIDATE,view:SEARCH:PEERS}. */
     static String describe() {
         StringJoiner text = new StringJoiner(",");
         for (Input input : Input.values()) {

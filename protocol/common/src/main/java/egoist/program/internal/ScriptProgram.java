@@ -12,16 +12,11 @@ import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.Registry;
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.WiringPolicy;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +25,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
-import java.util.zip.DeflaterOutputStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -58,20 +52,6 @@ public final class ScriptProgram {
     private static final String RULE = "forward";
 
     private static final String MEASURE = "measure";
-
-    private static final String DRIVER = "driver.py";
-
-    /** The part of the driver that only a measure needs. */
-    private static final String HISTORY = "history.py";
-
-    /**
-     * Python code that runs Egoist's driver script, which is passed in Base64 as the next command line argument,
-     * compressed to fit the limit of Windows.
-     * Neither this code nor Base64 contains quotes, which Windows would drop. The code first removes the working
-     * directory from the module path, so that the user's files cannot replace standard modules.
-     */
-    private static final String BOOTSTRAP =
-            "import sys;sys.path[:]=filter(None,sys.path);import binascii,zlib;exec(zlib.decompress(binascii.a2b_base64(sys.argv.pop(1))))";
 
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -159,53 +139,8 @@ public final class ScriptProgram {
         return given == null || given.isBlank() ? "python3" : given;
     }
 
-    /**
-     * Makes a relative path absolute, because a script runs in its own folder. Symbolic links are not resolved,
-     * because a virtual environment depends on them.
-     */
-    private static String located(String interpreter) {
-        Path path = Path.of(interpreter);
-        return path.getParent() == null ? interpreter : path.toAbsolutePath().toString();
-    }
-
     private List<String> command(String interpreter) {
-        if (!isPython()) {
-            return List.of(path.toString());
-        }
-        Stream<String> history = role.equals(MEASURE) ? Stream.of(packed(HISTORY)) : Stream.empty();
-        return Stream.concat(pythonCommand(interpreter, path).stream(), history).toList();
-    }
-
-    static List<String> pythonCommand(String interpreter, Path script) {
-        return List.of(
-                located(interpreter),
-                "-B",
-                "-c",
-                BOOTSTRAP,
-                packed(DRIVER),
-                DeclaredInputs.describe(),
-                script.toString());
-    }
-
-    private static String packed(String resource) {
-        ByteArrayOutputStream packed = new ByteArrayOutputStream();
-        try (OutputStream out = new DeflaterOutputStream(packed)) {
-            out.write(source(resource).getBytes(StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot compress " + resource, e);
-        }
-        return Base64.getEncoder().encodeToString(packed.toByteArray());
-    }
-
-    private static String source(String resource) {
-        try (InputStream in = ScriptProgram.class.getResourceAsStream(resource)) {
-            if (in == null) {
-                throw new IllegalStateException("missing resource " + resource);
-            }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + resource, e);
-        }
+        return isPython() ? PythonDriver.command(interpreter, path) : List.of(path.toString());
     }
 
     private Program program(String entry) {
@@ -244,8 +179,7 @@ public final class ScriptProgram {
         identity.put("language", by.replaceFirst("^(\\S+ \\d+\\.\\d+)\\..*", "$1"));
         identity.put("questions", Integer.toString(VERSION));
         if (isPython()) {
-            String driver = source(DRIVER) + (role.equals(MEASURE) ? source(HISTORY) : "");
-            identity.put("driver", Sha256.of(driver.getBytes(StandardCharsets.UTF_8)));
+            identity.put("driver", PythonDriver.hash());
         }
         List<Parameter> parameters = new ArrayList<>();
         hello.path("parameters").forEach(each -> parameters.add(parameter(each)));

@@ -10,7 +10,7 @@
  *       holds its {@code ScriptProcess} instances, and {@code ScriptOutput} collects what they print.
  *   <li>{@code CheckedRule} validates every decision of a user's forwarding rule.
  *   <li>Program protocol: {@code ProblemLine} and {@code LineBuffer} encode problems, {@code EngineAnswers} answers the
- *       script's queries, and the resource {@code driver.py} is the Python side.
+ *       script's queries, and {@code PythonDriver} starts the Python side.
  * </ul>
  *
  * <h2>Threads</h2>

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class ScriptProgramTest {
     @Test
     void theCommandLineSuitsWindows() {
-        String command = String.join(" ", ScriptProgram.pythonCommand("python3", Path.of("policy.py")));
+        String command = String.join(" ", PythonDriver.command("python3", Path.of("policy.py")));
         assertFalse(command.contains("\"") || command.contains("'") || command.contains("\n"));
         assertTrue(command.length() < 32_000, "Windows allows 32,767 characters");
     }

@@ -1,4 +1,6 @@
-"""The part of Egoist's driver that only a measure needs: the history of a cell, and the conversion of its results."""
+"""The history of a cell, and the conversion of a measure's results."""
+
+from __future__ import annotations
 
 import difflib
 import gzip

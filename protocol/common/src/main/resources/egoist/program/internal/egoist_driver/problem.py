@@ -1,0 +1,169 @@
+"""What a policy gets in each call."""
+
+from __future__ import annotations
+
+import difflib
+import math
+import operator
+import sys
+import types
+from collections.abc import Callable, Iterable, Mapping
+from typing import Any
+
+from .channel import query
+from .seeding import MASK, mixed
+
+NO_LINK_ONWARD = 1 << 62
+TIES_BY_ID = -(1 << 63)
+
+# The source and the format of each input that a script may declare, as the Java class InputTraits describes them.
+INPUTS = {name: (source, layout) for name, source, layout in (each.split(":") for each in sys.argv[1].split(","))}
+
+
+def plain(value: Any) -> Any:
+    """A copy of a letter's value. It refuses what JSON would silently change, such as keys that are numbers."""
+    if value is None or isinstance(value, (str, int)):
+        return value
+    if isinstance(value, (list, tuple)):
+        return [each if type(each) is int else plain(each) for each in value]
+    if isinstance(value, float):
+        if not math.isfinite(value):
+            raise ValueError(f"a letter's numbers must be finite, not {value}")
+        return value
+    if isinstance(value, Mapping):
+        if not all(isinstance(key, str) for key in value):
+            raise TypeError("the keys in a letter must be strings; pass ids as peers=[...], and their values as a list in the same order")
+        return {key: plain(each) for key, each in value.items()}
+    if type(value).__module__ == "numpy":
+        return plain(value.tolist())
+    raise TypeError(f"a letter may hold None, booleans, numbers, strings, lists and dictionaries, but no {type(value).__name__}")
+
+
+class Problem:
+    """All that a peer knows when it chooses its links. Read only.
+
+    self, k, seed, current (its links now), members, candidates, memory, paths ("sum" or "narrowest"), and the declared
+    inputs. Without a declaration those are weights (by peer, or None), costs (by candidate) and links (by peer, their costs).
+    """
+
+    _alike: bool
+    _order: list[int] | None
+    _ties: int
+    _turn: int
+    _request: bool
+    _letters: list[dict[str, Any]] | None
+    costs: Mapping[int, int]
+    links: Mapping[int, Mapping[int, int]]
+    paths: str
+    seed: int
+
+    def __init__(this, **known: Any) -> None:
+        this.__dict__.update(known)
+
+    def __getattr__(self, name: str) -> Any:
+        """Called only for an attribute that this problem lacks."""
+        if name in INPUTS and INPUTS[name][0] != "OWN" and self._request:
+            raise AttributeError(f"accept, review and receive cannot read problem.{name}; let choose keep what it needs in the memory")
+        if name in INPUTS:
+            raise AttributeError(f'problem.{name} is not declared; add "{name}" to the script\'s reads')
+        near = difflib.get_close_matches(name, [*INPUTS, *(known for known in self.__dict__ if known[0] != "_")], n=1)
+        raise AttributeError(f"a problem has no attribute '{name}'" + "".join(f"; did you mean '{each}'?" for each in near))
+
+    def __setattr__(self, name: str, value: object) -> None:
+        raise TypeError(f"a problem can only be read; problem.{name} cannot be set")
+
+    def tell(self, peer: int, value: Any, peers: Iterable[int] = ()) -> None:
+        """Sends a letter once this call has succeeded. The receiver gets the peers under its own ids."""
+        if self._letters is None:
+            raise TypeError("only choose and receive can tell, in a script that has reads and receive(problem, sender, value, peers)")
+        self._letters.append({"to": operator.index(peer), "value": plain(value), "peers": list(map(operator.index, peers))})
+
+    def nearest(self) -> list[int]:
+        """The peers it may link to, best link first: least delay or load, most bandwidth."""
+        sign = 1 if self.paths == "sum" else -1
+        ranks = dict(self.costs)
+        if self._order is not None:
+            return list(self._order)
+        if self._alike:  # then the best link onward ranks them, as under load
+            worst = sign * NO_LINK_ONWARD
+            onward = {peer: self.links[peer].values() for peer in ranks}
+            ranks = {peer: (min if sign > 0 else max)(costs, default=worst) for peer, costs in onward.items()}
+        order = sorted(ranks, key=ranks.__getitem__, reverse=sign < 0)
+        sorted_ranks = [ranks[peer] for peer in order]
+        end = 0
+        for at in [at for at, rank in enumerate(sorted_ranks[1:]) if rank == sorted_ranks[at]]:
+            if at >= end:  # the first of equals
+                end = at + 1
+                while end < len(order) and sorted_ranks[end] == sorted_ranks[at]:
+                    end += 1
+                order[at:end] = sorted(order[at:end], key=self._place)
+        return order
+
+    def _place(self, peer: int) -> tuple[int, int]:
+        """Order among equally good peers: another one for each deciding peer, or all would choose the same few."""
+        if self._ties == TIES_BY_ID:
+            return 0, peer
+        low = mixed(mixed(self._ties & MASK) + peer & MASK) & 0xFFFFFFFF
+        return low - (1 << 32) if low >> 31 else low, peer
+
+    def best_response(self, among: Iterable[int] | None = None, k: int | None = None) -> list[int]:
+        """The links that Egoist's own engine would choose, optionally among these peers only."""
+        ask: dict[str, Any] = {"ask": "best-response"}
+        if among is not None:
+            ask["among"] = [operator.index(peer) for peer in among]
+        if k is not None:
+            ask["k"] = operator.index(k)
+        links: list[int] = self._ask(ask)
+        return links
+
+    def distances(self, hops: Iterable[int]) -> list[list[int | None]]:
+        """For each of these peers the path costs from it to all peers, without links of one's own; None: no path."""
+        rows: list[list[int | None]] = self._ask({"ask": "distances", "hops": [operator.index(hop) for hop in hops]})
+        return rows
+
+    def _ask(self, question: dict[str, Any]) -> Any:
+        _ = self.links  # the engine reads them, so they must be declared
+        return query({"turn": self._turn, **question})
+
+
+class Deliveries(dict[int, tuple[float, ...]]):
+    """By partner, the lateness of each recent message. A peer that is not listed has delivered none."""
+
+    def __init__(self, messages: int, rows: list[tuple[int, list[int | None]]]) -> None:
+        super().__init__((peer, tuple(math.inf if time is None else time for time in row)) for peer, row in rows)
+        self.never = (math.inf,) * messages
+
+    def __missing__(self, peer: int) -> tuple[float, ...]:
+        return self.never
+
+
+class Counts(dict[int, float]):
+    """By member, its number of links. One that has not reported it is not listed, and has nan."""
+
+    def __missing__(self, peer: int) -> float:
+        return math.nan
+
+
+# By format, how an input of a request is converted. Rows of links are missing, because requests hold only their changes.
+CONVERSIONS: dict[str, Callable[[Any, dict[str, Any]], Any]] = {
+    "FLAG": lambda flag, _: flag,
+    "MICROS": lambda micros, _: micros / 1e6,
+    "PEERS": lambda peers, _: tuple(peers),
+    "BY_CANDIDATE": lambda values, asked: dict(zip(asked["candidates"], values, strict=True)),
+    "PAIRS": lambda pairs, _: dict(pairs),
+    "SPARSE_PAIRS": lambda pairs, _: Counts(pairs),
+    "TIME_PAIRS": lambda pairs, _: {peer: micros / 1e6 for peer, micros in pairs},
+    "ARRIVALS": lambda rows, asked: Deliveries(asked["messages"], rows),
+}
+
+
+def declared_inputs(asked: dict[str, Any]) -> dict[str, Any]:
+    """Converts the inputs of a script with a declaration, apart from the links."""
+    inputs: dict[str, Any] = {"candidates": tuple(asked["candidates"])}
+    for name in asked.keys() & INPUTS.keys():
+        if convert := CONVERSIONS.get(INPUTS[name][1]):
+            value = convert(asked[name], asked)
+            inputs[name] = types.MappingProxyType(value) if isinstance(value, dict) else value
+    if "room" in asked:
+        inputs["room"] = asked["room"]
+    return inputs

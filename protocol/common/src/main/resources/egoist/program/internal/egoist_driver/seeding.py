@@ -1,0 +1,77 @@
+"""Makes a script's random choices depend on Egoist's seeds alone."""
+
+from __future__ import annotations
+
+import importlib.machinery
+import random
+import sys
+import types
+from typing import Any
+
+MASK = (1 << 64) - 1
+
+
+def mixed(number: int) -> int:
+    """The finalizer of SplitMix64."""
+    z = (number + 1) * 0x9E3779B97F4A7C15 & MASK
+    z = (z ^ z >> 30) * 0xBF58476D1CE4E5B9 & MASK
+    z = (z ^ z >> 27) * 0x94D049BB133111EB & MASK
+    return z ^ z >> 31
+
+
+class Seeds:
+    """Seeds random and numpy.random. It is also an import hook, because NumPy 2 loads numpy.random only when that is first used."""
+
+    def __init__(self) -> None:
+        self.seed = 0
+        self.unseeded: dict[str, int] = {}
+
+    def install(self) -> None:
+        """Adds the import hook, and keeps random.Random() and random.seed() from taking a seed from the system."""
+        sys.meta_path.insert(0, self)
+        original = random.Random.seed
+
+        def seed(generator: random.Random, a: Any = None, version: int = 2) -> None:
+            original(generator, self.next_seed(sys._getframe(1)) if a is None else a, version)
+
+        module: Any = random
+        module.Random.seed = seed
+        module.seed = module.seed.__self__.seed
+
+    def next_seed(self, caller: types.FrameType) -> str | None:
+        """A seed for a caller that gave none. Each module has its own count, because a library may ask only once in a process."""
+        while caller.f_globals is vars(random) and caller.f_back:
+            caller = caller.f_back
+        name = caller.f_globals.get("__name__", "")
+        if name == "tempfile":  # processes with equal seeds must not share files
+            return None
+        self.unseeded[name] = self.unseeded.get(name, 0) + 1
+        return f"{self.seed} {name} {self.unseeded[name]}"
+
+    def reseed(self, seed: int) -> None:
+        """Makes the script's next random choices depend on the seed alone."""
+        self.seed = seed
+        self.unseeded.clear()
+        random.seed(seed)
+        if "numpy.random" in sys.modules:
+            self.seed_numpy(sys.modules["numpy.random"])
+
+    def seed_numpy(self, module: Any) -> None:
+        module.seed(self.seed & 0xFFFFFFFF)
+        module.bit_generator.randbits = random.getrandbits  # where default_rng() gets a seed if it is given none
+
+    def find_spec(self, name: str, search: Any, target: Any = None) -> Any:
+        """Finds numpy.random as Python would, but with a loader that seeds it."""
+        spec: Any = importlib.machinery.PathFinder.find_spec(name, search, target) if name == "numpy.random" else None
+        if spec is not None:
+            execute = spec.loader.exec_module
+
+            def execute_and_seed(module: types.ModuleType) -> None:
+                execute(module)
+                self.seed_numpy(module)
+
+            spec.loader.exec_module = execute_and_seed
+        return spec
+
+
+seeds = Seeds()
