@@ -159,6 +159,46 @@ class RepeatableScriptsTest {
         assertEquals(2, Set.copyOf(results).size());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"w 1.db", "file:w%201.db?mode=ro", "file://localhost{os.getcwd()}/w 1.db#part"})
+    void aChangeOfADatabaseRunsTheCellsAgain(String name) throws IOException, InterruptedException {
+        runs.write("mine.py", """
+            import os, sqlite3
+            LINKS = sqlite3.connect(f"%s", uri=True).execute("pragma user_version").fetchone()[0]
+            ring = False
+            def choose(problem):
+                return problem.nearest()[:LINKS]
+            """.formatted(name));
+        runs.write("s.yaml", SCENARIO + "policies: [mine.py]");
+        for (int links = 1; links <= 2; links++) {
+            String update =
+                    "import sqlite3, sys; sqlite3.connect(sys.argv[1]).execute('pragma user_version = " + links + "')";
+            assertTrue(succeeds("python3", "python3", "-c", update, path("w 1.db")));
+            Run.egoist("run", path("s.yaml"), "--allow-programs", "--out", path("out"))
+                    .expect(0);
+            assertEquals(2 * 8 * links, runs.rows("wirings.csv").size());
+        }
+    }
+
+    @Test
+    void forkedProcessesDrawRepeatablyAndDifferently() throws IOException {
+        String script = """
+            import multiprocessing, random
+            def draw():
+                return random.random()
+            def in_child():
+                with multiprocessing.get_context("fork").Pool(1) as pool:
+                    return pool.apply(draw)
+            def measure(history):
+                return {"own": draw(), "own-first": in_child(), "own-second": in_child()}
+            """;
+        measure(script, "out");
+        measure(script, "again");
+        Run.assertSameCsv(folder.resolve("out"), folder.resolve("again"));
+        assertEquals(6, Set.copyOf(values("own")).size());
+        assertTrue(Files.readString(folder.resolve("out/own.py.log")).contains("give each its own seed"));
+    }
+
     @Test
     void aPolicyIsWarnedOfDataThatAreMissingOrInADatabase() throws IOException {
         runs.write("policy.py", "FILE = 'later.txt'");

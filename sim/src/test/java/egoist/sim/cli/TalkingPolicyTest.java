@@ -174,7 +174,7 @@ class TalkingPolicyTest {
         problem.tell(to, -problem.self)       | problem.tell(-value, 0) | name peers only in the last argument
         problem.tell(to, {to: 1})             | pass                   | line 4: TypeError: the keys in a letter must be strings
         problem.tell(to, {1})                 | pass                   | but no set
-        problem.tell(to, 2 ** 64)             | pass                   | up to 64 bits
+        problem.tell(to, 2 ** 63)             | pass                   | from -2^63 to 2^63 - 1
         problem.tell(to, "x" * 5000)          | pass                   | may take 4096 bytes
         problem.tell(problem.self, 0)         | pass                   | to itself
         problem.tell(to, 0, [10 ** 6])        | pass                   | 1000000 is not a peer that it has heard of

@@ -8,6 +8,7 @@ import sys
 import types
 from collections.abc import Iterable
 from typing import Any
+from urllib.parse import unquote, urlsplit
 
 path = os.path.abspath(sys.argv[2])
 folder = os.path.dirname(path)
@@ -17,6 +18,16 @@ def is_beside(module: types.ModuleType) -> bool:
     """Whether a module is the user's own: below the folder of the script, and not installed there."""
     file = getattr(module, "__file__", None) or ""
     return file.startswith(folder + os.sep) and "site-packages" not in file and file != path
+
+
+def database_file(name: str) -> str:
+    """The file that SQLite opens for a path or a URI, such as file:w.db?mode=ro. It is empty for a database in memory."""
+    if name.startswith("file:") and not os.path.exists(name):
+        uri = urlsplit(name)
+        name = "" if "mode=memory" in uri.query.split("&") else unquote(uri.path, errors="surrogateescape")
+        if os.path.splitdrive(name[1:])[0]:  # file:///C:/w.db on Windows
+            name = name[1:]
+    return "" if name == ":memory:" else name
 
 
 class Reads:
@@ -32,12 +43,15 @@ class Reads:
         self.on_node = False
 
     def hear(self, event: str, arguments: tuple[Any, ...]) -> None:
-        """Watches what is read beside the script while it is loaded. Other files cannot be known before a cell runs."""
+        """The audit hook."""
         opens = event == "open" and not isinstance(arguments[0], int) and not arguments[2] & (os.O_WRONLY | os.O_CREAT)
-        connects = event == "sqlite3.connect" and arguments[0] != ":memory:"
-        if not self.during or not (opens or connects):
-            return
-        file = os.path.abspath(os.fsdecode(arguments[0]))
+        if self.during and opens:
+            self.note(os.path.abspath(os.fsdecode(arguments[0])))
+        elif self.during and event == "sqlite3.connect" and (file := database_file(os.fsdecode(arguments[0]))):
+            self.note(os.path.abspath(file))
+
+    def note(self, file: str) -> None:
+        """Watches what is read beside the script while it is loaded. Other files cannot be known before a cell runs."""
         if file.endswith(".pyc") and os.path.basename(os.path.dirname(file)) == "__pycache__":
             cache, name = os.path.split(file)
             if os.path.join(os.path.dirname(cache), name.partition(".")[0] + ".py") in self.watched:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import importlib.machinery
+import os
 import random
 import sys
 import types
@@ -25,6 +26,8 @@ class Seeds:
     def __init__(self) -> None:
         self.seed = 0
         self.unseeded: dict[str, int] = {}
+        self.forks = 0
+        self.warned = False
 
     def install(self) -> None:
         """Adds the import hook, and keeps random.Random() and random.seed() from taking a seed from the system."""
@@ -37,6 +40,22 @@ class Seeds:
         module: Any = random
         module.Random.seed = seed
         module.seed = module.seed.__self__.seed
+        if hasattr(os, "register_at_fork"):  # Windows has no fork
+            os.register_at_fork(before=self.count_fork, after_in_child=self.seed_child)
+
+    def count_fork(self) -> None:
+        self.forks += 1
+        if self.forks > 1 and not self.warned:
+            self.warned = True
+            print(
+                "egoist: random is seeded in each forked process, but timing decides which one gets a task;"
+                " if tasks draw, give each its own seed",
+                file=sys.stderr,
+            )
+
+    def seed_child(self) -> None:
+        """Runs after Python has seeded random from the system, which it does in every forked process."""
+        self.reseed(mixed(mixed(self.seed) + self.forks))
 
     def next_seed(self, caller: types.FrameType) -> str | None:
         """A seed for a caller that gave none. Each module has its own count, because a library may ask only once in a process."""
@@ -52,6 +71,7 @@ class Seeds:
         """Makes the script's next random choices depend on the seed alone."""
         self.seed = seed
         self.unseeded.clear()
+        self.forks = 0
         random.seed(seed)
         if "numpy.random" in sys.modules:
             self.seed_numpy(sys.modules["numpy.random"])
