@@ -3,13 +3,12 @@ package egoist.program.internal;
 import egoist.config.InvalidProgramException;
 import egoist.protocol.forwarding.Members;
 import egoist.protocol.forwarding.Topology;
-import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -47,6 +46,11 @@ final class ScriptProcess {
     private final OutputStream out;
     private final InputStream in;
     private final ScriptErrors errors;
+
+    /** Begins with the output that has been read from {@link #in} but not used. */
+    private byte[] unused = new byte[1 << 13];
+
+    private int unusedLength;
 
     /** Null in the simulator, like {@link #exchanges}. */
     private final @Nullable ScriptGuard guard;
@@ -121,7 +125,7 @@ final class ScriptProcess {
         }
         this.exchanges = onNode ? Executors.newSingleThreadExecutor(work -> daemon(work, "answers of " + file)) : null;
         this.out = process.getOutputStream();
-        this.in = new BufferedInputStream(process.getInputStream(), 1 << 16);
+        this.in = process.getInputStream();
         this.errors = new ScriptErrors(process, output, SHOWN);
         daemon(errors::follow, "output of " + file).start();
     }
@@ -197,11 +201,9 @@ final class ScriptProcess {
     /** Returns the line that answers a request, or null if none will come. */
     private @Nullable String exchange(byte[] request) {
         try {
-            if (in.available() > 0) {
-                byte[] early = new byte[Math.min(SHOWN, in.available())];
-                int length = in.read(early);
+            if (unusedLength > 0 || (in.available() > 0 && readMore())) {
                 throw fault("wrote unexpected output: "
-                        + new String(early, 0, Math.max(0, length), StandardCharsets.UTF_8).strip());
+                        + unusedText(Math.min(SHOWN, unusedLength)).strip());
             }
             out.write(request);
             out.flush();
@@ -227,18 +229,30 @@ final class ScriptProcess {
     }
 
     private @Nullable String readLine() throws IOException {
-        ByteArrayOutputStream text = new ByteArrayOutputStream(128);
-        for (int next = in.read(); next != '\n'; next = in.read()) {
-            if (next < 0) {
-                return null;
+        for (int end = 0; end < unusedLength || readMore(); end++) {
+            if (unused[end] == '\n') {
+                String text = unusedText(end);
+                unusedLength -= end + 1;
+                System.arraycopy(unused, end + 1, unused, 0, unusedLength);
+                return text;
             }
-            if (text.size() == MAX_LINE_BYTES) {
-                throw fault(
-                        "answered more than 1 MiB in one line: " + shortened(text.toString(StandardCharsets.UTF_8)));
+            if (end == MAX_LINE_BYTES) {
+                throw fault("answered more than 1 MiB in one line: " + shortened(unusedText(end)));
             }
-            text.write(next);
         }
-        return text.toString(StandardCharsets.UTF_8);
+        return null;
+    }
+
+    /** Reads a block, because a stream takes its lock for each single byte. Returns false at the end of the output. */
+    private boolean readMore() throws IOException {
+        unused = unusedLength < unused.length ? unused : Arrays.copyOf(unused, 2 * unusedLength);
+        int count = in.read(unused, unusedLength, unused.length - unusedLength);
+        unusedLength += Math.max(0, count);
+        return count > 0;
+    }
+
+    private String unusedText(int length) {
+        return new String(unused, 0, length, StandardCharsets.UTF_8);
     }
 
     /** Returns the ids in a list of an answer, or null if it is anything else. */

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import os
 import sys
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from typing import Any
 
 debug_port = os.environ.pop("EGOIST_DEBUG_PORT", "")
@@ -21,10 +21,20 @@ else:  # the script may print, and read: both go elsewhere from here on
     os.dup2(2, 1)
     sys.stdout = sys.stderr
 
+# json.dumps and json.loads would prepare these again for every line.
+encode = json.JSONEncoder(separators=(",", ":"), check_circular=False).encode
+decode = json.JSONDecoder().raw_decode
+
+
+def requests() -> Iterator[dict[str, Any]]:
+    """The requests, until Egoist closes the channel."""
+    for line in questions:
+        yield decode(line.decode())[0]
+
 
 def say(answer: Mapping[str, Any]) -> None:
     """Writes an answer as one line."""
-    answers.write(json.dumps(answer, separators=(",", ":")).encode() + b"\n")
+    answers.write(encode(answer).encode() + b"\n")
     answers.flush()
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-import base64
+import binascii
 import io
 import pickle
 import sys
@@ -16,8 +16,23 @@ from .loading import SCRIPT_NAMES
 class MemoryWriter(pickle.Pickler):
     """Writes a memory. Egoist stores it between decisions, because a peer's next one may run in another process."""
 
+    def __init__(self) -> None:
+        self.buffer = io.BytesIO()
+        self.met_class = False
+        super().__init__(self.buffer, protocol=4)
+
+    def text(self, memory: Any) -> str:
+        """A memory in Base64. Afterwards met_class says whether it holds more than numbers, strings and built-in containers."""
+        self.met_class = False
+        self.buffer.seek(0)
+        self.buffer.truncate()
+        self.memo = {}  # clear_memo() would keep a table as large as the largest memory
+        self.dump(memory)
+        return binascii.b2a_base64(self.buffer.getvalue(), newline=False).decode()
+
     def reducer_override(self, value: Any) -> Any:
-        """Stores the read-only views of a problem, such as problem.costs, as dictionaries."""
+        """Stores the read-only views of a problem, such as problem.costs, as dictionaries. Pickle skips this for its basic types."""
+        self.met_class = True
         return (dict, (dict(value),)) if isinstance(value, types.MappingProxyType) else NotImplemented
 
 
@@ -43,18 +58,20 @@ class MemoryReader(pickle.Unpickler):
         raise pickle.UnpicklingError(f"it holds {module}.{name}")
 
 
+writer = MemoryWriter()
+
+
 def unpacked(text: str | None) -> Any:
     """The memory that packed() was given."""
-    return None if text is None else MemoryReader(io.BytesIO(base64.b64decode(text))).load()
+    return None if text is None else MemoryReader(io.BytesIO(binascii.a2b_base64(text))).load()
 
 
 def packed(memory: Any) -> str:
-    """A memory as text. It is read back at once, so that the decision that returned an unsupported value fails."""
-    buffer = io.BytesIO()
+    """A memory as text. One with classes is read back at once, so that the decision that returned an unsupported value fails."""
     try:
-        MemoryWriter(buffer, protocol=4).dump(memory)
-        text = base64.b64encode(buffer.getvalue()).decode()
-        unpacked(text)
+        text = writer.text(memory)
+        if writer.met_class:
+            unpacked(text)
     except (pickle.PickleError, AttributeError, TypeError, RecursionError) as error:
         raise TypeError(
             f"the memory cannot be kept: {error}; it may hold numbers, strings, lists, tuples, sets, dictionaries,"

@@ -14,6 +14,9 @@ from .memory import packed, unpacked
 from .problem import Problem, declared_inputs
 from .seeding import seeds
 
+# What can precede a memory in a result. The common types come first, because the test for Iterable is slow.
+LINKS = (list, tuple, type(None), Iterable)
+
 
 class Cell:
     """The script as it was loaded for one cell, and the parts of earlier problems that requests do not repeat."""
@@ -30,64 +33,66 @@ class Cell:
         """Those parameters of choose that another function names too."""
         return {name: self.given[name] for name in further(function, fixed) if name in self.given}
 
-    def answer(self, asked: dict[str, Any]) -> dict[str, Any]:
-        """The answer of the script to one problem."""
-        me = asked["self"]
-        for peer, *row in asked.get("links", ()):
-            self.links[peer] = types.MappingProxyType(dict(zip(row[::2], row[1::2], strict=True)))
-        if "ids" in asked:  # this problem has fewer ids than the last one
-            self.links = {peer: links for peer, links in self.links.items() if peer < asked["ids"]}
+    def inputs(self, asked: dict[str, Any]) -> dict[str, Any]:
+        """The inputs of a problem, including those that Egoist sends only when they change."""
         declared = "candidates" in asked
         for name in ("k", "paths", "members") if declared else ("k", "paths", "members", "weights"):
             if name in asked:
-                self.standing[name] = tuple(asked[name]) if isinstance(asked[name], list) else asked[name]
+                value = asked[name]
+                self.standing[name] = tuple(value) if type(value) is list else value
         if declared:
-            inputs = declared_inputs(asked)
-        else:
-            costs = {peer: cost for peer, cost in enumerate(asked["costs"]) if cost is not None}
-            inputs = {"weights": self.standing.get("weights"), "costs": types.MappingProxyType(costs), "candidates": tuple(costs)}
-        if "links" in asked:
-            inputs["links"] = types.MappingProxyType(self.links)
+            return self.standing | declared_inputs(asked)
+        costs = {peer: cost for peer, cost in enumerate(asked["costs"]) if cost is not None}
+        return {"weights": None, **self.standing, "costs": types.MappingProxyType(costs), "candidates": tuple(costs)}
+
+    def answer(self, asked: dict[str, Any]) -> dict[str, Any]:
+        """The answer of the script to one problem."""
+        if "links" not in asked:
+            return self.call(asked, self.inputs(asked))
+        for peer, *row in asked["links"]:
+            self.links[peer] = types.MappingProxyType(dict(zip(row[::2], row[1::2], strict=True)))
+        if "ids" in asked:  # this problem has fewer ids than the last one
+            self.links = {peer: links for peer, links in self.links.items() if peer < asked["ids"]}
+        me = asked["self"]
         own = self.links.get(me, {})
         self.links[me] = types.MappingProxyType({})
+        try:
+            return self.call(asked, self.inputs(asked) | {"links": types.MappingProxyType(self.links)})
+        finally:
+            self.links[me] = own
+
+    def call(self, asked: dict[str, Any], known: dict[str, Any]) -> dict[str, Any]:
+        """Completes the problem, and calls the function that the request stands for."""
+        answer = {"turn": asked["turn"]}
+        known["self"] = asked["self"]
+        known["seed"] = asked["seed"]
+        known["current"] = tuple(asked["current"])
+        known["memory"] = unpacked(asked.get("memory"))
+        known["_asked"] = asked
+        known["_answer"] = answer
+        known["_talks"] = self.talks
+        problem = Problem(known)
         letter = asked.get("letter")
-        problem = Problem(
-            **(self.standing | inputs),
-            self=me,
-            seed=asked["seed"],
-            current=tuple(asked["current"]),
-            memory=unpacked(asked.get("memory")),
-            _turn=asked["turn"],
-            _ties=asked.get("ties", me),
-            _alike=asked.get("alike", False),
-            _order=asked.get("order"),
-            _request="request" in asked or letter is not None,
-            _letters=[] if self.talks and "request" not in asked else None,
-        )
-        seeds.reseed(problem.seed)
+        seeds.reseed(asked["seed"])
         reads.during = "choose"
         try:
             if "request" in asked:
-                return {"turn": asked["turn"], "close": self.closed(problem, asked["request"])}
+                return answer | {"close": self.closed(problem, asked["request"])}
             if letter is None:
                 chosen = self.module.choose(problem, **self.given)
             else:
                 chosen = self.module.receive(problem, letter["sender"], letter["value"], letter["peers"], **self.for_receive)
         finally:
             reads.during = ""
-            self.links[me] = own
-        answer: dict[str, Any] = {"turn": asked["turn"]}
-        if isinstance(chosen, tuple) and len(chosen) == 2 and (chosen[0] is None or isinstance(chosen[0], Iterable)):
+        if isinstance(chosen, tuple) and len(chosen) == 2 and isinstance(chosen[0], LINKS):
             chosen, memory = chosen
             if memory is not None:
                 answer["memory"] = packed(memory)
         elif self.talks and "memory" in asked:
             raise TypeError("it returned no memory, which would lose the one that it has; end with 'return links, memory'")
-        if problem._letters:
-            answer["letters"] = problem._letters
         if chosen is None:
             raise TypeError(f"{'receive' if letter else 'choose'} returned nothing; it must return the peers to link to")
-        answer["links"] = [operator.index(peer) for peer in chosen]
+        answer["links"] = list(map(operator.index, chosen))
         return answer
 
     def closed(self, problem: Problem, requester: int) -> list[int]:

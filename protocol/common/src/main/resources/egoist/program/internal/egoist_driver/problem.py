@@ -25,7 +25,7 @@ def plain(value: Any) -> Any:
     if value is None or isinstance(value, (str, int)):
         return value
     if isinstance(value, (list, tuple)):
-        return [each if type(each) is int else plain(each) for each in value]
+        return [each if type(each) is int or type(each) is str else plain(each) for each in value]
     if isinstance(value, float):
         if not math.isfinite(value):
             raise ValueError(f"a letter's numbers must be finite, not {value}")
@@ -46,23 +46,20 @@ class Problem:
     inputs. Without a declaration those are weights (by peer, or None), costs (by candidate) and links (by peer, their costs).
     """
 
-    _alike: bool
-    _order: list[int] | None
-    _ties: int
-    _turn: int
-    _request: bool
-    _letters: list[dict[str, Any]] | None
+    _asked: dict[str, Any]
+    _answer: dict[str, Any]
+    _talks: bool
     costs: Mapping[int, int]
     links: Mapping[int, Mapping[int, int]]
     paths: str
     seed: int
 
-    def __init__(this, **known: Any) -> None:
-        this.__dict__.update(known)
+    def __init__(self, known: dict[str, Any]) -> None:
+        object.__setattr__(self, "__dict__", known)
 
     def __getattr__(self, name: str) -> Any:
         """Called only for an attribute that this problem lacks."""
-        if name in INPUTS and INPUTS[name][0] != "OWN" and self._request:
+        if name in INPUTS and INPUTS[name][0] != "OWN" and ("request" in self._asked or "letter" in self._asked):
             raise AttributeError(f"accept, review and receive cannot read problem.{name}; let choose keep what it needs in the memory")
         if name in INPUTS:
             raise AttributeError(f'problem.{name} is not declared; add "{name}" to the script\'s reads')
@@ -74,17 +71,18 @@ class Problem:
 
     def tell(self, peer: int, value: Any, peers: Iterable[int] = ()) -> None:
         """Sends a letter once this call has succeeded. The receiver gets the peers under its own ids."""
-        if self._letters is None:
+        if not self._talks or "request" in self._asked:
             raise TypeError("only choose and receive can tell, in a script that has reads and receive(problem, sender, value, peers)")
-        self._letters.append({"to": operator.index(peer), "value": plain(value), "peers": list(map(operator.index, peers))})
+        letter = {"to": operator.index(peer), "value": plain(value), "peers": list(map(operator.index, peers))}
+        self._answer.setdefault("letters", []).append(letter)
 
     def nearest(self) -> list[int]:
         """The peers it may link to, best link first: least delay or load, most bandwidth."""
         sign = 1 if self.paths == "sum" else -1
         ranks = dict(self.costs)
-        if self._order is not None:
-            return list(self._order)
-        if self._alike:  # then the best link onward ranks them, as under load
+        if "order" in self._asked:
+            return list(self._asked["order"])
+        if self._asked.get("alike"):  # then the best link onward ranks them, as under load
             worst = sign * NO_LINK_ONWARD
             onward = {peer: self.links[peer].values() for peer in ranks}
             ranks = {peer: (min if sign > 0 else max)(costs, default=worst) for peer, costs in onward.items()}
@@ -101,9 +99,10 @@ class Problem:
 
     def _place(self, peer: int) -> tuple[int, int]:
         """Order among equally good peers: another one for each deciding peer, or all would choose the same few."""
-        if self._ties == TIES_BY_ID:
+        ties = self._asked.get("ties", self._asked["self"])
+        if ties == TIES_BY_ID:
             return 0, peer
-        low = mixed(mixed(self._ties & MASK) + peer & MASK) & 0xFFFFFFFF
+        low = mixed(mixed(ties & MASK) + peer & MASK) & 0xFFFFFFFF
         return low - (1 << 32) if low >> 31 else low, peer
 
     def best_response(self, among: Iterable[int] | None = None, k: int | None = None) -> list[int]:
@@ -123,7 +122,7 @@ class Problem:
 
     def _ask(self, question: dict[str, Any]) -> Any:
         _ = self.links  # the engine reads them, so they must be declared
-        return query({"turn": self._turn, **question})
+        return query({"turn": self._asked["turn"], **question})
 
 
 class Deliveries(dict[int, tuple[float, ...]]):

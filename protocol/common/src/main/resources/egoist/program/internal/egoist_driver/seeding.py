@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import _random
 import importlib.machinery
 import os
 import random
@@ -10,6 +11,9 @@ import types
 from typing import Any
 
 MASK = (1 << 64) - 1
+
+# The generator behind the functions of random.
+SHARED: Any = vars(random)["seed"].__self__
 
 
 def mixed(number: int) -> int:
@@ -39,7 +43,7 @@ class Seeds:
 
         module: Any = random
         module.Random.seed = seed
-        module.seed = module.seed.__self__.seed
+        module.seed = SHARED.seed
         if hasattr(os, "register_at_fork"):  # Windows has no fork
             os.register_at_fork(before=self.count_fork, after_in_child=self.seed_child)
 
@@ -72,7 +76,9 @@ class Seeds:
         self.seed = seed
         self.unseeded.clear()
         self.forks = 0
-        random.seed(seed)
+        # This is what random.seed does with an integer, in half the time.
+        _random.Random.seed(SHARED, seed)
+        SHARED.gauss_next = None
         if "numpy.random" in sys.modules:
             self.seed_numpy(sys.modules["numpy.random"])
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import os
 import signal
 import sys
@@ -12,7 +11,7 @@ import traceback
 from typing import Any
 
 from . import history
-from .channel import debug_port, leave_pipes, query, questions, say
+from .channel import debug_port, leave_pipes, query, requests, say
 from .description import called, declaration, describe
 from .files import path, reads
 from .loading import load, prepare, skip_breakpoint
@@ -79,8 +78,7 @@ def main() -> None:
         sys.breakpointhook = skip_breakpoint
     cell: Cell | Rule | None = None
     role = "choose"
-    for line in questions:
-        asked = json.loads(line)
+    for asked in requests():
         turn = asked.get("turn", 0)
         try:
             if "egoist" in asked:
