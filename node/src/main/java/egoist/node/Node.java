@@ -113,7 +113,7 @@ public final class Node implements NodeView, AutoCloseable {
             this.survey = new Survey(transport, driver);
             toDriver.connect(driver, survey);
             transport.reuse(snapshots::isUnknown);
-            harness.members().forEach(transport::local);
+            harness.members().forEach(transport::reserve);
             harness.attach(transport.endpoint(), driver::run);
             this.streams = new Streams(
                     new StreamGround(

@@ -11,6 +11,7 @@ import egoist.node.transport.internal.frame.Outgoing;
 import egoist.node.transport.internal.frame.ProbeRecord;
 import egoist.node.transport.internal.member.Directory;
 import egoist.node.transport.internal.member.KnownNode;
+import egoist.node.transport.internal.member.NamedPeers;
 import egoist.node.transport.internal.member.ProbeKeys;
 import egoist.node.wire.LinkEnvelope;
 import egoist.node.wire.RelayedLetter;
@@ -91,7 +92,7 @@ final class LetterTransport {
         if (node != null && !node.takesLetters()) {
             return "letter-version";
         }
-        byte[] body = codec().encode(letter);
+        byte[] body = new MessageCodec(directory, Signatures.NONE).encode(letter);
         if (node == null || !needsRelay.test(node)) {
             return sendFrame(to, body);
         }
@@ -172,8 +173,14 @@ final class LetterTransport {
                 || !isNew(sender, key, relayed.getSerial())) {
             return "letter-forged";
         }
+        NamedPeers named = new NamedPeers(directory, sender.id());
         try {
-            if (codec().decode(relayed.getLetter().toByteArray()) instanceof Letter letter) {
+            if (new MessageCodec(named, Signatures.NONE)
+                            .decode(relayed.getLetter().toByteArray())
+                    instanceof Letter letter) {
+                if (named.isOverQuota()) {
+                    return NamedPeers.OVER_QUOTA;
+                }
                 delivery.accept(letter, directory.local(sender.id()));
                 return null;
             }
@@ -201,10 +208,6 @@ final class LetterTransport {
 
     private @Nullable KnownNode record(ByteString id) {
         return id.size() == IdMap.GLOBAL_BYTES ? directory.record(GlobalId.of(id.toByteArray())) : null;
-    }
-
-    private MessageCodec codec() {
-        return new MessageCodec(directory, Signatures.NONE);
     }
 
     /** The first bytes keep these codes apart from those of probes, which have the same key. */

@@ -242,7 +242,7 @@ public final class LinkTransport implements AutoCloseable {
             Handshake handshake =
                     new Handshake(context, secured.tls(), client, socket instanceof ProxyTunnel, successors);
             Handshake.Other other = handshake.perform(only);
-            int local = context.directory().local(other.node().id());
+            int local = context.directory().admit(other.node().id());
             if (local < 0) {
                 throw new IOException("this node has reached limits.members");
             }

@@ -136,6 +136,7 @@ public class NodeTransport implements AutoCloseable {
                 new CallRequests(context.directory(), keys, tag, direct, this::sendFrame, this::sendDatagram);
         ReachingLinks reaching = new ReachingLinks(direct, reach, calls, threads);
         this.outbound = new Outbound(context.directory(), reaching, clock);
+        outbound.onDrop(context::frameDropped);
         this.messages = new MessageSender(context, links.frameLinks(), outbound, gate, snapshots);
         RenewedRecords renewed = new RenewedRecords(direct, clock);
         this.own = new OwnRecord(
@@ -440,6 +441,11 @@ public class NodeTransport implements AutoCloseable {
     /** Returns a node's local id, assigning one on first use, or -1 if none is available. */
     public int local(GlobalId id) {
         return context.directory().local(id);
+    }
+
+    /** Gives the next local id to a member of an experiment, before its record is known. */
+    public void reserve(GlobalId id) {
+        context.directory().admit(id);
     }
 
     /**

@@ -281,7 +281,7 @@ class HostileInputTest {
             await(
                     "the true announcement",
                     () -> node.database().stream().anyMatch(a -> a.origin().equals(id.toString())));
-            int local = forger.context.directory().local(id);
+            int local = forger.context.directory().admit(id);
             forger.send(new Announcement(
                     local, victim.epoch(), 99, false, new int[] {1}, new int[] {1}, new boolean[] {false}));
             awaitRejected("announcement-signature");
@@ -312,7 +312,7 @@ class HostileInputTest {
             int[] many = new int[Limits.LINKS + 1];
             int[] costs = new int[many.length];
             for (int i = 0; i < many.length; i++) {
-                many[i] = liar.context.directory().local(new GlobalId(7, i));
+                many[i] = liar.context.directory().admit(new GlobalId(7, i));
                 costs[i] = 1000;
             }
             liar.send(liar.own(1, many, costs));

@@ -18,6 +18,7 @@ import egoist.node.identity.OverlayKeys;
 import egoist.node.transport.internal.frame.Frames;
 import egoist.node.transport.internal.frame.LinkFrames;
 import egoist.node.transport.internal.link.Handshake;
+import egoist.node.transport.internal.member.Directory;
 import egoist.node.transport.internal.member.KnownNode;
 import egoist.node.transport.internal.peer.AnnouncementGate;
 import egoist.node.transport.internal.socket.Sockets;
@@ -31,6 +32,7 @@ import egoist.protocol.message.JoinRequest;
 import egoist.protocol.message.LinkOpen;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.MessageCodec;
+import egoist.protocol.message.RttVectorRequest;
 import egoist.protocol.message.Signatures;
 import egoist.protocol.message.SyncRequest;
 import java.io.IOException;
@@ -40,6 +42,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -147,6 +150,30 @@ class HostileMembersTest {
     private Optional<Announced> announced(BadPeer origin) {
         String id = origin.context.directory().self().id().toString();
         return node.database().stream().filter(one -> one.origin().equals(id)).findFirst();
+    }
+
+    @Test
+    void aFrameBeyondTheQuotaOfUnknownPeersWaitsForTheirRecords() throws Exception {
+        try (BadPeer sender = member(1).connect();
+                BadPeer named = member(2)) {
+            Directory known = sender.context.directory();
+            KnownNode real = named.context.directory().self();
+            int[] invented = IntStream.rangeClosed(1, 65)
+                    .map(number -> known.admit(new GlobalId(number, number)))
+                    .toArray();
+            sender.send(new SyncRequest(invented));
+            sender.send(new RttVectorRequest(new int[] {known.admit(real.id())}));
+            sender.raw(LinkFrames.records(List.of(real)).get(0).frame());
+
+            await(
+                    "the answer about the real peer",
+                    () -> node.traffic().bytesOut().containsKey("rtt_vector"));
+            await("the end of the wait", () -> {
+                sender.raw(LinkFrames.ping(0, 0).frame());
+                return rejected("unknown-peers") == 1;
+            });
+            assertEquals(0, rejected("malformed"), "honest members name former members too");
+        }
     }
 
     @Test

@@ -1,6 +1,7 @@
 package egoist.node.transport.internal.frame;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import egoist.node.identity.GlobalId;
 import egoist.node.transport.internal.TransportClock;
 import egoist.node.transport.internal.member.Callee;
 import egoist.node.transport.internal.member.Directory;
@@ -12,19 +13,29 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends frames to nodes, dialling them if necessary. Thread-safe.
  *
  * <p>Frames for one node reach its connection in the order of {@link #sendFrame}, whichever end dialled. While there
- * is no connection, the newest {@value #MAX_WAITING} frames wait for up to three seconds, or until a dial fails.
- * Dropping them is safe, because the peer resends important messages and stale ones would only mislead.
+ * is no connection, up to {@value #MAX_WAITING_BYTES} bytes wait for three seconds, or until a dial fails. The peer resends
+ * important messages, and stale ones would only mislead. Every dropped frame is reported.
  *
  * <p>Frames are passed to connections under this object's lock, which keeps their order. Dials start outside it.
  */
 public final class Outbound {
-    public static final int MAX_WAITING = 64;
+    /** Twice the greatest burst of letters, and half of what a connection's own queue takes. */
+    public static final int MAX_WAITING_BYTES = 512 * 1024;
+
+    /** The reason for dropping a frame that exceeds the limit. */
+    public static final String FULL = "queue-full";
+
+    /** The reason for dropping a frame whose node could not be connected. */
+    public static final String UNREACHABLE = "queue-unreachable";
+
+    private static final String EXPIRED = "queue-expired";
 
     private static final long WAIT_NANOS = 3_000_000_000L;
     private static final long FIRST_PAUSE_NANOS = 500_000_000L;
@@ -45,24 +56,37 @@ public final class Outbound {
     @GuardedBy("this")
     private boolean crowded;
 
+    private volatile BiConsumer<Outgoing, String> dropped = (frame, reason) -> {};
+
     /** The queued frames for a node that has no connection. */
     private static final class Waiting {
         private final ArrayDeque<Outgoing> frames = new ArrayDeque<>();
+        private final GlobalId node;
+        private int bytes;
         private boolean dialling;
+
+        private Waiting(GlobalId node) {
+            this.node = node;
+        }
 
         private boolean ofLink() {
             return frames.stream().anyMatch(Outgoing::ofLink);
         }
     }
 
-    private record Backoff(long pauseNanos, long untilNanos) {}
+    private record Backoff(GlobalId node, long pauseNanos, long untilNanos) {}
 
-    private record Dial(int to, Callee callee, boolean ofLink) {}
+    private record Dial(int to, Waiting queue, Callee callee, boolean ofLink) {}
 
     public Outbound(Directory directory, FrameLinks links, TransportClock clock) {
         this.directory = directory;
         this.links = links;
         this.clock = clock;
+    }
+
+    /** Sets the listener for each dropped frame and the reason. It must not block. */
+    public void onDrop(BiConsumer<Outgoing, String> listener) {
+        dropped = listener;
     }
 
     /** Returns whether a frame for a node would leave without waiting for a dial. */
@@ -80,17 +104,64 @@ public final class Outbound {
                 link.send(frame);
                 return;
             }
-            Waiting queue = waiting.computeIfAbsent(to, id -> new Waiting());
-            if (queue.frames.size() >= MAX_WAITING) {
-                queue.frames.removeFirst();
-            }
-            queue.frames.add(frame.queuedAt(clock.nanos()));
+            enqueue(to, frame);
             if (directory.record(to) == null) {
                 askForRecord(to);
             }
             dial = advance(to);
         }
         start(dial);
+    }
+
+    @GuardedBy("this")
+    private void enqueue(int to, Outgoing frame) {
+        Waiting queue = queue(to);
+        if (queue == null) {
+            queue = new Waiting(directory.global(to));
+            waiting.put(to, queue);
+        }
+        queue.frames.add(frame.queuedAt(clock.nanos()));
+        queue.bytes += frame.frame().length;
+        while (queue.bytes > MAX_WAITING_BYTES) {
+            Outgoing oldest = queue.frames.stream()
+                    .filter(one -> !one.ofLink())
+                    .findFirst()
+                    .orElse(queue.frames.element());
+            drop(queue, oldest, FULL);
+        }
+    }
+
+    /**
+     * Returns the queue of the node that has a local id now. The directory cannot report a reused id to this class,
+     * because it would take the two locks in the opposite order.
+     */
+    @GuardedBy("this")
+    private @Nullable Waiting queue(int to) {
+        Waiting queue = waiting.get(to);
+        if (queue != null && !queue.node.equals(directory.global(to))) {
+            discard(to, queue);
+            return null;
+        }
+        return queue;
+    }
+
+    @GuardedBy("this")
+    private void discard(int to, Waiting queue) {
+        waiting.remove(to);
+        queue.frames.forEach(frame -> dropped.accept(frame, UNREACHABLE));
+        queue.frames.clear();
+    }
+
+    private void drop(Waiting queue, Outgoing frame, String reason) {
+        queue.frames.remove(frame);
+        queue.bytes -= frame.frame().length;
+        dropped.accept(frame, reason);
+    }
+
+    @GuardedBy("this")
+    private @Nullable Backoff backoff(int to) {
+        Backoff backoff = backoffs.get(to);
+        return backoff != null && backoff.node.equals(directory.global(to)) ? backoff : null;
     }
 
     /**
@@ -169,7 +240,7 @@ public final class Outbound {
      */
     @GuardedBy("this")
     private @Nullable Dial advance(int to) {
-        Waiting queue = waiting.get(to);
+        Waiting queue = queue(to);
         if (queue == null) {
             return null;
         }
@@ -187,23 +258,24 @@ public final class Outbound {
             return null;
         }
         KnownNode node = directory.record(to);
-        Backoff backoff = backoffs.get(to);
+        Backoff backoff = backoff(to);
         if (node == null || (backoff != null && backoff.untilNanos - clock.nanos() > 0)) {
             return null;
         }
         queue.dialling = true;
-        return new Dial(to, Callee.of(node), queue.ofLink());
+        return new Dial(to, queue, Callee.of(node), queue.ofLink());
     }
 
     @GuardedBy("this")
     private void flush(int to, FrameLink link) {
-        Waiting queue = waiting.get(to);
+        Waiting queue = queue(to);
         if (queue == null) {
             return;
         }
         dropExpired(queue);
         queue.frames.forEach(link::send);
         queue.frames.clear();
+        queue.bytes = 0;
         if (!queue.dialling) {
             waiting.remove(to);
         }
@@ -211,38 +283,40 @@ public final class Outbound {
 
     private void dropExpired(Waiting queue) {
         long now = clock.nanos();
-        queue.frames.removeIf(frame -> now - frame.queuedNanos() > WAIT_NANOS);
+        while (!queue.frames.isEmpty() && now - queue.frames.element().queuedNanos() > WAIT_NANOS) {
+            drop(queue, queue.frames.element(), EXPIRED);
+        }
     }
 
     private void start(@Nullable Dial dial) {
-        if (dial != null && !links.dial(dial.callee, dial.ofLink, link -> dialled(dial.to, link))) {
-            noRoom(dial.to);
+        if (dial != null && !links.dial(dial.callee, dial.ofLink, link -> dialled(dial.to, dial.queue, link))) {
+            noRoom(dial.queue);
         }
     }
 
-    private synchronized void noRoom(int to) {
+    private synchronized void noRoom(Waiting queue) {
         crowded = true;
-        Waiting queue = waiting.get(to);
-        if (queue != null) {
-            queue.dialling = false;
-        }
+        queue.dialling = false;
     }
 
-    private synchronized void dialled(int to, @Nullable FrameLink dialled) {
+    private synchronized void dialled(int to, Waiting queue, @Nullable FrameLink dialled) {
+        if (!queue.equals(queue(to))) {
+            return; // the local id was reused during the dial
+        }
         // The other node may have connected to this one during the dial, so look up which connection is in use.
         FrameLink link = links.link(to);
         if (link != null) {
             flush(to, link);
         }
-        waiting.remove(to);
+        discard(to, queue);
         if (link != null || isTo(dialled, to)) {
             backoffs.remove(to);
             return;
         }
-        Backoff before = backoffs.get(to);
+        Backoff before = backoff(to);
         long pause = before == null ? FIRST_PAUSE_NANOS : Math.min(2 * before.pauseNanos, MAX_PAUSE_NANOS);
         long jittered = pause / 2 + (long) (random.nextDouble() * pause / 2);
-        backoffs.put(to, new Backoff(pause, clock.nanos() + jittered));
+        backoffs.put(to, new Backoff(queue.node, pause, clock.nanos() + jittered));
         askForRecord(to); // the node may have another address
     }
 

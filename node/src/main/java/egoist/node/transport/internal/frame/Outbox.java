@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Outbox {
     private final int limitBytes;
+    private final Consumer<Outgoing> dropped;
 
     @GuardedBy("this")
     private final ArrayDeque<Outgoing> queue = new ArrayDeque<>();
@@ -31,7 +33,9 @@ public final class Outbox {
     @GuardedBy("this")
     private @Nullable Outgoing last;
 
-    public Outbox(int limitBytes) {
+    /** Creates an outbox that passes to {@code dropped} each frame that it discards because it is closed. */
+    public Outbox(int limitBytes, Consumer<Outgoing> dropped) {
+        this.dropped = dropped;
         this.limitBytes = limitBytes;
     }
 
@@ -40,6 +44,7 @@ public final class Outbox {
      */
     public synchronized boolean offer(Outgoing outgoing) {
         if (closed) {
+            dropped.accept(outgoing);
             return true;
         }
         if (outgoing.floodOrigin() >= 0) {
@@ -113,6 +118,8 @@ public final class Outbox {
     public synchronized void close() {
         closed = true;
         last = null;
+        queue.forEach(dropped);
+        floods.values().forEach(dropped);
         queue.clear();
         floods.clear();
         notifyAll();

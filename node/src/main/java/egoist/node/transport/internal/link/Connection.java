@@ -91,7 +91,8 @@ public final class Connection implements FrameLink {
                         .underlay()
                         .delayMicros(context.directory().self().endpoint(), node.endpoint())
                 > 0;
-        this.outbox = new Outbox(context.settings().limits().outboxBytes());
+        this.outbox = new Outbox(
+                context.settings().limits().outboxBytes(), frame -> context.frameDropped(frame, "queue-closed"));
         int perSecond = context.settings().limits().verificationsPerSecond();
         this.verifications = new TokenBucket(perSecond, 2.0 * perSecond, context.clock()::nanos);
         this.writing =

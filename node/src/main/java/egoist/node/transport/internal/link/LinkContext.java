@@ -14,6 +14,7 @@ import egoist.node.transport.internal.EventSink;
 import egoist.node.transport.internal.TokenBucket;
 import egoist.node.transport.internal.TransportClock;
 import egoist.node.transport.internal.admission.Penalties;
+import egoist.node.transport.internal.frame.Outgoing;
 import egoist.node.transport.internal.member.AddressBook;
 import egoist.node.transport.internal.member.Directory;
 import egoist.node.transport.internal.member.KnownNode;
@@ -137,6 +138,12 @@ public record LinkContext(
         if (reason != null) {
             refuse(directory.text(local), reason, "a letter of a policy was dropped");
         }
+    }
+
+    /** Counts a frame that a queue has dropped. Letters are counted apart, because nobody resends them. */
+    public void frameDropped(Outgoing frame, String reason) {
+        boolean letter = frame.kind().equals("letter");
+        counters.rejected(letter ? "letter-unsent" : reason);
     }
 
     /** Returns the cached addresses of the bootstrap nodes. */

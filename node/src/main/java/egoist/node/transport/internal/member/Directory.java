@@ -11,7 +11,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,14 +29,18 @@ import org.jspecify.annotations.Nullable;
  * The table of known nodes: their global ids, the local ids that the peer uses, and their records. This node has the
  * local id 0. Thread-safe.
  *
- * <p>When all local ids are in use, those that {@link #reusable} permits are reassigned, so that any number of nodes
- * can come and go over time.
+ * <p>When the table is full, a verified node takes the place of one that {@link #reusable} permits, so that any number of
+ * nodes can come and go over time. A node that is only named in a message need not exist. It gets its id from a
+ * separate quota, and never takes another's place.
  */
 public final class Directory implements IdMap {
     /** The local id of this node. */
     public static final int SELF = 0;
 
     private static final int MAX_FILE_BYTES = 8 << 20;
+
+    private static final int MAX_UNVERIFIED = 512;
+    private static final int MAX_UNVERIFIED_PER_SENDER = 64;
 
     private final int limit;
     private final MemberVersions versions = new MemberVersions();
@@ -48,6 +54,18 @@ public final class Directory implements IdMap {
 
     @GuardedBy("this")
     private final List<GlobalId> globals = new ArrayList<>();
+    /** The nodes that have a local id without ever having shown a record, each with the node that named it. */
+    @GuardedBy("this")
+    private final Map<GlobalId, GlobalId> unverified = new HashMap<>();
+
+    /** The number of {@link #unverified} nodes that each sender has named. */
+    @GuardedBy("this")
+    private final Map<GlobalId, Integer> namedCounts = new HashMap<>();
+
+    /** The local ids of evicted nodes that no other node has taken yet. */
+    @GuardedBy("this")
+    private final Deque<Integer> free = new ArrayDeque<>();
+
     /** The global ids as text, cached because snapshots of the node need hundreds of them several times a second. */
     @GuardedBy("this")
     private final List<String> texts = new ArrayList<>();
@@ -145,31 +163,74 @@ public final class Directory implements IdMap {
 
     /** Returns a node's local id, assigning one on first use, or -1 if none is available. */
     public synchronized int local(GlobalId id) {
+        return named(id, globals.get(SELF));
+    }
+
+    /** Returns the local id of a node that a sender has named, or -1 if it has none and the quota is used up. */
+    synchronized int named(GlobalId id, GlobalId sender) {
         Integer known = locals.get(id);
         if (known != null) {
             return known;
         }
-        if (globals.size() < limit) {
-            locals.put(id, globals.size());
+        if (unverified.size() >= MAX_UNVERIFIED || namedCounts.getOrDefault(sender, 0) >= MAX_UNVERIFIED_PER_SENDER) {
+            return -1;
+        }
+        unverified.put(id, sender);
+        namedCounts.merge(sender, 1, Integer::sum);
+        return assign(id);
+    }
+
+    synchronized boolean hasLocal(GlobalId id) {
+        return locals.containsKey(id);
+    }
+
+    /** Returns the local id of a verified node, which may take another's place, or -1 if the table stays full. */
+    public synchronized int admit(GlobalId id) {
+        Integer known = locals.get(id);
+        if (known != null && !unverified.containsKey(id)) {
+            return known;
+        }
+        if (locals.size() - unverified.size() >= limit && !evict()) {
+            return -1;
+        }
+        if (known == null) {
+            return assign(id);
+        }
+        namedCounts.computeIfPresent(unverified.remove(id), (sender, count) -> count == 1 ? null : count - 1);
+        return known;
+    }
+
+    @GuardedBy("this")
+    private int assign(GlobalId id) {
+        Integer local = free.poll();
+        if (local == null) {
+            local = globals.size();
             globals.add(id);
             texts.add(id.toString());
-            return globals.size() - 1;
+        } else {
+            globals.set(local, id);
+            texts.set(local, id.toString());
         }
-        for (int i = 1; i < limit; i++) {
+        locals.put(id, local);
+        return local;
+    }
+
+    @GuardedBy("this")
+    private boolean evict() {
+        for (int i = 1; i < globals.size(); i++) {
             int candidate = nextReuse;
-            nextReuse = nextReuse + 1 < limit ? nextReuse + 1 : 1;
-            if (reusable.test(candidate)) {
-                GlobalId old = globals.set(candidate, id);
-                texts.set(candidate, id.toString());
+            nextReuse = nextReuse + 1 < globals.size() ? nextReuse + 1 : 1;
+            GlobalId old = globals.get(candidate);
+            if (!unverified.containsKey(old) && !free.contains(candidate) && reusable.test(candidate)) {
                 locals.remove(old);
                 records.remove(old);
                 dropped.remove(old);
+                free.add(candidate);
                 reuse.reused(candidate, old);
-                locals.put(id, candidate);
-                return candidate;
+                return true;
             }
         }
-        return -1;
+        return false;
     }
 
     public synchronized @Nullable KnownNode record(GlobalId id) {
@@ -177,7 +238,9 @@ public final class Directory implements IdMap {
     }
 
     public synchronized @Nullable KnownNode record(int localId) {
-        return localId < 0 || localId >= globals.size() ? null : records.get(globals.get(localId));
+        return localId < 0 || localId >= globals.size() || free.contains(localId)
+                ? null
+                : records.get(globals.get(localId));
     }
 
     /** Returns whether this is exactly the stored record of another node, and so needs no verification. */
@@ -206,7 +269,7 @@ public final class Directory implements IdMap {
             if (known != null && known.issuedMicros() >= node.issuedMicros()) {
                 return false;
             }
-            if (node.id().equals(globals.get(SELF)) || local(node.id()) < 0) {
+            if (node.id().equals(globals.get(SELF)) || admit(node.id()) < 0) {
                 return false;
             }
             records.put(node.id(), node);

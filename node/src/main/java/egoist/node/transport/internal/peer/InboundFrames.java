@@ -14,6 +14,7 @@ import egoist.node.transport.internal.link.Connection;
 import egoist.node.transport.internal.link.Handshake;
 import egoist.node.transport.internal.link.LinkContext;
 import egoist.node.transport.internal.member.KnownNode;
+import egoist.node.transport.internal.member.NamedPeers;
 import egoist.node.transport.internal.member.NodeRecords;
 import egoist.node.view.NodeEvent;
 import egoist.node.wire.CallMe;
@@ -50,6 +51,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -117,20 +120,23 @@ public final class InboundFrames implements Connection.FrameReceiver {
     /** The decoding state of one connection. */
     private static final class Session {
         private final AnnouncementGate.Check check;
+        private final NamedPeers named;
         private final MessageCodec codec;
         private final List<Held> held = new ArrayList<>();
         private int heldBytes;
         /** Limits how often the other end may request the whole link-state database. */
         private final TokenBucket copies;
 
-        private Session(AnnouncementGate.Check check, MessageCodec codec, TransportClock clock) {
+        private Session(AnnouncementGate.Check check, NamedPeers named, TransportClock clock) {
             this.copies = new TokenBucket(COPIES_PER_SECOND, COPIES_BURST, clock::nanos);
             this.check = check;
-            this.codec = codec;
+            this.named = named;
+            this.codec = new MessageCodec(named, check);
         }
     }
 
-    private record Held(byte[] body, long sinceNanos) {}
+    /** A frame that waits for records: of its announcements' origins, or of more peers than the sender's quota takes. */
+    private record Held(byte[] body, long sinceNanos, boolean overQuota) {}
 
     public InboundFrames(LinkContext context, AnnouncementGate gate, Snapshots snapshots, PeerInput delivery) {
         this.context = context;
@@ -146,14 +152,18 @@ public final class InboundFrames implements Connection.FrameReceiver {
 
     /** Discards the state of a connection that has ended. */
     public void forget(Connection connection) {
-        sessions.remove(connection);
+        Session session = sessions.remove(connection);
+        if (session != null) {
+            session.held.forEach(frame -> context.counters().rejected("held-frames"));
+        }
     }
 
     @Override
     public void frame(Connection from, byte[] body) {
         Session session = sessions.computeIfAbsent(from, connection -> {
             AnnouncementGate.Check check = gate.check(connection);
-            return new Session(check, new MessageCodec(context.directory(), check), context.clock());
+            return new Session(
+                    check, new NamedPeers(context.directory(), connection.node().id()), context.clock());
         });
         retryOld(from, session);
         take(from, session, body, false);
@@ -180,16 +190,28 @@ public final class InboundFrames implements Connection.FrameReceiver {
     private void peerFrame(Connection from, Session session, byte[] body, boolean lastTry)
             throws MalformedMessageException {
         session.check.reset();
+        session.named.reset();
         Message message = session.codec.decode(body);
         if (message == null) {
             refuse(from, "unknown-message", "sent a message type unknown to this version");
             return;
         }
         context.counters().received(message.kind().name().toLowerCase(Locale.ROOT), body.length + (long) Frames.HEADER);
-        if (!session.check.unknown().isEmpty() && !lastTry) {
-            hold(from, session, body);
-            return;
+        // Only a list of members may be shortened. Other messages pair their peers with values.
+        boolean overQuota = session.named.isOverQuota() && !(message instanceof JoinReply);
+        if (!lastTry && (overQuota || !session.check.unknown().isEmpty())) {
+            hold(from, session, new Held(body, context.clock().nanos(), overQuota));
+        } else if (overQuota) {
+            refuse(from, NamedPeers.OVER_QUOTA, "named too many peers whose records are unknown");
+        } else {
+            if (!lastTry && !session.named.unknown().isEmpty()) {
+                requestRecords(from, session); // each record frees a part of the quota
+            }
+            deliver(from, session, message, body);
         }
+    }
+
+    private void deliver(Connection from, Session session, Message message, byte[] body) {
         int sender = from.node().roster() ? Bootstrap.ID : from.local();
         if (message instanceof Announcement announcement) {
             from.has(announcement.origin(), body);
@@ -209,11 +231,14 @@ public final class InboundFrames implements Connection.FrameReceiver {
             syncRequest(from, session, sync);
         } else if (message instanceof Letter letter) {
             hooks.letter(from, letter);
+        } else if (message instanceof JoinReply reply) {
+            int[] members = NamedPeers.withoutPlaceholders(reply.members());
+            hooks.listed(members);
+            delivery.message(sender, new JoinReply(members));
         } else {
             if (message instanceof ChirpReport report) {
                 hooks.bandwidthReported(from.local(), report.estimateKbps());
-            } else if (message instanceof JoinReply reply) {
-                hooks.listed(reply.members());
+
             } else if (message instanceof LinkAccept
                     || (message instanceof Nack no && no.reason() == Nack.Reason.FULL)) {
                 hooks.answered(from.node(), message instanceof LinkAccept);
@@ -277,30 +302,33 @@ public final class InboundFrames implements Connection.FrameReceiver {
         return new DatabaseSync(good.toArray(new Announcement[0]), sync.last());
     }
 
-    private void hold(Connection from, Session session, byte[] body) {
-        if (session.held.size() >= MAX_HELD || session.heldBytes + body.length > MAX_HELD_BYTES) {
+    private void hold(Connection from, Session session, Held frame) {
+        if (session.held.size() >= MAX_HELD || session.heldBytes + frame.body.length > MAX_HELD_BYTES) {
             refuse(from, "held-frames", "sent too many frames about nodes whose records are unknown");
             return;
         }
-        session.held.add(new Held(body, context.clock().nanos()));
-        session.heldBytes += body.length;
-        from.send(LinkFrames.request(session.check.unknown()));
+        session.held.add(frame);
+        session.heldBytes += frame.body.length;
+        requestRecords(from, session);
     }
 
-    /**
-     * Makes a last attempt to handle the frames that were held because they refer to unknown nodes, after those nodes'
-     * records have arrived or the wait has timed out.
-     */
-    private void retryAll(Connection from, Session session) {
-        List<Held> held = List.copyOf(session.held);
-        session.held.clear();
-        session.heldBytes = 0;
-        held.forEach(one -> take(from, session, one.body, true));
+    private static void requestRecords(Connection from, Session session) {
+        from.send(LinkFrames.request(Stream.concat(session.check.unknown().stream(), session.named.unknown().stream())
+                .distinct()
+                .toList()));
+    }
+
+    /** Handles some of the held frames again. */
+    private void retry(Connection from, Session session, Predicate<Held> which, boolean lastTry) {
+        List<Held> due = session.held.stream().filter(which).toList();
+        session.held.removeAll(due);
+        due.forEach(one -> session.heldBytes -= one.body.length);
+        due.forEach(one -> take(from, session, one.body, lastTry));
     }
 
     private void retryOld(Connection from, Session session) {
-        if (!session.held.isEmpty() && context.clock().nanos() - session.held.get(0).sinceNanos > HELD_NANOS) {
-            retryAll(from, session);
+        if (!session.held.isEmpty()) {
+            retry(from, session, one -> context.clock().nanos() - one.sinceNanos > HELD_NANOS, true);
         }
     }
 
@@ -309,8 +337,11 @@ public final class InboundFrames implements Connection.FrameReceiver {
         context.counters().received(kind, length + (long) Frames.HEADER);
         switch (envelope.getBodyCase()) {
             case RECORDS -> {
-                records(from, envelope.getRecords());
-                retryAll(from, session);
+                boolean learned = records(from, envelope.getRecords());
+                retry(from, session, one -> !one.overQuota, true);
+                if (learned) {
+                    retry(from, session, Held::overQuota, false); // their records may take several replies
+                }
             }
             case RECORD_REQUEST -> answer(from, envelope.getRecordRequest());
             case STREAM_PING -> {
@@ -392,24 +423,27 @@ public final class InboundFrames implements Connection.FrameReceiver {
         context.refuse(from.node().id().toString(), reason, detail);
     }
 
-    private void records(Connection from, Records records) {
+    /** Stores the valid records, and returns whether any was new. */
+    private boolean records(Connection from, Records records) {
         if (records.getRecordsCount() > LinkFrames.MAX_RECORDS) {
             gate.refuse(from, new AnnouncementGate.Fault("records", 20));
-            return;
+            return false;
         }
+        boolean learned = false;
         for (SignedRecord signed : records.getRecordsList()) {
             if (context.directory().holds(signed)) {
                 continue;
             }
             if (!from.mayVerify()) {
                 refuse(from, "verification-rate", "exceeded its rate limit for signature checks");
-                return;
+                break;
             }
             try {
                 KnownNode node =
                         context.verifier().check(signed, context.clock().latestMicros());
                 if (context.directory().accept(node)) {
                     hooks.learned(node);
+                    learned = true;
                 } else if (node.id().equals(context.directory().self().id())) {
                     hooks.shown(node);
                 }
@@ -417,6 +451,7 @@ public final class InboundFrames implements Connection.FrameReceiver {
                 refuse(from, "record", String.valueOf(e.getMessage()));
             }
         }
+        return learned;
     }
 
     private void answer(Connection from, RecordRequest request) {

@@ -4,7 +4,6 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import egoist.node.Endpoint;
 import egoist.node.transport.internal.frame.FrameLink;
 import egoist.node.transport.internal.frame.FrameLinks;
-import egoist.node.transport.internal.frame.Outbound;
 import egoist.node.transport.internal.frame.Outgoing;
 import egoist.node.transport.internal.member.Callee;
 import egoist.node.transport.internal.member.Directory;
@@ -29,6 +28,7 @@ public final class RosterSender {
     private static final int KNOWN_TRIED = 3;
 
     private static final int MAX_GROUP = 7;
+    private static final int MAX_WAITING = 64;
 
     private final List<Endpoint> bootstraps;
     private final Directory directory;
@@ -68,7 +68,7 @@ public final class RosterSender {
             if (rejoining && unanswered == null) {
                 unanswered = frame;
             }
-            if (waiting.size() < Outbound.MAX_WAITING) {
+            if (waiting.size() < MAX_WAITING) {
                 waiting.add(frame);
             }
             if (seeking) {

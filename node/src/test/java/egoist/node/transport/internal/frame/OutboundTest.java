@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Steps through the queues and dials of {@link Outbound} on a virtual clock, without sockets or threads. */
 public class OutboundTest {
@@ -28,6 +30,12 @@ public class OutboundTest {
     private final Outbound outbound = new Outbound(directory, links, TestClock.of(() -> 0, 0, () -> nanos));
     private final int first = directory.local(FIRST.id());
     private final int second = directory.local(SECOND.id());
+
+    private final List<String> dropped = new ArrayList<>();
+
+    OutboundTest() {
+        outbound.onDrop((frame, reason) -> dropped.add(frame.kind() + " " + reason));
+    }
 
     public static KnownNode node(int number) {
         return new KnownNode(
@@ -178,15 +186,47 @@ public class OutboundTest {
         send(3, 4);
         advanceMillis(1001);
         assertEquals(List.of("3", "4"), answer());
+        assertEquals(List.of("1 queue-expired", "2 queue-expired"), dropped);
     }
 
     @Test
-    void aFullQueueKeepsTheNewestFrames() {
+    void aWholeBurstOfLettersWaits() {
         directory.accept(FIRST);
-        send(1, Outbound.MAX_WAITING + 2);
-        List<String> sent = answer();
-        assertEquals(Outbound.MAX_WAITING, sent.size());
-        assertEquals("3", sent.get(0));
+        send(1, 1000);
+        assertEquals(1000, answer().size());
+    }
+
+    @Test
+    void aFullQueueKeepsTheFramesOfLinksAndTheNewest() {
+        directory.accept(FIRST);
+        outbound.sendFrame(first, Outgoing.ofLink(new byte[1], "link_open"));
+        IntStream.range(1, 10)
+                .forEach(number ->
+                        outbound.sendFrame(first, Outgoing.of(new byte[Outbound.MAX_WAITING_BYTES / 8], "" + number)));
+        assertEquals(List.of("link_open", "3", "4", "5", "6", "7", "8", "9"), answer());
+        assertEquals(List.of("1 queue-full", "2 queue-full"), dropped);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aReusedIdInheritsNeitherFramesNorAPause(boolean paused) {
+        IntStream.range(1, 16).forEach(number -> directory.accept(node(number)));
+        if (paused) {
+            send(0, 0);
+            failDial();
+            dropped.clear();
+        }
+        send(1, 1);
+        directory.reuse(local -> local == first);
+        directory.accept(node(16));
+        send(2, 2);
+        if (!paused) {
+            failDial();
+        }
+        FakeLinks.Link link = links.connect(first, node(16));
+        links.dials.remove().result().done(link);
+        assertEquals(List.of("2"), link.sent());
+        assertEquals(List.of("1 queue-unreachable"), dropped);
     }
 
     @Test
@@ -196,6 +236,7 @@ public class OutboundTest {
         FakeLinks.Link stranger = links.connect(second, SECOND);
         links.dials.remove().result().done(stranger);
         assertEquals(List.of("record_request"), stranger.sent());
+        assertEquals(ALL_FOUR.stream().map(kind -> kind + " queue-unreachable").toList(), dropped);
     }
 
     @Test

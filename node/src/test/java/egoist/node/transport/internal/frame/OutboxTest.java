@@ -12,7 +12,7 @@ class OutboxTest {
 
     @Test
     void anAnnouncementIsNotSentBackToItsSender() {
-        Outbox outbox = new Outbox(1000);
+        Outbox outbox = new Outbox(1000, frame -> {});
         outbox.offer(Outgoing.flood(new byte[] {1, 2}, "announcement", ORIGIN));
         outbox.has(ORIGIN, new byte[] {1, 1});
         outbox.has(ORIGIN + 1, new byte[] {1, 2});
@@ -24,7 +24,7 @@ class OutboxTest {
 
     @Test
     void theFarewellFollowsAllOtherFramesAndClosesTheOutbox() throws InterruptedException {
-        Outbox outbox = new Outbox(1000);
+        Outbox outbox = new Outbox(1000, frame -> {});
         outbox.offer(Outgoing.flood(new byte[] {1}, "announcement", ORIGIN));
         outbox.finish(LinkFrames.farewell());
         outbox.offer(Outgoing.of(new byte[] {2}, "leave"));

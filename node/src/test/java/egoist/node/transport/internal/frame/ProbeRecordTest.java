@@ -114,7 +114,7 @@ class ProbeRecordTest {
 
     @Test
     void aSlowNeighbourMissesWhatWasSuperseded() throws InterruptedException {
-        Outbox outbox = new Outbox(10_000);
+        Outbox outbox = new Outbox(10_000, frame -> {});
         assertTrue(outbox.offer(Outgoing.flood(new byte[100], "announcement", 7)));
         assertTrue(outbox.offer(Outgoing.flood(new byte[200], "announcement", 7)));
         assertTrue(outbox.offer(Outgoing.of(new byte[50], "nack")));

@@ -1,6 +1,7 @@
 package egoist.node.transport.internal.member;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -13,9 +14,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the reuse of local ids and the saving of records. */
 class DirectoryTest {
@@ -39,16 +46,46 @@ class DirectoryTest {
         known.onReuse((local, before) -> told.add(local + " was " + before));
         assertTrue(known.accept(node(2)));
         assertTrue(known.accept(node(3)));
-        assertEquals(-1, known.local(id(4)), "all are in use");
+        assertEquals(-1, known.admit(id(4)), "all are in use");
         assertEquals(List.of(), told);
         known.reuse(local -> local == 2);
-        assertEquals(2, known.local(id(4)));
+        assertEquals(2, known.admit(id(4)));
         assertEquals(List.of("2 was " + id(3)), told);
         assertEquals(id(4), known.global(2));
         assertNull(known.record(id(3)), "its record went with it");
         assertNotNull(known.record(1));
-        assertEquals(2, known.local(id(3)), "who comes back gets what is free");
+        assertEquals(2, known.admit(id(3)), "who comes back gets what is free");
         assertEquals(List.of("2 was " + id(3), "2 was " + id(4)), told);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4})
+    void onlyAVerifiedRecordTakesAPlace(int seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        int limit = 4 << seed;
+        Directory known = new Directory(node(1), limit);
+        Set<GlobalId> members = new HashSet<>();
+        known.reuse(local -> true);
+        known.onReuse((local, before) -> assertTrue(members.remove(before)));
+        for (int step = 0; step < 1000; step++) {
+            int before = members.size();
+            NamedPeers inventor = new NamedPeers(known, id(-random.nextInt(7)));
+            inventor.localId(id(10_000 + step).bytes());
+            KnownNode joiner = node(2 + step);
+            NamedPeers honest = new NamedPeers(known, id(-7));
+            int named = random.nextBoolean() ? honest.localId(joiner.id().bytes()) : -1;
+            assertFalse(honest.isOverQuota(), "records free the quota, and others cannot use it");
+            assertEquals(before, members.size(), "a name has evicted a member");
+
+            assertTrue(known.accept(joiner));
+            members.add(joiner.id());
+            assertTrue(named < 0 || named == known.local(joiner.id()));
+            assertEquals(Math.min(before + 1, limit - 1), members.size());
+            members.forEach(id -> assertEquals(id, known.record(known.local(id)).id()));
+        }
+        assertTrue(known.size() <= limit + 7 * 64 + 1, known.size() + " ids");
+        IntStream.range(20_000, 21_000).forEach(number -> known.named(id(number), id(-number)));
+        assertEquals(limit + 512, known.size());
     }
 
     @Test
