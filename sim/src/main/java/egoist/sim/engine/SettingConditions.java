@@ -35,7 +35,8 @@ final class SettingConditions implements RunConditions {
 
     @Override
     public long seed(int id, int incarnation) {
-        return setting.seeds().seed("peer", (long) incarnation * Simulator.MAX_PEERS + id);
+        return setting.seeds()
+                .seed("peer", (long) incarnation * setting.idWidth().roster() + id);
     }
 
     @Override
@@ -64,6 +65,14 @@ final class SettingConditions implements RunConditions {
         Network network = networks[from + 1];
         synchronized (network) {
             return network.delayMicros(from, to, atMicros);
+        }
+    }
+
+    @Override
+    public long resentDelayMicros(int from, int to, long atMicros) {
+        Network network = networks[from + 1];
+        synchronized (network) {
+            return network.resentDelayMicros(from, to, atMicros);
         }
     }
 

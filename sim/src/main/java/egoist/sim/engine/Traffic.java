@@ -1,8 +1,13 @@
 package egoist.sim.engine;
 
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.message.Letter;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.MessageCodec;
+import egoist.protocol.message.ViewMessage;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Counts the bits and messages sent, by message kind, separately for originated and forwarded messages.
@@ -45,11 +50,34 @@ public final class Traffic {
     /** Counts a message that a peer sends, as the simulator does. */
     public void sent(Message message, boolean forwarded) {
         add(message.kind().ordinal(), forwarded, MessageCodec.wireBytes(message) * Byte.SIZE);
+        if (message instanceof ViewMessage partial) {
+            namedPeers += partial.namedPeers();
+        } else if (message instanceof Letter letter) {
+            namedPeers += letter.peers().length;
+        }
     }
 
     /** Counts a message that the network lost. */
     public void lost(Message.Kind kind) {
         addLost(kind.ordinal());
+    }
+
+    /** Returns all counts, in an order that only {@link #addCounts} of the same build understands. */
+    public long[] toArray() {
+        return Stream.of(bits, messages, lost, repeated, new long[] {namedPeers})
+                .flatMapToLong(Arrays::stream)
+                .toArray();
+    }
+
+    /** Adds the counts of {@link #toArray} to these. */
+    public void addCounts(long[] counts) {
+        int next = 0;
+        for (long[] own : List.of(bits, messages, lost, repeated)) {
+            for (int i = 0; i < own.length; i++) {
+                own[i] += counts[next++];
+            }
+        }
+        namedPeers += counts[next];
     }
 
     private Traffic plus(Traffic other, int sign) {

@@ -40,6 +40,9 @@ public interface RunConditions {
     /** Returns the delay of a message that is sent at the given time, or {@link #LOST}. */
     long delayMicros(int from, int to, long atMicros);
 
+    /** Returns the delay of a packet that a connection sends again if it is lost, or {@link #LOST} if all attempts fail. */
+    long resentDelayMicros(int from, int to, long atMicros);
+
     /** Returns whether every message is lost, because there is no path or a fault has cut it. */
     boolean isBlocked(int from, int to, long atMicros);
 

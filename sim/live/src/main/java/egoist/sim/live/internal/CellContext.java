@@ -3,6 +3,8 @@ package egoist.sim.live.internal;
 import egoist.protocol.message.Letter;
 import egoist.protocol.message.Message;
 import egoist.sim.engine.internal.RunConditions;
+import egoist.sim.live.cell.internal.CellClock;
+import egoist.sim.live.cell.internal.DistortionMeter;
 import egoist.sim.messages.internal.MessagePlan;
 import egoist.sim.realtime.internal.LiveCell;
 import java.util.Map;

@@ -10,6 +10,7 @@ import egoist.protocol.forwarding.internal.Packet;
 import egoist.protocol.forwarding.internal.Profiles;
 import egoist.protocol.forwarding.internal.SpreadLimits;
 import egoist.sim.engine.internal.RunConditions;
+import egoist.sim.live.cell.internal.CellClock;
 import egoist.sim.measure.Measured;
 import egoist.sim.messages.internal.DeliveryLog;
 import egoist.sim.messages.internal.MessageLoad;

@@ -2,6 +2,8 @@ package egoist.sim.live.internal;
 
 import egoist.node.Node;
 import egoist.sim.churn.ChurnEvent;
+import egoist.sim.live.cell.internal.CellClock;
+import egoist.sim.live.cell.internal.Moment;
 import egoist.sim.measure.Measured;
 import egoist.sim.realtime.internal.Journals;
 import egoist.sim.realtime.internal.LiveCell;

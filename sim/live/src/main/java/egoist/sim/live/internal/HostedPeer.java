@@ -23,6 +23,7 @@ import egoist.protocol.policy.internal.Talk;
 import egoist.sim.engine.internal.LocalIds;
 import egoist.sim.engine.internal.PeerView;
 import egoist.sim.engine.internal.RunConditions;
+import egoist.sim.live.cell.internal.Moment;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;

@@ -2,6 +2,8 @@ package egoist.sim.live.internal;
 
 import egoist.protocol.overlay.OverlayEvent;
 import egoist.sim.history.internal.HistoryLog;
+import egoist.sim.live.cell.internal.CellClock;
+import egoist.sim.live.cell.internal.Moment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ObjLongConsumer;

@@ -1,6 +1,7 @@
 package egoist.sim.live.internal;
 
 import egoist.node.Endpoint;
+import egoist.sim.live.cell.internal.Moment;
 import egoist.sim.live.internal.NodeFactory.PeerNode;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;

@@ -2,6 +2,7 @@ package egoist.sim.live.internal;
 
 import egoist.node.Node;
 import egoist.sim.engine.internal.ObservedPeers;
+import egoist.sim.live.cell.internal.Moment;
 import egoist.sim.realtime.internal.LiveCell;
 import egoist.sim.realtime.internal.LiveDriver;
 import java.io.IOException;

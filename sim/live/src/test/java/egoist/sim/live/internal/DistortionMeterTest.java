@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.sim.live.cell.internal.DistortionMeter;
 import egoist.sim.measure.Measured;
 import egoist.sim.realtime.internal.Distortion;
 import java.util.ArrayList;

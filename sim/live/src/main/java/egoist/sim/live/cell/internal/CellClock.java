@@ -1,4 +1,4 @@
-package egoist.sim.live.internal;
+package egoist.sim.live.cell.internal;
 
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** The real time since the start of a cell, in the microseconds that the scenario uses. Thread-safe. */
-final class CellClock implements AutoCloseable {
+public final class CellClock implements AutoCloseable {
     private static final long NANOS_PER_MICRO = 1000;
 
     private final ScheduledThreadPoolExecutor timers = new ScheduledThreadPoolExecutor(
@@ -14,23 +14,28 @@ final class CellClock implements AutoCloseable {
     private volatile long startNanos;
     private volatile boolean started;
 
-    static Thread daemon(Runnable action, String name) {
+    public static Thread daemon(Runnable action, String name) {
         Thread thread = new Thread(action, name);
         thread.setDaemon(true);
         return thread;
     }
 
     /** Starts the clock, which shows 0 until then. */
-    void start() {
-        startNanos = System.nanoTime();
+    public void start() {
+        startAt(System.nanoTime());
+    }
+
+    /** Makes the clock show 0 at a value of {@link System#nanoTime}, and negative times before it. */
+    public void startAt(long nanos) {
+        startNanos = nanos;
         started = true;
     }
 
-    long nowMicros() {
+    public long nowMicros() {
         return started ? (System.nanoTime() - startNanos) / NANOS_PER_MICRO : 0;
     }
 
-    void sleepUntil(long micros) throws InterruptedException {
+    public void sleepUntil(long micros) throws InterruptedException {
         for (long left = micros - nowMicros(); left > 0; left = micros - nowMicros()) {
             LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(left));
             if (Thread.interrupted()) {
@@ -41,7 +46,7 @@ final class CellClock implements AutoCloseable {
 
     /** Runs a short action at the given time, unless the clock is closed before. */
     @SuppressWarnings("FutureReturnValueIgnored") // the actions only hand work to other threads
-    void at(long micros, Runnable action) {
+    public void at(long micros, Runnable action) {
         timers.schedule(action, micros - nowMicros(), TimeUnit.MICROSECONDS);
     }
 

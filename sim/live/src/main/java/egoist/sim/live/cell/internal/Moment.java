@@ -1,4 +1,4 @@
-package egoist.sim.live.internal;
+package egoist.sim.live.cell.internal;
 
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
@@ -14,7 +14,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The state of a cell's peers at one instant. Applications that run afterwards see these links unchanged. */
-record Moment(
+public record Moment(
         LiveCell cell, long nowMicros, List<PeerState> states, Counts counts, long traceHash, List<Measured> measures)
         implements ObservedPeers, Carriage {
 
@@ -24,19 +24,19 @@ record Moment(
      * @param carrying the links that carry its traffic
      * @param view the overlay by which it routes; null if the cell does not measure that
      */
-    record PeerState(
+    public record PeerState(
             boolean present,
             Wiring wiring,
             Wiring carrying,
             @Nullable Overlay view) {
-        static final PeerState OFFLINE = new PeerState(false, Wiring.EMPTY, Wiring.EMPTY, null);
+        public static final PeerState OFFLINE = new PeerState(false, Wiring.EMPTY, Wiring.EMPTY, null);
     }
 
     /** The messages so far, and the rewirings since the last sample. */
-    record Counts(Traffic traffic, long messages, RewiringCounter rewirings) {}
+    public record Counts(Traffic traffic, long messages, RewiringCounter rewirings) {}
 
     /** Returns a copy with what is known only after the nodes are closed. */
-    Moment finished(long fingerprint, List<Measured> own) {
+    public Moment finished(long fingerprint, List<Measured> own) {
         return new Moment(cell, nowMicros, states, counts, fingerprint, own);
     }
 
@@ -57,7 +57,9 @@ record Moment(
 
     @Override
     public Overlay overlay() {
-        Overlay overlay = new Overlay(peers(), cell.setting().config().degree());
+        int degree = cell.setting().config().degree();
+        Overlay overlay =
+                cell.scenario().partialViews() ? Overlay.compact(peers(), 2 * degree) : new Overlay(peers(), degree);
         for (int from = 0; from < peers(); from++) {
             for (int to : states.get(from).carrying.toArray()) {
                 int cost = present(to) ? cell.setting().truth().cost(from, to, nowMicros) : PathAlgebra.NO_LINK;
