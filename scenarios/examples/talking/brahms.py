@@ -25,7 +25,7 @@ def choose(problem: Any, history: float = 0.2) -> tuple[list[int], State]:
 
     history: the share of the view that comes from the samplers; pushes and pulls each fill half of the rest
     """
-    last = problem.memory or State()
+    last = problem.memory or first_state(problem)
     state = State(last.view, {salt: least for salt, least in last.samplers.items() if least[1] != last.probed})
     samples = [peer for _, peer in state.samplers.values()]
     half = max(1, int(problem.k * (1 - history) / 2))
@@ -46,7 +46,7 @@ def choose(problem: Any, history: float = 0.2) -> tuple[list[int], State]:
 
 
 def receive(problem: Any, sender: int, value: Any, peers: list[int]) -> tuple[list[int], State]:
-    state = problem.memory or State()
+    state = problem.memory or first_state(problem)
     if sender == state.probed:
         state.probed = None
     if value == "probe":
@@ -62,6 +62,13 @@ def receive(problem: Any, sender: int, value: Any, peers: list[int]) -> tuple[li
         state.pulled += others
         sample(problem, state, others)
     return problem.current, state
+
+
+def first_state(problem: Any) -> State:
+    """The first view is the links that the peer starts with, such as those of game.start."""
+    state = State(list(problem.current))
+    sample(problem, state, state.view)
+    return state
 
 
 def sample(problem: Any, state: State, peers: list[int]) -> None:

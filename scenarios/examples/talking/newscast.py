@@ -12,7 +12,7 @@ Cache = dict[int, float]
 
 def choose(problem: Any) -> tuple[list[int], Cache]:
     """Newscast, whose cache is the peer's links."""
-    cache = problem.memory
+    cache = recall(problem)
     if not cache or not problem.current:  # the first contacts, dated back so that they displace no real entry
         contacts = random.sample(problem.candidates, min(problem.k, len(problem.candidates)))
         cache = dict.fromkeys(contacts, problem.time - 3600)
@@ -22,7 +22,7 @@ def choose(problem: Any) -> tuple[list[int], Cache]:
 
 
 def receive(problem: Any, sender: int, value: Any, peers: list[int]) -> tuple[list[int], Cache]:
-    cache = problem.memory or {}
+    cache = recall(problem)
     kind, *ages = value
     if kind == "request":
         send(problem, sender, "reply", cache)
@@ -34,6 +34,11 @@ def receive(problem: Any, sender: int, value: Any, peers: list[int]) -> tuple[li
     freshest = sorted(cache, key=lambda peer: (-cache[peer], random.random()))[: problem.k]
     # No entry may stay in the future when the clock has been set back.
     return freshest, {peer: min(cache[peer], problem.time) for peer in freshest}
+
+
+def recall(problem: Any) -> Cache:
+    """The first cache is the links that the peer starts with, such as those of game.start."""
+    return problem.memory or dict.fromkeys(problem.current, problem.time - 3600)
 
 
 def send(problem: Any, peer: int, kind: str, cache: Cache) -> None:

@@ -43,7 +43,7 @@ def receive(problem: Any, sender: int, value: Any, peers: list[int], entries: in
 
 def recall(problem: Any) -> Memory:
     """Returns the memory without the neighbours whose links have failed, which would otherwise rank best for ever."""
-    memory: Memory = problem.memory or ({}, {})
+    memory: Memory = problem.memory or ({peer: problem.keys[peer] for peer in problem.current}, {})
     view, failed = memory
     for peer in best(view, problem.keys[problem.self], problem.k):
         if peer not in problem.current:

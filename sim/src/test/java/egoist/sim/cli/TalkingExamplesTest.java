@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the example gossip protocols have the properties for which they are known. */
 @Tag("scripts")
@@ -59,6 +60,23 @@ class TalkingExamplesTest {
             assertEquals(randomClustering, measure(cyclon, "clustering"), 0.03);
         }
         assertBetween(2 * randomClustering, 1, measure("newscast.py", "clustering"));
+    }
+
+    /** Only the first turn counts, because some protocols replace most links within a round. */
+    @ParameterizedTest
+    @ValueSource(strings = {"cyclon.py", "Cyclon.java", "newscast.py", "t_man.py", "hyparview.py", "brahms.py"})
+    void aProtocolBeginsWithTheGivenLinks(String policy) throws IOException {
+        runs.write("strangers.py", """
+        def measure(history):
+            given = history.neighbours(0)
+            partners = lambda peers: {b for a in peers for b in given if a == b or b in given[a] or a in given[b]}
+            turn = history.end / len(given)
+            return sum(other not in partners(partners([peer])) for peer, other in history.links(turn))
+        """);
+        run("peers: 100\nk: 3\ngame: {epochs: 1, start: k-regular}\nmeasures: [strangers.py]\npolicies: [" + policy
+                + "]");
+
+        assertEquals(0, measure(policy, "strangers"));
     }
 
     /** An exchange that halves the distance to the successor would need log2 n rounds. */
