@@ -17,19 +17,19 @@ final class LinkRequests {
     private final RandomGenerator random;
     private final Partners partners;
     private final OwnFacts facts;
-    private final Rewirer rewirer;
+    private final PolicyCalls calls;
 
     /** The digest of each request for which the driver is running the rule, by requester. */
     private final TreeMap<Integer, Long> waiting = new TreeMap<>();
 
-    LinkRequests(PeerContext context, Partners partners, OwnFacts facts, Rewirer rewirer) {
+    LinkRequests(PeerContext context, Partners partners, OwnFacts facts, PolicyCalls calls) {
         this.self = context.id();
         this.config = context.config();
         this.environment = context.environment();
         this.random = context.random();
         this.partners = partners;
         this.facts = facts;
-        this.rewirer = rewirer;
+        this.calls = calls;
     }
 
     void onLinkOpen(int from, LinkOpen open) {
@@ -51,7 +51,7 @@ final class LinkRequests {
     }
 
     private void ask(InLinkRule rule, int requester) {
-        WiringProblem problem = facts.request(requester, rewirer.memory(), random.nextLong());
+        WiringProblem problem = facts.request(requester, calls.memory(), random.nextLong());
         if (!environment.screen(problem, requester)) {
             screened(requester, Wiring.of(rule.close(problem, requester)));
         }

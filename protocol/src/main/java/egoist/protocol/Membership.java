@@ -5,6 +5,7 @@ import egoist.protocol.message.ProbeReply;
 import egoist.protocol.message.ProbeRequest;
 import egoist.protocol.overlay.IdSet;
 import egoist.protocol.overlay.NearlyAllIds;
+import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Reads.Input;
 import java.util.Arrays;
 import java.util.List;
@@ -121,6 +122,16 @@ final class Membership {
 
     boolean dead(int id) {
         return deadCount > 0 && dead.get(id);
+    }
+
+    Wiring withoutTheDead(Wiring wiring) {
+        Wiring rest = wiring;
+        for (int i = 0; i < wiring.size(); i++) {
+            if (dead(wiring.neighbour(i))) {
+                rest = rest.without(wiring.neighbour(i));
+            }
+        }
+        return rest;
     }
 
     int deadCount() {

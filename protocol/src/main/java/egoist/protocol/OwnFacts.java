@@ -13,7 +13,6 @@ import egoist.protocol.policy.internal.Mail;
 import egoist.protocol.policy.internal.Mailbox;
 import egoist.protocol.policy.internal.Observations;
 import egoist.protocol.policy.internal.ProblemBuilder;
-import egoist.protocol.policy.internal.Talk;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
@@ -56,7 +55,7 @@ final class OwnFacts {
         WiringPolicy own = config.policy().forPeer(self);
         this.read = LinkFacts.areReadBy(own, config.degree()) || context.inputsMayChange();
         this.countsLinks = DeclaredPolicy.readsLinkCounts(own, config.degree()) || context.inputsMayChange();
-        this.talks = Talk.isUsedBy(own);
+        this.talks = context.talks();
         this.readsSilence = own.reads(config.degree()).has(Reads.Input.SILENCE);
     }
 

@@ -53,6 +53,8 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
     private final View view;
     private final DistantWatch distantWatch;
     private final PathProber pathProber;
+    private final PolicyCalls calls;
+    private final LinkMover mover;
     private final Rewirer rewirer;
     private final SplitWatch splitWatch;
     private final LinkRequests requests;
@@ -107,10 +109,14 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
         this.pathProber = new PathProber(context, database, links, membership, prober, view, suspects);
         OwnFacts facts = new OwnFacts(context, database, links, membership, prober, partners);
         ConnectingLinks connecting = new ConnectingLinks(context, links, view);
-        this.rewirer = new Rewirer(
-                context, database, links, membership, prober, own, partners, orphans, view, facts, connecting);
+        Refusals refusals = new Refusals(context, view);
+        this.calls = context.talks()
+                ? new TalkingCalls(context, membership, view, facts, connecting, refusals)
+                : new PlainCalls(context, database, membership, prober, connecting);
+        this.mover = new LinkMover(context, database, links, prober, own, partners, view, facts, connecting, refusals);
+        this.rewirer = new Rewirer(context, links, membership, own, orphans, view, facts, refusals, calls, mover);
         this.splitWatch = new SplitWatch(context, database, links, membership, prober, view, connecting, rewirer);
-        this.requests = new LinkRequests(context, partners, facts, rewirer);
+        this.requests = new LinkRequests(context, partners, facts, calls);
         this.joining = new Joining(context, links, membership, prober, view, rewirer);
         this.departure = new Departure(context, links, linkState, own, partners, this);
         this.inbox = new Inbox(
@@ -276,7 +282,7 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
 
     @Override
     public void idReused() {
-        rewirer.idReused();
+        calls.idReused();
     }
 
     @Override
@@ -374,14 +380,14 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
     @Override
     void linkedBy(int member) {
         // The member may have no in-links and be waiting for this peer to link to it.
-        if (orphans.waits(member, rewirer.chosen())) {
+        if (orphans.waits(member, mover.chosen())) {
             rewirer.decideSoon();
         }
     }
 
     @Override
     void linksChanged(Announcement before, @Nullable Announcement after) {
-        if (orphans.leavesOrphanWaiting(before, after, rewirer.chosen())) {
+        if (orphans.leavesOrphanWaiting(before, after, mover.chosen())) {
             rewirer.decideSoon();
         }
     }
@@ -389,7 +395,7 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
     @Override
     void drains(int member) {
         // Replace the link to the departing neighbour before that neighbour leaves.
-        if (rewirer.chosen().contains(member)) {
+        if (mover.chosen().contains(member)) {
             rewirer.decideSoon();
         }
     }
@@ -401,7 +407,7 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
 
     @Override
     void linkOpened() {
-        rewirer.settle();
+        mover.settle();
     }
 
     @Override
@@ -454,7 +460,7 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
     /** Returns the most recently chosen wiring. Some of its links may not be open yet. */
     @Override
     public Wiring chosen() {
-        return gone() ? Wiring.EMPTY : rewirer.chosen();
+        return gone() ? Wiring.EMPTY : mover.chosen();
     }
 
     /**

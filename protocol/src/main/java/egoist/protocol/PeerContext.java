@@ -1,6 +1,7 @@
 package egoist.protocol;
 
 import egoist.protocol.policy.internal.DeclaredPolicy;
+import egoist.protocol.policy.internal.Talk;
 import egoist.protocol.policy.internal.WithoutHealing;
 import java.util.random.RandomGenerator;
 
@@ -19,5 +20,10 @@ record PeerContext(int id, PeerConfig config, Environment environment, RandomGen
     /** Returns whether the policy may come to read more inputs, as when a node takes a corrected script. */
     boolean inputsMayChange() {
         return config.ring() != RingOrder.BY_ID && DeclaredPolicy.wraps(config.policy());
+    }
+
+    /** Returns whether this peer's policy sends and receives letters. */
+    boolean talks() {
+        return Talk.isUsedBy(config.policy().forPeer(id));
     }
 }

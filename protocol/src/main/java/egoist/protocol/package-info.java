@@ -38,7 +38,7 @@
  *       {@code OwnCoordinate}.
  *   <li>Link state: {@code LinkState}, {@code OwnLinks}, {@code Summaries}.
  *   <li>Links and rewiring: {@code Links}, {@code Partners}, {@code LinkRequests}, {@code Rewirer}, {@code View}, {@code OwnFacts}, {@code Orphans},
- *       {@code Replacement}, {@code SmallGains}, {@code DecisionThrottle}, {@code Letters}.
+ *       {@code Replacement}, {@code SmallGains}, {@code DecisionThrottle}, {@code PolicyCalls}, {@code LinkMover}, {@code Refusals}.
  *   <li>Keeping the overlay connected: {@code SplitWatch}, {@code ConnectingLinks}, {@code RescueLinks}.
  *   <li>Checking other peers' claims: {@code FarEndReports}, {@code LinkCheck}, {@code PathProber}, {@code PathTrial},
  *       {@code SuspectLinks}.

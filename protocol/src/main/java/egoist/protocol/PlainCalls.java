@@ -1,0 +1,47 @@
+package egoist.protocol;
+
+import egoist.protocol.overlay.LinkStateDatabase;
+import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.Decision;
+
+/** The calls of a policy that does not talk. It may decide at any time, and the peer may apply only a part of its answer. */
+final class PlainCalls implements PolicyCalls {
+    private final PeerConfig config;
+    private final LinkStateDatabase database;
+    private final Membership membership;
+    private final LinkProber prober;
+    private final ConnectingLinks connecting;
+    private Memory memory = Memory.NONE;
+
+    PlainCalls(
+            PeerContext context,
+            LinkStateDatabase database,
+            Membership membership,
+            LinkProber prober,
+            ConnectingLinks connecting) {
+        this.config = context.config();
+        this.database = database;
+        this.membership = membership;
+        this.prober = prober;
+        this.connecting = connecting;
+    }
+
+    @Override
+    public Memory memory() {
+        return memory;
+    }
+
+    @Override
+    public Wiring finish(WiringProblem problem, Decision answer, Wiring chosen) {
+        memory = answer.nextMemory(config.policy(), problem);
+        Wiring next = connecting.withRing(problem, chosen, membership.withoutTheDead(answer.links()));
+        if (Replacement.isDue(chosen, database)) {
+            return Replacement.of(problem, chosen, next, database);
+        }
+        return config.ignoresNoise() && SmallGains.isNoise(config, problem, chosen, next, prober.noise())
+                ? chosen
+                : next;
+    }
+}

@@ -1,0 +1,137 @@
+package egoist.protocol;
+
+import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.Decision;
+import egoist.protocol.policy.internal.Mail;
+import egoist.protocol.policy.internal.Mailbox;
+import egoist.protocol.policy.internal.Talk;
+import java.util.Arrays;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** The calls of a talking policy on a peer with a full view. {@link Mailbox} has the rules. */
+final class TalkingCalls implements PolicyCalls {
+    private final PeerConfig config;
+    private final Environment environment;
+    private final RandomGenerator random;
+    private final Membership membership;
+    private final View view;
+    private final OwnFacts facts;
+    private final ConnectingLinks connecting;
+    private final Refusals refusals;
+    private final Mailbox mailbox = new Mailbox();
+    private Memory memory = Memory.NONE;
+
+    /** Whether the pending call has seen an id that now names another peer. */
+    private boolean outdated;
+
+    TalkingCalls(
+            PeerContext context,
+            Membership membership,
+            View view,
+            OwnFacts facts,
+            ConnectingLinks connecting,
+            Refusals refusals) {
+        this.config = context.config();
+        this.environment = context.environment();
+        this.random = context.random();
+        this.membership = membership;
+        this.view = view;
+        this.facts = facts;
+        this.connecting = connecting;
+        this.refusals = refusals;
+    }
+
+    @Override
+    public Memory memory() {
+        return memory;
+    }
+
+    @Override
+    public void nextEpoch() {
+        mailbox.nextEpoch();
+    }
+
+    @Override
+    public @Nullable Wiring withoutDecision(Wiring chosen) {
+        return mailbox.isRoundDue() ? null : withRing(chosen, chosen);
+    }
+
+    @Override
+    public WiringProblem begin(WiringProblem problem) {
+        mailbox.beginRound();
+        return pose(problem, null);
+    }
+
+    @Override
+    public void arrived(Mail mail) {
+        if (!mailbox.offer(mail)) {
+            environment.letterDropped();
+        }
+    }
+
+    @Override
+    public @Nullable WiringProblem nextLetter(Wiring chosen) {
+        Mail mail = mailbox.poll();
+        return mail == null ? null : pose(facts.letter(mail, chosen, memory, random.nextLong()), mail);
+    }
+
+    private WiringProblem pose(WiringProblem problem, @Nullable Mail mail) {
+        outdated = false;
+        return mailbox.pose(problem, mail, environment.nowMicros());
+    }
+
+    @Override
+    public Wiring finish(WiringProblem problem, Decision answer, Wiring chosen) {
+        Wiring wanted = outdated ? Wiring.EMPTY : apply(problem, answer);
+        return Talk.letterOf(problem) == null
+                ? withRing(chosen, wanted)
+                : Mailbox.keepingDonated(wanted, chosen, config.degree());
+    }
+
+    /** Keeps the memory of a call and sends its letters. Returns its links without those that cannot open. */
+    private Wiring apply(WiringProblem problem, Decision answer) {
+        // A driver that was written for an earlier version passes on only the links.
+        Decision decision = answer.memory() == null ? Decision.of(config.policy(), problem) : answer;
+        memory = decision.nextMemory(config.policy(), problem);
+        mailbox.send(decision, environment.nowMicros(), (letter, to) -> environment.send(to, letter));
+        int[] links =
+                Arrays.stream(answer.links().toArray()).filter(this::mayLinkTo).toArray();
+        Arrays.stream(links).forEach(membership::learn);
+        return Wiring.of(links);
+    }
+
+    private boolean mayLinkTo(int peer) {
+        return !refusals.peers.get(peer)
+                && !membership.dead(peer)
+                && !membership.distant(peer)
+                && config.policy().acceptsLinks(peer)
+                && !config.bias().to(peer).excluded();
+    }
+
+    /** Applies the ring rule to the links, which may lead to peers that their problem lacked. */
+    private Wiring withRing(Wiring chosen, Wiring next) {
+        return connecting.hasRing()
+                ? connecting.withRing(view.freeze(refusals.peers, next, memory, 0), chosen, next)
+                : next;
+    }
+
+    @Override
+    public void failed(Mail mail) {
+        for (int waiting = mailbox.mute(mail.peer()); waiting > 0; waiting--) {
+            environment.letterDropped();
+        }
+    }
+
+    /** Discards the memory, the waiting letters and the pending call, because an id in them may now name another peer. */
+    @Override
+    public void idReused() {
+        memory = Memory.NONE;
+        outdated = true;
+        while (mailbox.poll() != null) {
+            environment.letterDropped();
+        }
+    }
+}
