@@ -61,18 +61,16 @@ final class OwnFacts {
 
     /** Returns the problem with a snapshot if the policy reads one. It has only the partners that are members. */
     WiringProblem addTo(WiringProblem posed) {
-        WiringProblem problem = countsLinks
-                ? posed.observations().withLinkCounts(linkCounts(posed)).in(posed)
-                : posed;
+        WiringProblem problem =
+                countsLinks ? posed.with(posed.observations().withLinkCounts(linkCounts(posed))) : posed;
         if (!read) {
             return problem;
         }
         // A talking policy may have neighbours that this peer knows only from a letter.
         int[] current = problem.current().toArray();
         int[] known = talks ? ProblemBuilder.union(problem.members(), current) : problem.members();
-        return problem.observations()
-                .withFacts(facts(current, peer -> Arrays.binarySearch(known, peer) >= 0, known))
-                .in(problem);
+        return problem.with(problem.observations()
+                .withFacts(facts(current, peer -> Arrays.binarySearch(known, peer) >= 0, known)));
     }
 
     /** Returns the problem in which a talking policy handles a letter. */

@@ -11,6 +11,7 @@ import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.Call;
 import egoist.protocol.policy.internal.Decision;
 import egoist.protocol.policy.internal.DeclaredPolicy;
 import egoist.protocol.policy.internal.EntryLimits;
@@ -201,14 +202,14 @@ public final class CheckedPolicy implements ForwardingPolicy, AutoCloseable {
     }
 
     private static String violation(WiringProblem problem, int[] links) {
-        Talk talk = problem.observations().talk();
+        Call call = problem.observations().call();
         // An array over all ids would make a decision on a shortlist take linear time.
-        int[] may = talk == null ? problem.linkable() : links.clone();
+        int[] may = call == null ? problem.linkable() : links.clone();
         Arrays.sort(may);
         boolean[] taken = new boolean[may.length];
         for (int link : links) {
             int at = Arrays.binarySearch(may, link);
-            if (at < 0 || link == problem.self() || (talk != null && !talk.isKnown(link))) {
+            if (at < 0 || link == problem.self() || (call != null && !call.isKnown(link))) {
                 return link + (link == problem.self() ? ", the peer itself," : "")
                         + " is not a peer that it may link to";
             }

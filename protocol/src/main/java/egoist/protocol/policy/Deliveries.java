@@ -89,9 +89,7 @@ public final class Deliveries {
         }
         Arrivals observed = all.arrivals();
         // An estimate can use only the in-links that are announced with a cost.
-        WiringProblem problem = all.withAccess(null)
-                .withFacts(observed == null ? null : all.facts())
-                .in(given);
+        WiringProblem problem = given.with(all.withAccess(null).withFacts(observed == null ? null : all.facts()));
         int[] own = problem.linkableNeighbours();
         int[] others = Arrays.stream(problem.observed().inLinks())
                 .filter(peer -> !problem.current().contains(peer))

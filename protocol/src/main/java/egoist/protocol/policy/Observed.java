@@ -145,7 +145,7 @@ public final class Observed {
             throw new IllegalStateException("a TalkingPolicy must declare Reads.Input.IN_LINKS to read its partners");
         }
         IntPredicate incoming = peer -> peer != problem.self() && announcesLink(peer);
-        WiringProblem open = all.withAccess(null).in(problem);
+        WiringProblem open = problem.with(all.withAccess(null));
         LinkFacts.Partner[] partners = Arrays.stream(problem.members())
                 .filter(incoming.or(problem.current()::contains))
                 .mapToObj(peer -> new LinkFacts.Partner(peer, incoming.test(peer), open.linkCosts()[peer], 0))

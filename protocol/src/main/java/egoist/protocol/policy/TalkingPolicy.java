@@ -1,7 +1,6 @@
 package egoist.protocol.policy;
 
 import egoist.protocol.overlay.Wiring;
-import egoist.protocol.policy.internal.Decision;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +36,8 @@ public interface TalkingPolicy extends WiringPolicy {
     /** Returns the links of {@link #decide}, and discards its letters. Egoist itself does not call this method. */
     @Override
     default Wiring choose(WiringProblem problem) {
-        return Decision.of(this, problem).links();
+        return decide(problem.with(problem.observations().withOutbox(problem.newOutbox())))
+                .links();
     }
 
     /** Declares no inputs, unless it is overridden. */

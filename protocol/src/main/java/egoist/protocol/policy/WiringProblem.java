@@ -6,11 +6,9 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Reads.Input;
-import egoist.protocol.policy.internal.Mail;
 import egoist.protocol.policy.internal.Observations;
-import egoist.protocol.policy.internal.Talk;
+import egoist.protocol.policy.internal.Outbox;
 import java.util.Arrays;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -179,6 +177,26 @@ public record WiringProblem(
     }
 
     /**
+     * Returns a copy with other observations.
+     *
+     * @hidden
+     */
+    @Internal
+    public WiringProblem with(Observations observed) {
+        return after(current, observed);
+    }
+
+    /**
+     * Returns an empty outbox for a call on this problem.
+     *
+     * @hidden
+     */
+    @Internal
+    public Outbox newOutbox() {
+        return new Outbox(self, observations().callAmong(members));
+    }
+
+    /**
      * Sends a letter to another peer's policy, once the present call has succeeded. It arrives at most once.
      *
      * @param value null, a boolean, a number, a string, or a list or a map with string keys of such values. It must hold no ids, because
@@ -188,12 +206,11 @@ public record WiringProblem(
      * @throws IllegalArgumentException if the letter is invalid or exceeds a limit; the message gives the limit
      */
     public void tell(int peer, @Nullable Object value, int... peers) {
-        Talk talk = Talk.of(this);
-        List<Mail> sent = talk.sent();
-        if (sent == null) {
+        Outbox outbox = observations().outbox();
+        if (outbox == null) {
             throw new IllegalStateException("only decide and receive of a TalkingPolicy can send letters");
         }
-        talk.add(sent, self, peer, Letter.of(value, peers));
+        outbox.tell(peer, Letter.of(value, peers));
     }
 
     /** Returns a copy with different candidates. */
@@ -304,7 +321,9 @@ public record WiringProblem(
     /** Returns, for each peer id, whether the deciding peer may link to that peer. */
     public boolean[] mayLink() {
         boolean[] may = new boolean
-                [linkCosts.length > 0 ? linkCosts.length : Talk.of(this).ids()];
+                [linkCosts.length > 0
+                        ? linkCosts.length
+                        : observations().callAmong(members).ids()];
         for (int peer : linkable()) {
             may[peer] = true;
         }

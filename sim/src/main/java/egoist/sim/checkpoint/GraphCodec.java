@@ -134,7 +134,7 @@ public final class GraphCodec {
         @Override
         public WiringProblem read(Kryo kryo, Input input, Class<? extends WiringProblem> type) {
             WiringProblem problem = super.read(kryo, input, type);
-            return kryo.readObject(input, Observations.class).in(problem);
+            return problem.with(kryo.readObject(input, Observations.class));
         }
     }
 }

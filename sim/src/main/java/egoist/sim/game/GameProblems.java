@@ -9,7 +9,9 @@ import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.Call;
 import egoist.protocol.policy.internal.Decision;
+import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.protocol.policy.internal.LinkFacts;
 import egoist.protocol.policy.internal.Mail;
 import egoist.protocol.policy.internal.Mailbox;
@@ -132,7 +134,7 @@ final class GameProblems {
                 refusing,
                 nowMicros);
         if (talks(peer)) {
-            return talk(new Talk(members.length, Talk.BURST, null).in(problem), nowMicros);
+            return talk(problem.with(problem.observations().withCall(Call.among(members))), nowMicros);
         }
         WiringProblem asked =
                 findsCandidates(peer) ? problem(peer, NO_COSTS, present, current, seed, nowMicros) : problem;
@@ -180,7 +182,7 @@ final class GameProblems {
     TurnsAhead.Turn receive(int peer, Wiring current, Mail mail, long seed, int allowance, long nowMicros) {
         Observations observed = Observations.of(memories[peer])
                 .withFacts(facts(peer, nowMicros))
-                .withTalk(new Talk(members.length, allowance, mail));
+                .withCall(new Call(members.length, allowance, mail));
         int[] candidates = Mailbox.candidates(current, mail);
         return talk(
                 ProblemBuilder.brief(peer, degrees[peer], seen.algebra(), candidates, current, seed, observed),
@@ -215,12 +217,11 @@ final class GameProblems {
     /** Adds what the policy observes, and removes the candidates that have refused. */
     private WiringProblem observed(WiringProblem posed, Set<Integer> refusing, long nowMicros) {
         int peer = posed.self();
-        WiringProblem problem = firsts.length == 0
-                ? posed
-                : posed.observations().withFirsts(firsts[peer]).in(posed);
+        WiringProblem problem =
+                firsts.length == 0 ? posed : posed.with(posed.observations().withFirsts(firsts[peer]));
         LinkFacts facts = facts(peer, nowMicros);
         if (facts != null) {
-            problem = problem.observations().withFacts(facts).in(problem);
+            problem = problem.with(problem.observations().withFacts(facts));
         }
         return refusing.isEmpty()
                 ? problem
@@ -269,9 +270,14 @@ final class GameProblems {
         if (shortlists != null && findsCandidates(peer)) {
             return new Decision(shortlists.choiceOfBaseline(problem, other -> true, nowMicros));
         }
-        return paths == null || Decision.isMadeWhole(policy)
+        return paths == null || returnsMoreThanLinks()
                 ? Decision.of(policy, problem)
                 : new Decision(policy.chooseFirst(problem, paths));
+    }
+
+    /** Returns whether only {@link Decision#of} may ask the policy. */
+    private boolean returnsMoreThanLinks() {
+        return anyTalks || ForwardingPolicy.unwrap(policy) instanceof Decision.Maker;
     }
 
     /** Returns the problem that a peer with its chosen links faces now. */

@@ -7,6 +7,7 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.Call;
 import egoist.protocol.policy.internal.Decision;
 import egoist.protocol.policy.internal.DeclaredPolicy;
 import egoist.protocol.policy.internal.LinkFacts;
@@ -137,7 +138,7 @@ final class LetterTrial {
         int degree = policy.degree(LINKS, PEERS);
         Wiring current = wirings[peer];
         Observations observed =
-                Observations.of(memories[peer]).withFacts(facts(peer)).withTalk(new Talk(PEERS, allowance, mail));
+                Observations.of(memories[peer]).withFacts(facts(peer)).withCall(new Call(PEERS, allowance, mail));
         if (mail != null) {
             return ProblemBuilder.brief(
                     peer,

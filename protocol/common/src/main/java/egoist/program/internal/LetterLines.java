@@ -3,9 +3,8 @@ package egoist.program.internal;
 import egoist.protocol.message.Letter;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.Mail;
+import egoist.protocol.policy.internal.Outbox;
 import egoist.protocol.policy.internal.Talk;
-import java.util.ArrayList;
-import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -26,23 +25,21 @@ final class LetterLines {
     }
 
     /**
-     * Returns the letters in the field {@code letters} of an answer.
+     * Adds the letters in the field {@code letters} of an answer to an outbox.
      *
      * @throws IllegalArgumentException if one is invalid
      */
-    static List<Mail> parse(JsonNode list, WiringProblem problem) {
+    static void parse(JsonNode list, Outbox outbox) {
         if (!list.isArray()) {
             throw new IllegalArgumentException("'letters' must be a list");
         }
-        List<Mail> letters = new ArrayList<>();
         for (JsonNode letter : list) {
             int[] peers = letter.has("peers") ? ScriptProcess.peers(letter.path("peers")) : new int[0];
             if (!letter.path("to").isInt() || peers == null) {
                 throw new IllegalArgumentException("'to' must be a peer, and 'peers' a list of peers");
             }
             Object value = letter.has("value") ? JSON.treeToValue(letter.path("value"), Object.class) : null;
-            Talk.of(problem).add(letters, problem.self(), letter.path("to").intValue(), Letter.of(value, peers));
+            outbox.tell(letter.path("to").intValue(), Letter.of(value, peers));
         }
-        return letters;
     }
 }

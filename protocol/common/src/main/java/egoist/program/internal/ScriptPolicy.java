@@ -10,11 +10,10 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.Decision;
 import egoist.protocol.policy.internal.DeclaredPolicy;
-import egoist.protocol.policy.internal.Mail;
 import egoist.protocol.policy.internal.Observations.Access;
+import egoist.protocol.policy.internal.Outbox;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -142,10 +141,9 @@ final class ScriptPolicy
         Access old = problem.observations().access();
         return old == null
                 ? problem
-                : problem.observations()
+                : problem.with(problem.observations()
                         .withAccess(new Access(
-                                reads(problem.degree()), old.request(), old.weighted(), old.oneWay(), old.run()))
-                        .in(problem);
+                                reads(problem.degree()), old.request(), old.weighted(), old.oneWay(), old.run())));
     }
 
     private JsonNode ask(ScriptProcess process, WiringProblem posed, int requester) {
@@ -204,8 +202,11 @@ final class ScriptPolicy
             throw process.fault("sent letters, but its first answer lacks 'talks' or 'reads' (" + where + ")");
         }
         try {
-            List<Mail> letters = answer.has("letters") ? LetterLines.parse(answer.path("letters"), problem) : List.of();
-            return new Decision(Wiring.of(links), kept.isEmpty() ? Memory.NONE : new ScriptMemory(kept), letters);
+            Outbox outbox = problem.newOutbox();
+            if (answer.has("letters")) {
+                LetterLines.parse(answer.path("letters"), outbox);
+            }
+            return new Decision(Wiring.of(links), kept.isEmpty() ? Memory.NONE : new ScriptMemory(kept), outbox);
         } catch (IllegalArgumentException e) {
             throw process.fault("cannot send a letter: " + e.getMessage() + " (" + where + ")");
         }

@@ -31,7 +31,7 @@ public record Arrivals(int[] peers, int[][] lateness) {
 
     /** Returns a problem with these arrivals. Without any, a peer has nothing to score and may only keep its links. */
     public WiringProblem addTo(WiringProblem problem) {
-        WiringProblem scored = problem.observations().withArrivals(this).in(problem);
+        WiringProblem scored = problem.with(problem.observations().withArrivals(this));
         boolean complete = problem.current().size() >= problem.degree();
         return complete && lateness.length == 0
                 ? scored.withCandidates(problem.current().toArray())

@@ -26,6 +26,11 @@ public record Decision(Wiring links, @Nullable Memory memory, List<Mail> letters
         }
     }
 
+    /** Creates a decision with all that its call has emitted. */
+    public Decision(Wiring links, @Nullable Memory memory, Outbox emitted) {
+        this(links, memory, emitted.letters);
+    }
+
     /** Creates a decision without letters. */
     public Decision(Wiring links, @Nullable Memory memory) {
         this(links, memory, List.of());
@@ -41,14 +46,21 @@ public record Decision(Wiring links, @Nullable Memory memory, List<Mail> letters
         if (policy instanceof Maker maker) {
             return maker.decide(problem);
         }
-        return policy instanceof TalkingPolicy talking
-                ? Talk.call(talking, problem)
-                : new Decision(policy.choose(problem));
+        return policy instanceof TalkingPolicy talking ? call(talking, problem) : new Decision(policy.choose(problem));
     }
 
-    /** Returns whether the policy inside all wrappers returns more than links, so that only {@link #of} may ask it. */
-    public static boolean isMadeWhole(WiringPolicy policy) {
-        return ForwardingPolicy.unwrap(policy) instanceof Maker || Talk.isUsedBy(policy);
+    private static Decision call(TalkingPolicy policy, WiringProblem posed) {
+        Outbox outbox = posed.newOutbox();
+        Mail mail = posed.observations().letter();
+        WiringProblem problem = posed.with(posed.observations().withOutbox(outbox));
+        TalkingPolicy.Choice choice = mail == null
+                ? policy.decide(problem)
+                : policy.receive(
+                        problem,
+                        mail.peer(),
+                        mail.letter().value(),
+                        mail.letter().peers().clone());
+        return new Decision(choice.links(), choice.memory(), outbox);
     }
 
     public Decision withLinks(Wiring other) {

@@ -116,12 +116,12 @@ public record DeclaredPolicy(WiringPolicy policy, boolean weighted, RunFacts run
     }
 
     private WiringProblem restricted(WiringProblem problem) {
-        Talk talk = problem.observations().talk();
-        if (talk != null && talk.arrived() != null) {
+        Call call = problem.observations().call();
+        if (call != null && call.arrived() != null) {
             return withAccess(problem, true);
         }
         Reads reads = policy.reads(problem.degree());
-        if (talk != null && !reads.allows(Input.COSTS)) {
+        if (call != null && !reads.allows(Input.COSTS)) {
             // A neighbour that has not been measured yet must not look as if its link had failed.
             return withAccess(problem, false);
         }
@@ -149,9 +149,8 @@ public record DeclaredPolicy(WiringPolicy policy, boolean weighted, RunFacts run
         if (reads.scoresDeliveries() != observesDeliveries()) {
             throw new IllegalArgumentException("a policy must read deliveries for every number of links or for none");
         }
-        return problem.observations()
-                .withAccess(new Observations.Access(reads, request, weighted, linkUse() == LinkUse.ONE_WAY, run))
-                .in(problem);
+        return problem.with(problem.observations()
+                .withAccess(new Observations.Access(reads, request, weighted, linkUse() == LinkUse.ONE_WAY, run)));
     }
 
     /** Announced links lag behind, and hide who opened a two-way link, so in-links must come from the driver's snapshot. */

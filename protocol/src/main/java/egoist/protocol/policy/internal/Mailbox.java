@@ -83,7 +83,7 @@ public final class Mailbox {
             ids = Math.max(ids, neighbour + 1);
         }
         long spent = Math.max(0, spentUntilMicros - nowMicros) / MICROS_PER_LETTER;
-        return new Talk(ids, (int) (Talk.BURST - spent), arrived).in(problem);
+        return problem.with(problem.observations().withCall(new Call(ids, (int) (Talk.BURST - spent), arrived)));
     }
 
     /** Sends the letters of a call that has succeeded. */

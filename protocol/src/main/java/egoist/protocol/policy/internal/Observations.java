@@ -3,13 +3,12 @@ package egoist.protocol.policy.internal;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.Reads.Input;
-import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a driver adds to a problem, for {@link egoist.protocol.policy.Observed}. A released record cannot get more
- * components, so this travels in the place of the memory, and {@link WiringProblem#memory} returns {@code own}.
+ * components, so this travels in the place of the memory, and {@code WiringProblem.memory} returns {@code own}.
  *
  * @param own the memory that the policy returned last
  * @param arrivals null if deliveries are to be estimated from the links
@@ -17,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param firsts the result of flooding messages once for all peers of a large game
  * @param linkCounts by id, the number of links that a member has reported, or -1; null if the overlay has all links
  * @param access null if the policy may read everything
- * @param talk null unless the policy talks
+ * @param call null unless the policy talks
+ * @param outbox null except during a call of a policy in Java
  */
 public record Observations(
         Memory own,
@@ -27,7 +27,8 @@ public record Observations(
         @Nullable Firsts firsts,
         int @Nullable [] linkCounts,
         @Nullable Access access,
-        @Nullable Talk talk)
+        @Nullable Call call,
+        @Nullable Outbox outbox)
         implements Memory {
 
     /** For each of a peer's neighbours, ascending, the number of messages that it delivered before the others. */
@@ -51,44 +52,53 @@ public record Observations(
     public static Observations of(Memory memory) {
         return memory instanceof Observations all
                 ? all
-                : new Observations(memory, null, null, null, null, null, null, null);
-    }
-
-    /** Returns a problem with these observations in place of its own. */
-    public WiringProblem in(WiringProblem problem) {
-        return problem.after(problem.current(), this);
+                : new Observations(memory, null, null, null, null, null, null, null, null);
     }
 
     public Observations withOwn(Memory other) {
-        return new Observations(other, facts, arrivals, view, firsts, linkCounts, access, talk);
+        return new Observations(other, facts, arrivals, view, firsts, linkCounts, access, call, outbox);
     }
 
     public Observations withFacts(@Nullable LinkFacts other) {
-        return new Observations(own, other, arrivals, view, firsts, linkCounts, access, talk);
+        return new Observations(own, other, arrivals, view, firsts, linkCounts, access, call, outbox);
     }
 
     public Observations withArrivals(Arrivals other) {
-        return new Observations(own, facts, other, view, firsts, linkCounts, access, talk);
+        return new Observations(own, facts, other, view, firsts, linkCounts, access, call, outbox);
     }
 
     public Observations withView(int[] other) {
-        return new Observations(own, facts, arrivals, other, firsts, linkCounts, access, talk);
+        return new Observations(own, facts, arrivals, other, firsts, linkCounts, access, call, outbox);
     }
 
     public Observations withFirsts(@Nullable Firsts other) {
-        return new Observations(own, facts, arrivals, view, other, linkCounts, access, talk);
+        return new Observations(own, facts, arrivals, view, other, linkCounts, access, call, outbox);
     }
 
     public Observations withLinkCounts(int @Nullable [] other) {
-        return new Observations(own, facts, arrivals, view, firsts, other, access, talk);
+        return new Observations(own, facts, arrivals, view, firsts, other, access, call, outbox);
     }
 
     public Observations withAccess(@Nullable Access other) {
-        return new Observations(own, facts, arrivals, view, firsts, linkCounts, other, talk);
+        return new Observations(own, facts, arrivals, view, firsts, linkCounts, other, call, outbox);
     }
 
-    public Observations withTalk(Talk other) {
-        return new Observations(own, facts, arrivals, view, firsts, linkCounts, access, other);
+    public Observations withCall(Call other) {
+        return new Observations(own, facts, arrivals, view, firsts, linkCounts, access, other, outbox);
+    }
+
+    public Observations withOutbox(Outbox other) {
+        return new Observations(own, facts, arrivals, view, firsts, linkCounts, access, call, other);
+    }
+
+    /** Returns the call that a driver has added, or else one among the given members. */
+    public Call callAmong(int[] members) {
+        return call != null ? call : Call.among(members);
+    }
+
+    /** Returns the letter to handle, or null for a regular decision. */
+    public @Nullable Mail letter() {
+        return call == null ? null : call.arrived();
     }
 
     /** Returns a peer's observations under other ids. */
@@ -101,7 +111,8 @@ public record Observations(
                 firsts,
                 linkCounts == null ? null : to.byId(linkCounts, 0),
                 access,
-                talk == null ? null : talk.renumbered(to));
+                call == null ? null : call.renumbered(to),
+                null);
     }
 
     /** Returns whether the policy may read an input now. */
@@ -118,7 +129,7 @@ public record Observations(
         if (!allows(input)) {
             throw new IllegalStateException(
                     isTooCostly(input)
-                            ? (talk == null ? "an InLinkRule" : "receive") + " cannot read " + input
+                            ? (call == null ? "an InLinkRule" : "receive") + " cannot read " + input
                                     + "; keep what it needs in the policy's memory"
                             : "the policy has not declared this input; let reads() return Reads.Input." + input
                                     + " too");

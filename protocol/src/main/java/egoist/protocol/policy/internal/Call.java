@@ -1,0 +1,36 @@
+package egoist.protocol.policy.internal;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of a problem that only a talking policy gets. A problem with a letter stands for a call of {@code receive}, so that
+ * call passes through the same wrappers, threads and journals as any decision.
+ *
+ * @param ids one more than the greatest id that the peer has heard of
+ * @param allowance the number of letters that this call may send
+ * @param arrived the letter to handle; null for a regular decision
+ */
+public record Call(int ids, int allowance, @Nullable Mail arrived) {
+    static final int BURST = 1_000;
+    static final int PER_SECOND = 200;
+    static final int PER_TURN = 10_000;
+    static final int PER_TURN_AND_PEER = 50;
+
+    public Call {
+        allowance = Math.min(allowance, BURST);
+    }
+
+    /** Returns the call of a problem that no driver has posed, whose peer has heard only of the members. */
+    public static Call among(int[] members) {
+        return new Call(members[members.length - 1] + 1, BURST, null);
+    }
+
+    /** Returns whether a number can be the id of a peer that the policy has heard of. */
+    public boolean isKnown(int peer) {
+        return peer >= 0 && peer < ids;
+    }
+
+    Call renumbered(Renumbering to) {
+        return new Call(to.size(), allowance, arrived == null ? null : arrived.renumbered(to.ids()));
+    }
+}
