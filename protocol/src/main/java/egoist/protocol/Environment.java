@@ -35,7 +35,7 @@ public interface Environment {
 
     /**
      * Requests one call of {@link Peer#expire} after {@code delayMicros}, 0 or more. Never called while the same timer
-     * is pending.
+     * is pending, except for {@link Timer#POLICY}, whose new request replaces the pending one.
      */
     void wake(Timer timer, long delayMicros);
 
@@ -114,6 +114,9 @@ public interface Environment {
 
     /** Reports that a letter has arrived, but will not reach the policy, because that is too slow or has failed. */
     default void letterDropped() {}
+
+    /** Reports a number that this peer's policy has {@linkplain WiringProblem#record recorded} in a call that has succeeded. */
+    default void recorded(String name, double value) {}
 
     /** Reports that the links over which this peer can send, {@link Peer#carrying}, may have changed. */
     default void carryingChanged() {}

@@ -214,6 +214,7 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
                 splitWatch.nextEpoch();
                 rewirer.tick();
             }
+            case POLICY -> rewirer.wake();
             case EXPIRE -> {
                 linkState.expire();
                 membership.expire();

@@ -9,6 +9,7 @@ import egoist.protocol.policy.internal.Decision;
 /** The calls of a policy that does not talk. It may decide at any time, and the peer may apply only a part of its answer. */
 final class PlainCalls implements PolicyCalls {
     private final PeerConfig config;
+    private final Environment environment;
     private final LinkStateDatabase database;
     private final Membership membership;
     private final LinkProber prober;
@@ -22,6 +23,7 @@ final class PlainCalls implements PolicyCalls {
             LinkProber prober,
             ConnectingLinks connecting) {
         this.config = context.config();
+        this.environment = context.environment();
         this.database = database;
         this.membership = membership;
         this.prober = prober;
@@ -36,6 +38,7 @@ final class PlainCalls implements PolicyCalls {
     @Override
     public Wiring finish(WiringProblem problem, Decision answer, Wiring chosen) {
         memory = answer.nextMemory(config.policy(), problem);
+        answer.records().forEach(each -> environment.recorded(each.name(), each.value()));
         Wiring next = connecting.withRing(problem, chosen, membership.withoutTheDead(answer.links()));
         if (Replacement.isDue(chosen, database)) {
             return Replacement.of(problem, chosen, next, database);

@@ -31,7 +31,10 @@ sealed interface PolicyCalls permits PlainCalls, TalkingCalls {
     /** Queues a letter. A policy that does not talk drops it. */
     default void arrived(Mail mail) {}
 
-    /** Returns the problem of the next waiting letter, or null if there is none. */
+    /** Must be called when the POLICY timer fires. */
+    default void woke() {}
+
+    /** Returns the problem of the next waiting letter or due timer, or null if there is none. */
     default @Nullable WiringProblem nextLetter(Wiring chosen) {
         return null;
     }

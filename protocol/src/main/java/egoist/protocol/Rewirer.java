@@ -174,6 +174,14 @@ final class Rewirer {
         }
     }
 
+    /** Passes the policy's due timers to it, after any earlier calls. Called when the POLICY timer fires. */
+    void wake() {
+        calls.woke();
+        if (!own.draining()) {
+            proceed();
+        }
+    }
+
     /** Starts the next call that has had to wait. A decision goes first, so that letters cannot starve it. */
     private void proceed() {
         if (again && pending == null) {

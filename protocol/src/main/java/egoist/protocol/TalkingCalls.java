@@ -66,6 +66,11 @@ final class TalkingCalls implements PolicyCalls {
     }
 
     @Override
+    public void woke() {
+        mailbox.woke();
+    }
+
+    @Override
     public void arrived(Mail mail) {
         if (!mailbox.offer(mail)) {
             environment.letterDropped();
@@ -74,8 +79,12 @@ final class TalkingCalls implements PolicyCalls {
 
     @Override
     public @Nullable WiringProblem nextLetter(Wiring chosen) {
-        Mail mail = mailbox.poll();
-        return mail == null ? null : pose(facts.letter(mail, chosen, memory, random.nextLong()), mail);
+        Mail mail = mailbox.poll(environment.nowMicros());
+        if (mail == null) {
+            mailbox.sleep(environment.nowMicros(), delay -> environment.wake(Timer.POLICY, delay));
+            return null;
+        }
+        return pose(facts.letter(mail, chosen, memory, random.nextLong()), mail);
     }
 
     private WiringProblem pose(WiringProblem problem, @Nullable Mail mail) {
@@ -97,6 +106,7 @@ final class TalkingCalls implements PolicyCalls {
         Decision decision = answer.memory() == null ? Decision.of(config.policy(), problem) : answer;
         memory = decision.nextMemory(config.policy(), problem);
         mailbox.send(decision, environment.nowMicros(), (letter, to) -> environment.send(to, letter));
+        decision.records().forEach(each -> environment.recorded(each.name(), each.value()));
         int[] links =
                 Arrays.stream(answer.links().toArray()).filter(this::mayLinkTo).toArray();
         Arrays.stream(links).forEach(membership::learn);
@@ -120,18 +130,20 @@ final class TalkingCalls implements PolicyCalls {
 
     @Override
     public void failed(Mail mail) {
-        for (int waiting = mailbox.mute(mail.peer()); waiting > 0; waiting--) {
+        dropped(mailbox.mute(mail.peer()));
+    }
+
+    private void dropped(int letters) {
+        for (int i = 0; i < letters; i++) {
             environment.letterDropped();
         }
     }
 
-    /** Discards the memory, the waiting letters and the pending call, because an id in them may now name another peer. */
+    /** Discards the memory, the timers, the waiting letters and the pending call, because an id in them may now name another peer. */
     @Override
     public void idReused() {
         memory = Memory.NONE;
         outdated = true;
-        while (mailbox.poll() != null) {
-            environment.letterDropped();
-        }
+        dropped(mailbox.clear());
     }
 }

@@ -1,6 +1,6 @@
 package egoist.protocol;
 
-/** The timers of a peer. Each is pending at most once at a time, and none is ever cancelled. */
+/** The timers of a peer. Each is pending at most once at a time, and none but {@link #POLICY} is ever replaced. */
 public enum Timer {
     /** Ask for members, open the first links, and later renew the entry in the bootstrap server's member list. */
     JOIN,
@@ -15,5 +15,7 @@ public enum Timer {
     /** Start an epoch and choose the wiring again. */
     REWIRE,
     /** Forget peers that stopped announcing their links. */
-    EXPIRE
+    EXPIRE,
+    /** Deliver the timers that a talking policy has set. */
+    POLICY
 }

@@ -88,6 +88,9 @@ public final class JournaledPeer implements Machine, StateMachine {
     /** Prefix of a journal line that records the arrivals of real messages on which a decision rests; since version 0.4. */
     static final String DELIVERIES = "deliveries ";
 
+    /** The number of timers when the format was defined. It is part of the hashes, and so must not change. */
+    private static final int HASHED_TIMERS = 7;
+
     private final Peer peer;
     private final Environment world;
     private final Consumer<String> lines;
@@ -313,7 +316,7 @@ public final class JournaledPeer implements Machine, StateMachine {
 
         @Override
         public void wake(Timer timer, long delayMicros) {
-            output(delayMicros * Timer.values().length + timer.ordinal());
+            output(delayMicros * HASHED_TIMERS + timer.ordinal());
             world.wake(timer, delayMicros);
         }
 
@@ -359,6 +362,11 @@ public final class JournaledPeer implements Machine, StateMachine {
         @Override
         public void letterDropped() {
             world.letterDropped();
+        }
+
+        @Override
+        public void recorded(String name, double value) {
+            world.recorded(name, value);
         }
 
         @Override

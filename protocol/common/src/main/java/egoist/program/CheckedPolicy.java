@@ -19,9 +19,12 @@ import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.protocol.policy.internal.LinkFacts;
 import egoist.protocol.policy.internal.Mail;
 import egoist.protocol.policy.internal.ProblemBuilder;
+import egoist.protocol.policy.internal.Recorded;
 import egoist.protocol.policy.internal.Talk;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -45,7 +48,11 @@ public final class CheckedPolicy implements ForwardingPolicy, AutoCloseable {
     /** Whether an applied decision has given up a link that it could have kept. Copies of this wrapper share it. */
     private final AtomicBoolean replaced;
 
-    private CheckedPolicy(Program program, WiringPolicy policy, AtomicBoolean replaced) {
+    /** The names that the policy has recorded. Copies of this wrapper share them. */
+    private final Set<String> names;
+
+    private CheckedPolicy(Program program, WiringPolicy policy, AtomicBoolean replaced, Set<String> names) {
+        this.names = names;
         this.replaced = replaced;
         this.program = program;
         this.file = String.valueOf(program.files().get(0).getFileName());
@@ -54,8 +61,8 @@ public final class CheckedPolicy implements ForwardingPolicy, AutoCloseable {
 
     /** Returns a copy of the program that wraps each policy it creates, and accepts the limits of a comparison. */
     public static Program in(Program program) {
-        Program checked = program.with(
-                made -> DeclaredPolicy.of(new CheckedPolicy(program, (WiringPolicy) made, new AtomicBoolean())));
+        Program checked = program.with(made -> DeclaredPolicy.of(
+                new CheckedPolicy(program, (WiringPolicy) made, new AtomicBoolean(), ConcurrentHashMap.newKeySet())));
         return new Program(EntryLimits.addToOwn(checked.entry()), program.files(), program.identity(), program.facts());
     }
 
@@ -100,7 +107,9 @@ public final class CheckedPolicy implements ForwardingPolicy, AutoCloseable {
     @Override
     public Memory remember(WiringProblem problem, Wiring chosen) {
         noteReplacement(problem, chosen);
-        return policy.remembers() ? guarded(problem, () -> policy.remember(problem, chosen)) : Memory.NONE;
+        // A problem without observations would discard a record silently, as it does in a test.
+        WiringProblem posed = problem.with(problem.observations());
+        return policy.remembers() ? guarded(posed, () -> policy.remember(posed, chosen)) : Memory.NONE;
     }
 
     @Override
@@ -135,7 +144,7 @@ public final class CheckedPolicy implements ForwardingPolicy, AutoCloseable {
 
     @Override
     public WiringPolicy around(WiringPolicy other) {
-        return new CheckedPolicy(program, other, replaced);
+        return new CheckedPolicy(program, other, replaced, names);
     }
 
     /** Every decision must be checked, so a newcomer decides like any other peer. */
@@ -163,12 +172,32 @@ public final class CheckedPolicy implements ForwardingPolicy, AutoCloseable {
                         + Arrays.toString(again.links().toArray()) + " ("
                         + where(problem) + "): a policy must depend only on the problem and its memory");
             }
-            if (!again.letters().equals(answer.letters())) {
+            if (!again.records().equals(answer.records())) {
+                throw new InvalidProgramException(file + " recorded different values for one problem (" + where(problem)
+                        + "): a policy must depend only on the problem and its memory");
+            }
+            if (!again.letters().equals(answer.letters()) || !again.timers().equals(answer.timers())) {
                 throw new InvalidProgramException(file + " sent different letters for one problem (" + where(problem)
                         + "): a policy must depend only on the problem and its memory");
             }
         }
+        for (Recorded recorded : answer.records()) {
+            if (!names.contains(recorded.name())) {
+                addName(recorded.name(), problem);
+            }
+        }
         return answer;
+    }
+
+    private void addName(String name, WiringProblem problem) {
+        synchronized (names) {
+            if (names.size() == Recorded.MAX_NAMES && !names.contains(name)) {
+                throw new InvalidProgramException(
+                        file + " recorded '" + name + "' (" + where(problem) + "), but a policy may use only "
+                                + Recorded.MAX_NAMES + " names; does the name hold an id or a time?");
+            }
+            names.add(name);
+        }
     }
 
     private Decision checked(WiringProblem problem) {
@@ -235,7 +264,10 @@ public final class CheckedPolicy implements ForwardingPolicy, AutoCloseable {
     public static String where(WiringProblem problem) {
         Mail mail = Talk.letterOf(problem);
         return "peer " + ProblemBuilder.peerNumber(problem)
-                + (mail == null ? ", n = " + problem.members().length : ", a letter from " + mail.peer()) + ", k = "
+                + (mail == null
+                        ? ", n = " + problem.members().length
+                        : mail.peer() == problem.self() ? ", a timer" : ", a letter from " + mail.peer())
+                + ", k = "
                 + problem.degree();
     }
 

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A policy that exchanges <em>letters</em> with the policies of other peers, as gossip protocols do. It sends them with
- * {@link WiringProblem#tell}.
+ * {@link WiringProblem#tell}, and sets timers with {@link WiringProblem#tellSelf}.
  *
  * <p>A peer's calls run one at a time, and each gets the memory of the one before. Ids last, so the policy may link to, write to and
  * name any peer that it has heard of, even one that is no candidate of the present problem. If that peer has left, the link fails
@@ -28,6 +28,7 @@ public interface TalkingPolicy extends WiringPolicy {
      * Handles a letter on its arrival, which may precede the peer's first decision.
      *
      * @param problem has the neighbours, the sender and the named peers as its candidates, and the inputs of an {@link InLinkRule}
+     * @param sender the peer itself, if the letter is a timer
      * @param value null, or a Boolean, Long, Double, String, List or Map
      * @param peers the peers that the letter names, under the receiver's ids
      */

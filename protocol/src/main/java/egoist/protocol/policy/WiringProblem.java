@@ -193,7 +193,8 @@ public record WiringProblem(
      */
     @Internal
     public Outbox newOutbox() {
-        return new Outbox(self, observations().callAmong(members));
+        return new Outbox(
+                self, observations().callAmong(members), observations().run().speedUp());
     }
 
     /**
@@ -206,11 +207,38 @@ public record WiringProblem(
      * @throws IllegalArgumentException if the letter is invalid or exceeds a limit; the message gives the limit
      */
     public void tell(int peer, @Nullable Object value, int... peers) {
+        outbox().tell(peer, Letter.of(value, peers));
+    }
+
+    /**
+     * Sets a timer, once the present call has succeeded. It arrives in {@link TalkingPolicy#receive} as a letter from this peer, costs no
+     * traffic, and ends with a restart. The other arguments and the exceptions are those of {@link #tell}.
+     *
+     * @param afterMicros the delay on the clock of {@link Observed#nowMicros}, from zero to a year
+     */
+    public void tellSelf(long afterMicros, @Nullable Object value, int... peers) {
+        outbox().tellSelf(afterMicros / 1e6, Letter.of(value, peers));
+    }
+
+    /**
+     * Reports a number as a result of the policy, which need not talk. It counts once, when the present call has succeeded. On a problem
+     * that you have constructed yourself, as in a test, this method only checks its arguments.
+     *
+     * @param name up to 40 ASCII letters, digits, hyphens and underscores, beginning with a letter. A policy may use 32 names
+     * @throws IllegalStateException in {@link WiringPolicy#remember} or in an {@link InLinkRule}
+     * @throws IllegalArgumentException if the name is invalid, the value is not finite, or the call has already recorded 1,000 values
+     */
+    public void record(String name, double value) {
+        (memory instanceof Observations ? outbox() : newOutbox()).record(name, value);
+    }
+
+    private Outbox outbox() {
         Outbox outbox = observations().outbox();
         if (outbox == null) {
-            throw new IllegalStateException("only decide and receive of a TalkingPolicy can send letters");
+            throw new IllegalStateException(
+                    "only decide and receive of a TalkingPolicy can send letters, and only they and choose can record");
         }
-        outbox.tell(peer, Letter.of(value, peers));
+        return outbox;
     }
 
     /** Returns a copy with different candidates. */

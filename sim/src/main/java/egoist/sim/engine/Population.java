@@ -109,6 +109,11 @@ final class Population {
         return environments[id].joinedMicros();
     }
 
+    /** See {@link SimEnvironment#takePolicyTimer}. */
+    boolean takePolicyTimer(int id) {
+        return environments[id].takePolicyTimer();
+    }
+
     boolean present(int id) {
         return online[id];
     }

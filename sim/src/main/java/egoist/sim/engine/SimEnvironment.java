@@ -32,6 +32,9 @@ final class SimEnvironment implements Environment {
     /** The true time of the latest join. */
     private long joinedMicros;
 
+    /** The true time of the latest request for {@link Timer#POLICY}, until that fires. */
+    private long policyDueMicros;
+
     SimEnvironment(Simulator simulator, int id, @Nullable Network clock, @Nullable MisbehaviourFilter filter) {
         this.simulator = simulator;
         this.id = id;
@@ -78,7 +81,18 @@ final class SimEnvironment implements Environment {
 
     @Override
     public void wake(Timer timer, long delayMicros) {
-        simulator.wake(id, incarnations, timer, clock == null ? delayMicros : trueMicros(clock, delayMicros));
+        long delay = clock == null ? delayMicros : trueMicros(clock, delayMicros);
+        if (timer == Timer.POLICY) {
+            policyDueMicros = simulator.nowMicros() + delay;
+        }
+        simulator.wake(id, incarnations, timer, delay);
+    }
+
+    /** Returns whether an event for {@link Timer#POLICY} is to fire now. The queue still holds those that were replaced. */
+    boolean takePolicyTimer() {
+        boolean due = simulator.nowMicros() >= policyDueMicros;
+        policyDueMicros = due ? Long.MAX_VALUE : policyDueMicros;
+        return due;
     }
 
     /** Converts a duration on this peer's clock to true time, at the clock's current rate. */

@@ -282,7 +282,7 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
             return;
         }
         OverlayPeer peer = population.machine(id, incarnation);
-        if (peer != null) {
+        if (peer != null && (timer != Timer.POLICY || population.takePolicyTimer(id))) {
             peer.expire(timer);
             if (peer.gone()) {
                 churnDriver.depart(id, false);

@@ -4,7 +4,10 @@ import egoist.protocol.overlay.OverlayEvent;
 import egoist.protocol.overlay.OverlayEvent.Cause;
 import egoist.protocol.overlay.OverlayEvent.Kind;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.internal.Recorded;
+import egoist.sim.game.internal.RecordSink;
 import egoist.sim.history.internal.RewiringCounter;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -14,14 +17,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class GameEvents {
     private final @Nullable Consumer<OverlayEvent> sink;
+    private final RecordSink records;
     private final int peers;
     private final long epochMicros;
     private final RewiringCounter counter = new RewiringCounter();
     private long nowMicros;
 
     /** @param sink null if no history is recorded */
-    GameEvents(@Nullable Consumer<OverlayEvent> sink, int peers, long epochMicros) {
+    GameEvents(@Nullable Consumer<OverlayEvent> sink, RecordSink records, int peers, long epochMicros) {
         this.sink = sink;
+        this.records = records;
         this.peers = peers;
         this.epochMicros = epochMicros;
     }
@@ -37,6 +42,10 @@ final class GameEvents {
 
     void joined(int peer) {
         report(Kind.JOIN, peer, OverlayEvent.NOBODY, Cause.START);
+    }
+
+    void recorded(int peer, List<Recorded> values) {
+        values.forEach(each -> records.recorded(peer, nowMicros, each.name(), each.value()));
     }
 
     void refused(int peer, int farEnd, Cause cause) {

@@ -1,5 +1,6 @@
 package egoist.sim.game;
 
+import egoist.program.CheckedPolicy;
 import egoist.protocol.overlay.PathSums;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.CandidateFilter;
@@ -19,6 +20,7 @@ import egoist.protocol.policy.internal.Observations;
 import egoist.protocol.policy.internal.ProblemBuilder;
 import egoist.protocol.policy.internal.Talk;
 import egoist.protocol.random.SplitMix64;
+import egoist.sim.game.internal.GameTimers;
 import egoist.sim.measure.CostTable;
 import egoist.sim.random.SeedStreams;
 import egoist.sim.wiring.internal.Baselines;
@@ -51,8 +53,10 @@ final class GameProblems {
     private final int[] accepting;
 
     private final Memory[] memories;
+    private final GameTimers timers = new GameTimers();
     private final boolean anyTalks;
     private final @Nullable GameInLinks inLinks;
+    private long timersHandled;
 
     /** The scores of the floods in this epoch of a large game, for the peers that read them. */
     private final Observations.@Nullable Firsts[] firsts;
@@ -134,7 +138,8 @@ final class GameProblems {
                 refusing,
                 nowMicros);
         if (talks(peer)) {
-            return talk(problem.with(problem.observations().withCall(Call.among(members))), nowMicros);
+            return talk(
+                    problem.with(problem.observations().withCall(call(peer, Talk.BURST, null, nowMicros))), nowMicros);
         }
         WiringProblem asked =
                 findsCandidates(peer) ? problem(peer, NO_COSTS, present, current, seed, nowMicros) : problem;
@@ -182,11 +187,31 @@ final class GameProblems {
     TurnsAhead.Turn receive(int peer, Wiring current, Mail mail, long seed, int allowance, long nowMicros) {
         Observations observed = Observations.of(memories[peer])
                 .withFacts(facts(peer, nowMicros))
-                .withCall(new Call(members.length, allowance, mail));
+                .withCall(call(peer, allowance, mail, nowMicros));
         int[] candidates = Mailbox.candidates(current, mail);
         return talk(
                 ProblemBuilder.brief(peer, degrees[peer], seen.algebra(), candidates, current, seed, observed),
                 nowMicros);
+    }
+
+    private Call call(int peer, int allowance, @Nullable Mail mail, long nowMicros) {
+        return new Call(members.length, allowance, timers.room(peer, nowMicros), mail);
+    }
+
+    /** Removes the earliest timer if it is due; returns null otherwise. */
+    GameTimers.@Nullable Due dueTimer(long nowMicros) {
+        return timers.poll(nowMicros);
+    }
+
+    /** Lets a peer handle a timer, at the time at which it was due. */
+    TurnsAhead.Turn receive(GameTimers.Due timer, Wiring current) {
+        return receive(
+                timer.mail().peer(),
+                current,
+                timer.mail(),
+                seeds.seed("timer", timersHandled++),
+                Talk.BURST,
+                timer.micros());
     }
 
     /** Calls a talking policy. Its refused links just fail, because a second call would repeat a round of its protocol. */
@@ -277,7 +302,9 @@ final class GameProblems {
 
     /** Returns whether only {@link Decision#of} may ask the policy. */
     private boolean returnsMoreThanLinks() {
-        return anyTalks || ForwardingPolicy.unwrap(policy) instanceof Decision.Maker;
+        return anyTalks
+                || ForwardingPolicy.unwrap(policy) instanceof Decision.Maker
+                || ForwardingPolicy.find(policy, CheckedPolicy.class) != null;
     }
 
     /** Returns the problem that a peer with its chosen links faces now. */
@@ -294,8 +321,9 @@ final class GameProblems {
                 : shortlists.of(whole, policy.forPeer(peer).nearestNeeded(degrees[peer]), hasRoom, nowMicros);
     }
 
-    /** Stores what the policy remembers of a decision that was applied. */
-    void remember(TurnsAhead.Turn decision) {
+    /** Stores the memory and the timers of a decision that was applied. */
+    void remember(TurnsAhead.Turn decision, long nowMicros) {
+        timers.set(decision.problem().self(), decision.result().timers(), nowMicros);
         memories[decision.problem().self()] = decision.result().nextMemory(policy, decision.problem());
     }
 

@@ -14,6 +14,7 @@ import egoist.protocol.policy.internal.Mailbox;
 import egoist.protocol.policy.internal.Talk;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.engine.TraceHash;
+import egoist.sim.game.internal.GameTimers;
 import egoist.sim.group.internal.Attacker;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -152,7 +153,7 @@ final class GameTurns {
                 : decide(order[turn], epoch, nowMicros, joining ? TurnOrder.presentAfter(order, turn) : members);
         TurnsAhead ahead = new TurnsAhead(threads);
         for (int i = 0; i < order.length; i++) {
-            if (stopped.getAsBoolean()) {
+            if (stopped.getAsBoolean() || !deliverTimers(epoch, i, nowMicros, stopped)) {
                 return false;
             }
             events.turn(epoch, i);
@@ -178,6 +179,21 @@ final class GameTurns {
                     adopt(decide(peer, epoch, nowMicros, members), epoch, nowMicros, members);
                 }
             }
+        }
+        return true;
+    }
+
+    /**
+     * Delivers the timers that are due before a turn; returns false if stopped. All turns of an epoch have its start as their time. A
+     * timer has its own, so that one which sets another keeps its period as in a simulation.
+     */
+    boolean deliverTimers(int epoch, int turn, long nowMicros, BooleanSupplier stopped) {
+        for (GameTimers.Due timer = problems.dueTimer(nowMicros); timer != null; timer = problems.dueTimer(nowMicros)) {
+            if (stopped.getAsBoolean()) {
+                return false;
+            }
+            events.turn(epoch, turn);
+            converse(problems.receive(timer, chosen[timer.mail().peer()]), timer.micros());
         }
         return true;
     }
@@ -298,7 +314,8 @@ final class GameTurns {
     private boolean apply(TurnsAhead.Turn decision, Set<Integer> refusing, long nowMicros) {
         WiringProblem problem = decision.problem();
         int peer = problem.self();
-        problems.remember(decision);
+        problems.remember(decision, nowMicros);
+        events.recorded(peer, decision.result().records());
         withoutRoom[peer] = decision.withoutRoom();
         Arrays.stream(decision.refused()).forEach(farEnd -> events.refused(peer, farEnd, Cause.LIMIT));
         if (!decision.rewires()) {

@@ -13,6 +13,7 @@ import egoist.protocol.policy.internal.LandmarkRule;
 import egoist.protocol.policy.internal.Talk;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.game.internal.GamePlan;
+import egoist.sim.game.internal.RecordSink;
 import egoist.sim.group.internal.MixedPolicy;
 import egoist.sim.measure.CostTable;
 import egoist.sim.measure.OverlayCosts;
@@ -80,6 +81,7 @@ public final class WiringGame {
 
     private @Nullable RewiringLog log;
     private @Nullable Consumer<OverlayEvent> eventSink;
+    private RecordSink recordSink = RecordSink.NONE;
     private GameWatch watch = GameWatch.NONE;
     private DoubleConsumer costSink = cost -> {};
     private IntSupplier threads = () -> 1;
@@ -248,6 +250,12 @@ public final class WiringGame {
         return this;
     }
 
+    /** Passes the numbers that the policies record to a sink. */
+    public WiringGame reportingRecords(RecordSink sink) {
+        recordSink = sink;
+        return this;
+    }
+
     /** Passes the mean cost of each epoch to a consumer. */
     public WiringGame reportingCosts(DoubleConsumer sink) {
         costSink = sink;
@@ -281,7 +289,7 @@ public final class WiringGame {
                         ? threads
                         : () -> 1;
         boolean unchanging = !world.changes() && filter == null && claims.honest();
-        GameEvents events = new GameEvents(eventSink, members.length, config.epochMicros());
+        GameEvents events = new GameEvents(eventSink, recordSink, members.length, config.epochMicros());
         GameTurns turns = new GameTurns(policy, problems, links, log, events, reporter, deciding, unchanging);
         if (!start(problems, turns, stopped)) {
             return null;
@@ -392,6 +400,9 @@ public final class WiringGame {
     /** Lets all peers take their turns, and then adds or removes the ring; returns false if stopped. */
     private boolean playEpoch(GameTurns turns, List<BoundedEpochs> bounded, int epoch, BooleanSupplier stopped) {
         long nowMicros = epoch * config.epochMicros();
+        if (!turns.deliverTimers(epoch, 0, nowMicros, stopped)) {
+            return false;
+        }
         if (epoch > 0 && world.changes()) {
             links.refresh(nowMicros);
         }

@@ -18,6 +18,7 @@ import egoist.protocol.policy.internal.ProblemBuilder;
 import egoist.protocol.policy.internal.RunFacts;
 import egoist.protocol.policy.internal.Talk;
 import egoist.protocol.random.SplitMix64;
+import egoist.sim.game.internal.GameTimers;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Map;
@@ -53,6 +54,7 @@ final class LetterTrial {
     private final Wiring[] wirings = new Wiring[PEERS];
 
     private final Queue<Sent> underway = new ArrayDeque<>();
+    private final GameTimers timers = new GameTimers();
 
     /** The positions of the letters whose values hold an id of their sender, and those values. */
     private final Map<Integer, String> suspects = new TreeMap<>();
@@ -91,20 +93,35 @@ final class LetterTrial {
 
     private LetterTrial play() {
         for (int round = 0; round < ROUNDS; round++) {
+            deliverTimers(round * ROUND_MICROS);
             nowMicros = round * ROUND_MICROS;
             present = round < ROUNDS / 2 ? PEERS : PEERS - 1;
             Arrays.setAll(wirings, peer -> wirings[peer].without(present));
             for (int peer = 0; peer < present; peer++) {
-                allowance = Talk.allowanceOfTurn(PEERS);
-                call(peer, null);
-                for (Sent sent = underway.poll(); sent != null; sent = underway.poll()) {
-                    if (sent.mail.peer() < present) {
-                        call(sent.mail.peer(), new Mail(sent.from, sent.mail.letter()));
-                    }
-                }
+                converse(peer, null);
             }
         }
         return this;
+    }
+
+    private void deliverTimers(long untilMicros) {
+        for (GameTimers.Due timer = timers.poll(untilMicros); timer != null; timer = timers.poll(untilMicros)) {
+            nowMicros = timer.micros();
+            if (timer.mail().peer() < present) {
+                converse(timer.mail().peer(), timer.mail());
+            }
+        }
+    }
+
+    /** Makes a call, and delivers all letters that follow from it. */
+    private void converse(int peer, @Nullable Mail timer) {
+        allowance = Talk.allowanceOfTurn(PEERS);
+        call(peer, timer);
+        for (Sent sent = underway.poll(); sent != null; sent = underway.poll()) {
+            if (sent.mail.peer() < present) {
+                call(sent.mail.peer(), new Mail(sent.from, sent.mail.letter()));
+            }
+        }
     }
 
     private void call(int peer, @Nullable Mail mail) {
@@ -120,6 +137,7 @@ final class LetterTrial {
         });
         memories[peer] = decision.nextMemory(policy, problem);
         wirings[peer] = decision.links().without(present);
+        timers.set(peer, decision.timers(), nowMicros);
         for (Mail sent : decision.letters()) {
             String value = String.valueOf(sent.letter().value());
             if (NUMBER.matcher(value)
@@ -137,8 +155,9 @@ final class LetterTrial {
     private WiringProblem problem(int peer, @Nullable Mail mail) {
         int degree = policy.degree(LINKS, PEERS);
         Wiring current = wirings[peer];
-        Observations observed =
-                Observations.of(memories[peer]).withFacts(facts(peer)).withCall(new Call(PEERS, allowance, mail));
+        Observations observed = Observations.of(memories[peer])
+                .withFacts(facts(peer))
+                .withCall(new Call(PEERS, allowance, timers.room(peer, nowMicros), mail));
         if (mail != null) {
             return ProblemBuilder.brief(
                     peer,

@@ -137,7 +137,7 @@ class SnapshotTest {
         }
     }
 
-    /** Sends letters on walks, and links to the last few peers that they have passed. */
+    /** Sends letters on walks, also from timers, and links to the last few peers that they have passed. */
     private record Walking() implements TalkingPolicy {
         record Seen(int letters) implements Memory {}
 
@@ -148,6 +148,7 @@ class SnapshotTest {
 
         @Override
         public Choice decide(WiringProblem problem) {
+            problem.tellSelf(Math.floorMod(problem.seed(), 5_000_000), 3L);
             return receive(problem, problem.linkable()[0], 100L, new int[0]);
         }
 
@@ -155,11 +156,12 @@ class SnapshotTest {
         public Choice receive(WiringProblem problem, int sender, @Nullable Object value, int[] peers) {
             int letters = problem.memory() instanceof Seen seen ? seen.letters + 1 : problem.self();
             int[] candidates = problem.linkable();
-            if (value instanceof Long hops && hops > 0) {
+            if (value instanceof Long hops && hops > 0 && candidates.length > 0) {
                 problem.tell(candidates[letters % candidates.length], hops - 1, sender);
             }
             return new Choice(
                     Wiring.of(IntStream.concat(IntStream.of(sender), IntStream.of(candidates))
+                            .filter(peer -> peer != problem.self())
                             .distinct()
                             .limit(problem.degree())
                             .toArray()),

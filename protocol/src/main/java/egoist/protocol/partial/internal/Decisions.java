@@ -141,6 +141,13 @@ final class Decisions {
         }
     }
 
+    /** Passes the policy's due timers to it. Called by the POLICY timer. */
+    void wake() {
+        if (talker != null) {
+            talker.wake(this::onLetter);
+        }
+    }
+
     /** Starts the round of a talking policy, which does not wait for links that are opening. */
     private void startRound(Talker talking) {
         boolean alone = table.count(PartnerTable.OWN) == 0;

@@ -102,6 +102,7 @@ final class LocalProblems {
         }
         Decision decision = Decision.of(policy, problem);
         memory = policy.remembers() ? decision.nextMemory(policy, problem) : Memory.NONE;
+        self.report(decision);
         int[] peers = decision.links().toArray();
         Arrays.setAll(peers, i -> ids.peer(peers[i]));
         return Wiring.of(peers);

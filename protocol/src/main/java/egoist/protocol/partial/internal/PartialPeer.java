@@ -287,6 +287,7 @@ public final class PartialPeer implements OverlayPeer {
                 linker.expire();
                 decisions.decideIfDue();
             }
+            case POLICY -> decisions.wake();
             case ANNOUNCE -> {}
         }
     }

@@ -7,6 +7,7 @@ import egoist.protocol.message.Message;
 import egoist.protocol.metric.LinkSample;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.Budgeted;
+import egoist.protocol.policy.internal.Decision;
 import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.protocol.policy.internal.LandmarkRule;
 import egoist.protocol.policy.internal.LinkGap;
@@ -61,6 +62,11 @@ final class Self {
             budget.charge(to, message, true, now());
         }
         environment.send(to, message);
+    }
+
+    /** Passes the records of a call to the driver. */
+    void report(Decision decision) {
+        decision.records().forEach(each -> environment.recorded(each.name(), each.value()));
     }
 
     /** Returns whether this peer is in debt, and sees others leave so soon that it cannot expect to repay more. */

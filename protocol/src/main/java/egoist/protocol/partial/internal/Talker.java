@@ -2,6 +2,7 @@ package egoist.protocol.partial.internal;
 
 import static egoist.protocol.policy.internal.ProblemBuilder.union;
 
+import egoist.protocol.Timer;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
@@ -18,6 +19,7 @@ import egoist.protocol.policy.internal.Observations;
 import egoist.protocol.policy.internal.ProblemBuilder;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -99,6 +101,20 @@ final class Talker {
         return call(brief(Mailbox.candidates(current, mail), current), mail);
     }
 
+    /** Passes the due timers to a receiver. */
+    void wake(Consumer<Mail> receiver) {
+        long now = self.now();
+        for (Mail timer = mailbox.poll(now); timer != null; timer = mailbox.poll(now)) {
+            receiver.accept(timer);
+        }
+        mailbox.woke();
+        sleep();
+    }
+
+    private void sleep() {
+        mailbox.sleep(self.now(), delay -> self.environment.wake(Timer.POLICY, delay));
+    }
+
     /** Returns the in-links that the policy's rule closes for a request, or in its review. */
     int[] screen(InLinkRule rule, int requester) {
         LinkFacts links =
@@ -146,6 +162,8 @@ final class Talker {
         Decision decision = Decision.of(policy, problem);
         memory = decision.nextMemory(policy, problem);
         mailbox.send(decision, self.now(), (letter, to) -> self.send(to, letter));
+        self.report(decision);
+        sleep();
         return Mailbox.keepingDonated(decision.links(), problem.current(), problem.degree());
     }
 }

@@ -8,13 +8,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param ids one more than the greatest id that the peer has heard of
  * @param allowance the number of letters that this call may send
+ * @param timers the number of timers that this call may set
  * @param arrived the letter to handle; null for a regular decision
  */
-public record Call(int ids, int allowance, @Nullable Mail arrived) {
+public record Call(
+        int ids, int allowance, int timers, @Nullable Mail arrived) {
     static final int BURST = 1_000;
     static final int PER_SECOND = 200;
     static final int PER_TURN = 10_000;
     static final int PER_TURN_AND_PEER = 50;
+    private static final long MICROS_PER_LETTER = 1_000_000 / PER_SECOND;
 
     public Call {
         allowance = Math.min(allowance, BURST);
@@ -22,7 +25,17 @@ public record Call(int ids, int allowance, @Nullable Mail arrived) {
 
     /** Returns the call of a problem that no driver has posed, whose peer has heard only of the members. */
     public static Call among(int[] members) {
-        return new Call(members[members.length - 1] + 1, BURST, null);
+        return new Call(members[members.length - 1] + 1, BURST, BURST, null);
+    }
+
+    /** Returns the number of letters that the rate allows now, if earlier ones have used it up until a given time. */
+    static int allowed(long spentUntilMicros, long nowMicros) {
+        return (int) (BURST - Math.max(0, spentUntilMicros - nowMicros) / MICROS_PER_LETTER);
+    }
+
+    /** Returns the time until which the rate is used up after further letters. */
+    static long spend(int letters, long spentUntilMicros, long nowMicros) {
+        return Math.max(spentUntilMicros, nowMicros) + letters * MICROS_PER_LETTER;
     }
 
     /** Returns whether a number can be the id of a peer that the policy has heard of. */
@@ -31,6 +44,6 @@ public record Call(int ids, int allowance, @Nullable Mail arrived) {
     }
 
     Call renumbered(Renumbering to) {
-        return new Call(to.size(), allowance, arrived == null ? null : arrived.renumbered(to.ids()));
+        return new Call(to.size(), allowance, timers, arrived == null ? null : arrived.renumbered(to.ids()));
     }
 }

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param memory null if the policy computes it separately, in {@link WiringPolicy#remember}
  * @param letters the letters to send, in order
  */
-public record Decision(Wiring links, @Nullable Memory memory, List<Mail> letters) {
+public record Decision(
+        Wiring links, @Nullable Memory memory, List<Mail> letters, List<DelayedLetter> timers, List<Recorded> records) {
     /** A policy that returns a whole decision at once, or wraps one that may. */
     public interface Maker {
         Decision decide(WiringProblem problem);
@@ -28,12 +29,12 @@ public record Decision(Wiring links, @Nullable Memory memory, List<Mail> letters
 
     /** Creates a decision with all that its call has emitted. */
     public Decision(Wiring links, @Nullable Memory memory, Outbox emitted) {
-        this(links, memory, emitted.letters);
+        this(links, memory, emitted.letters, emitted.timers, emitted.records);
     }
 
-    /** Creates a decision without letters. */
+    /** Creates a decision whose call has emitted nothing. */
     public Decision(Wiring links, @Nullable Memory memory) {
-        this(links, memory, List.of());
+        this(links, memory, List.of(), List.of(), List.of());
     }
 
     /** Creates the decision of a policy that has returned only links. */
@@ -46,7 +47,11 @@ public record Decision(Wiring links, @Nullable Memory memory, List<Mail> letters
         if (policy instanceof Maker maker) {
             return maker.decide(problem);
         }
-        return policy instanceof TalkingPolicy talking ? call(talking, problem) : new Decision(policy.choose(problem));
+        if (policy instanceof TalkingPolicy talking) {
+            return call(talking, problem);
+        }
+        Outbox outbox = new Outbox(problem.self(), null, 1);
+        return new Decision(policy.choose(problem.with(problem.observations().withOutbox(outbox))), null, outbox);
     }
 
     private static Decision call(TalkingPolicy policy, WiringProblem posed) {
@@ -64,7 +69,7 @@ public record Decision(Wiring links, @Nullable Memory memory, List<Mail> letters
     }
 
     public Decision withLinks(Wiring other) {
-        return new Decision(other, memory, letters);
+        return new Decision(other, memory, letters, timers, records);
     }
 
     /** Returns the decision under other ids. */
@@ -72,7 +77,9 @@ public record Decision(Wiring links, @Nullable Memory memory, List<Mail> letters
         return new Decision(
                 Renumbering.wiring(links, ids),
                 memory,
-                letters.stream().map(mail -> mail.renumbered(ids)).toList());
+                letters.stream().map(mail -> mail.renumbered(ids)).toList(),
+                timers.stream().map(timer -> timer.renumbered(ids)).toList(),
+                records);
     }
 
     /** Returns the memory with which the policy gets its next problem, once this decision is applied. */

@@ -6,6 +6,7 @@ import egoist.protocol.policy.WiringProblem;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.function.LongConsumer;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,7 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Mailbox {
     private static final int MAX_WAITING = 2 * Talk.BURST;
-    private static final long MICROS_PER_LETTER = 1_000_000 / Talk.PER_SECOND;
+
+    /** A simulator keeps a replaced wake-up until its time, so distant ones would pile up. */
+    private static final long MAX_SLEEP_MICROS = 60_000_000;
 
     private final ArrayDeque<Mail> waiting = new ArrayDeque<>(0);
 
@@ -32,6 +35,15 @@ public final class Mailbox {
 
     /** The time until which the letters sent so far use up the allowed rate. */
     private long spentUntilMicros;
+
+    /** Null until the policy sets a timer. */
+    private @Nullable Timers timers;
+
+    /** The time of the pending wake-up. */
+    private long wakeMicros = Timers.NEVER;
+
+    /** Whether the latest call was for a timer. */
+    private boolean afterTimer;
 
     /** Must be called when an epoch begins. */
     public void nextEpoch() {
@@ -59,9 +71,32 @@ public final class Mailbox {
         return !crowds && waiting.size() < MAX_WAITING && !muted.get(mail.peer()) && waiting.add(mail);
     }
 
-    /** Removes the oldest waiting letter; returns null if there is none. */
-    public @Nullable Mail poll() {
-        return waiting.poll();
+    /** Removes a timer that is due or the oldest waiting letter; returns null if there is none. They alternate, so that neither starves. */
+    public @Nullable Mail poll(long nowMicros) {
+        Mail timer = timers == null || (afterTimer && !waiting.isEmpty()) ? null : timers.poll(nowMicros);
+        afterTimer = timer != null;
+        return afterTimer ? timer : waiting.poll();
+    }
+
+    /** Passes the delay until the next timer to {@code wake}, unless an earlier wake-up is pending. Must be called when the policy is idle. */
+    public void sleep(long nowMicros, LongConsumer wake) {
+        if (timers != null && Math.max(nowMicros, timers.nextMicros()) < wakeMicros) {
+            wakeMicros = Math.min(Math.max(nowMicros, timers.nextMicros()), nowMicros + MAX_SLEEP_MICROS);
+            wake.accept(wakeMicros - nowMicros);
+        }
+    }
+
+    /** Must be called at each wake-up. */
+    public void woke() {
+        wakeMicros = Timers.NEVER;
+    }
+
+    /** Discards the timers and the waiting letters, and returns the number of those letters. */
+    public int clear() {
+        int dropped = waiting.size();
+        waiting.clear();
+        timers = null;
+        return dropped;
     }
 
     /** Drops a sender's letters until the next epoch, and returns the number of those that were waiting. */
@@ -82,15 +117,19 @@ public final class Mailbox {
         for (int neighbour : problem.current().toArray()) {
             ids = Math.max(ids, neighbour + 1);
         }
-        long spent = Math.max(0, spentUntilMicros - nowMicros) / MICROS_PER_LETTER;
-        return problem.with(problem.observations().withCall(new Call(ids, (int) (Talk.BURST - spent), arrived)));
+        int room = timers == null ? Talk.BURST : timers.room(nowMicros);
+        return problem.with(problem.observations()
+                .withCall(new Call(ids, Call.allowed(spentUntilMicros, nowMicros), room, arrived)));
     }
 
-    /** Sends the letters of a call that has succeeded. */
+    /** Sends the letters and sets the timers of a call that has succeeded. */
     public void send(Decision decision, long nowMicros, ObjIntConsumer<Letter> network) {
-        spentUntilMicros =
-                Math.max(spentUntilMicros, nowMicros) + decision.letters().size() * MICROS_PER_LETTER;
+        spentUntilMicros = Call.spend(decision.letters().size(), spentUntilMicros, nowMicros);
         decision.letters().forEach(mail -> network.accept(mail.letter(), mail.peer()));
+        if (!decision.timers().isEmpty()) {
+            timers = timers == null ? new Timers() : timers;
+            timers.set(decision.timers(), nowMicros);
+        }
     }
 
     /** Returns the candidates of a letter's problem: the neighbours, the sender and the named peers. */

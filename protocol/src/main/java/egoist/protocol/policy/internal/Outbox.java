@@ -3,16 +3,25 @@ package egoist.protocol.policy.internal;
 import egoist.protocol.message.Letter;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Checks and collects what one call of a policy emits. Nothing takes effect before the call has succeeded. */
 public final class Outbox {
-    private final int self;
-    private final Call call;
-    final List<Mail> letters = new ArrayList<>();
+    private static final int MAX_RECORDS = 1_000;
+    private static final long MAX_DELAY_SECONDS = 365 * 24 * 3600;
 
-    public Outbox(int self, Call call) {
+    private final int self;
+    private final @Nullable Call call;
+    private final double speedUp;
+    final List<Mail> letters = new ArrayList<>();
+    final List<DelayedLetter> timers = new ArrayList<>();
+    final List<Recorded> records = new ArrayList<>();
+
+    /** @param call null if the policy does not talk */
+    public Outbox(int self, @Nullable Call call, double speedUp) {
         this.self = self;
         this.call = call;
+        this.speedUp = speedUp;
     }
 
     /**
@@ -22,11 +31,11 @@ public final class Outbox {
      */
     public void tell(int to, Letter letter) {
         if (to == self) {
-            throw new IllegalArgumentException("a peer cannot send a letter to itself");
+            throw new IllegalArgumentException("a peer cannot send a letter to itself, except as a timer with a delay");
         }
         requireKnown(to);
         requireKnown(letter.peers());
-        if (letters.size() >= call.allowance()) {
+        if (letters.size() >= talking().allowance()) {
             throw new IllegalArgumentException(
                     "too many letters; does each one cause another without end? A peer may send " + Call.BURST
                             + " at once and " + Call.PER_SECOND + " a second, and a turn of a game may cause "
@@ -36,9 +45,48 @@ public final class Outbox {
         letters.add(new Mail(to, letter));
     }
 
+    /**
+     * Adds a timer.
+     *
+     * @throws IllegalArgumentException if the peer may not set it
+     */
+    public void tellSelf(double afterSeconds, Letter letter) {
+        if (!(afterSeconds >= 0 && afterSeconds <= MAX_DELAY_SECONDS)) {
+            throw new IllegalArgumentException("the delay of a timer must be from 0 to " + MAX_DELAY_SECONDS
+                    + " seconds (a year), not " + afterSeconds);
+        }
+        requireKnown(letter.peers());
+        if (timers.size() >= talking().timers()) {
+            throw new IllegalArgumentException(
+                    "too many timers; does each one set another without a delay? A peer may have " + Call.BURST
+                            + " pending, and set " + Call.PER_SECOND + " a second");
+        }
+        long micros = Math.round(afterSeconds * 1e6);
+        timers.add(new DelayedLetter((long) Math.ceil(micros / speedUp), new Mail(self, letter)));
+    }
+
+    /**
+     * Adds a record.
+     *
+     * @throws IllegalArgumentException if it is invalid, or one too many
+     */
+    public void record(String name, double value) {
+        if (records.size() == MAX_RECORDS) {
+            throw new IllegalArgumentException("one call may record " + MAX_RECORDS + " values");
+        }
+        records.add(new Recorded(name, value));
+    }
+
+    private Call talking() {
+        if (call == null) {
+            throw new IllegalStateException("only decide and receive of a TalkingPolicy can send letters");
+        }
+        return call;
+    }
+
     private void requireKnown(int... peers) {
         for (int peer : peers) {
-            if (!call.isKnown(peer)) {
+            if (!talking().isKnown(peer)) {
                 throw new IllegalArgumentException(peer + " is not a peer that it has heard of");
             }
         }

@@ -1,0 +1,28 @@
+package egoist.protocol.policy.internal;
+
+import java.util.regex.Pattern;
+
+/**
+ * A number that a policy reports as a result of its own. The constructor throws {@link IllegalArgumentException} for an invalid one.
+ *
+ * @param name needs no escaping in a table, a page or a command
+ */
+public record Recorded(String name, double value) {
+    /** The number of names that one policy may use in a cell or on a node. */
+    public static final int MAX_NAMES = 32;
+
+    private static final int MAX_LENGTH = 40;
+    private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_-]*");
+
+    public Recorded {
+        if (name.length() > MAX_LENGTH || !NAME.matcher(name).matches()) {
+            String shown = name.length() > MAX_LENGTH ? name.substring(0, MAX_LENGTH) + "..." : name;
+            throw new IllegalArgumentException(
+                    "'" + shown.replaceAll("\\p{C}", "?") + "' cannot name a record; a name has up to " + MAX_LENGTH
+                            + " ASCII letters, digits, '-' and '_', and begins with a letter");
+        }
+        if (!Double.isFinite(value)) {
+            throw new IllegalArgumentException("the value of '" + name + "' must be a finite number, not " + value);
+        }
+    }
+}

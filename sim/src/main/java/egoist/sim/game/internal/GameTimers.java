@@ -1,0 +1,59 @@
+package egoist.sim.game.internal;
+
+import egoist.protocol.policy.internal.DelayedLetter;
+import egoist.protocol.policy.internal.Mail;
+import egoist.protocol.policy.internal.Talk;
+import egoist.protocol.policy.internal.Timers;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** The pending timers of all peers that take turns. Those with equal times are due in the order of their peers' ids. */
+public final class GameTimers {
+    private final Map<Integer, Timers> byPeer = new HashMap<>();
+
+    /** The earliest time of each peer that has a timer. */
+    private final NavigableSet<Next> order =
+            new TreeSet<>(Comparator.comparingLong(Next::micros).thenComparingInt(Next::peer));
+
+    private record Next(long micros, int peer) {}
+
+    /** A timer and the time at which it is due. */
+    public record Due(long micros, Mail mail) {}
+
+    /** Returns the number of timers that a call of a peer may set now. */
+    public int room(int peer, long nowMicros) {
+        Timers own = byPeer.get(peer);
+        return own == null ? Talk.BURST : own.room(nowMicros);
+    }
+
+    /** Sets the timers of a call that has succeeded. */
+    public void set(int peer, List<DelayedLetter> timers, long nowMicros) {
+        if (!timers.isEmpty()) {
+            Timers own = byPeer.computeIfAbsent(peer, first -> new Timers());
+            order.remove(new Next(own.nextMicros(), peer));
+            own.set(timers, nowMicros);
+            order.add(new Next(own.nextMicros(), peer));
+        }
+    }
+
+    /** Removes the earliest timer if it is due; returns null otherwise. */
+    public @Nullable Due poll(long nowMicros) {
+        if (order.isEmpty() || order.first().micros > nowMicros) {
+            return null;
+        }
+        Next next = order.first();
+        order.remove(next);
+        Timers own = Objects.requireNonNull(byPeer.get(next.peer));
+        Mail mail = Objects.requireNonNull(own.poll(nowMicros));
+        if (own.nextMicros() != Timers.NEVER) {
+            order.add(new Next(own.nextMicros(), next.peer));
+        }
+        return new Due(next.micros, mail);
+    }
+}
