@@ -5,6 +5,7 @@ import egoist.config.InvalidProgramException;
 import egoist.sim.check.Assertion;
 import egoist.sim.data.FileSummary;
 import egoist.sim.report.figure.Figures;
+import egoist.sim.report.internal.CommaNotes;
 import egoist.sim.report.internal.GroupNotes;
 import egoist.sim.run.RunFolder;
 import egoist.sim.run.Stopwatch;

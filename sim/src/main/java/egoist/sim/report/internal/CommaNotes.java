@@ -1,4 +1,4 @@
-package egoist.sim.cli;
+package egoist.sim.report.internal;
 
 import egoist.config.Axis;
 import egoist.sim.scenario.Scenario;
@@ -8,13 +8,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Notes on two values that look like one number with a thousands separator, such as {@code 10,500}. */
-final class CommaNotes {
+public final class CommaNotes {
     private static final Pattern AMBIGUOUS =
             Pattern.compile("(?<![0-9.,\\[])([1-9][0-9]{0,2}),([0-9]{3})(?![0-9.]|,[0-9])");
 
     private CommaNotes() {}
 
-    static List<String> of(Scenario scenario) {
+    public static List<String> of(Scenario scenario) {
         List<String> notes = new ArrayList<>();
         for (String key : List.of("peers", "k")) {
             Matcher pair = AMBIGUOUS.matcher(scenario.setting(key));
