@@ -6,14 +6,15 @@ import egoist.sim.policy.internal.PolicyProfile.Trait;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.internal.GroupSummary;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * The line style of a policy. A built-in policy has the same style in every chart of every run. The colours are safe
- * for colour-blind readers (after Okabe and Ito, adjusted to show on white and on black), and dashes and markers
- * distinguish policies in greyscale.
+ * The line style of a policy. A built-in policy has the same dashes and marker in every run, which distinguish policies
+ * in greyscale. It also keeps its colour (after Okabe and Ito, adjusted to show on white and on black), unless that
+ * resembles the colour of another policy of the run.
  *
  * @param color colour as {@code #rrggbb}
  * @param dash lengths of dashes and gaps in pixels; empty for a solid line
@@ -62,7 +63,13 @@ public record PolicyStyle(String color, List<Integer> dash, Marker marker, boole
     public static Map<String, PolicyStyle> all(ResultFolder folder) {
         List<String> own = new ArrayList<>();
         folder.manifest().path("own_policies").forEach(label -> own.add(label.asString("")));
-        List<String> policies = Figures.policies(folder.summary());
+        Map<String, PolicyStyle> styles = all(Figures.policies(folder.summary()), own);
+        new GroupFigures(GroupSummary.of(folder)).styles(styles).forEach(styles::putIfAbsent);
+        return styles;
+    }
+
+    /** @param own the labels of the user's own policies */
+    static Map<String, PolicyStyle> all(List<String> policies, List<String> own) {
         Map<String, PolicyStyle> styles = new LinkedHashMap<>();
         for (String policy : policies) {
             int index = own.indexOf(policy);
@@ -73,12 +80,26 @@ public record PolicyStyle(String color, List<Integer> dash, Marker marker, boole
                             ? OWN.get(index)
                             : new PolicyStyle(usual.color, usual.dash, usual.marker, index >= 0));
         }
-        new GroupFigures(GroupSummary.of(folder)).styles(styles).forEach(styles::putIfAbsent);
+        // Own policies choose first, and then the built-in ones in a fixed order, so that colours rarely change between
+        // runs.
+        List<String> order = new ArrayList<>(policies);
+        order.sort(Comparator.comparing((String policy) -> !own.contains(policy))
+                .thenComparing(policy -> declared(policy) == PolicyProfile.NO_STYLE)
+                .thenComparingInt(PolicyStyle::declared));
+        // The bound stays grey, as its bar in an answer is.
+        order.removeIf(policy -> MESH.equals(styles.get(policy)));
+        Palette palette = new Palette(COLORS);
+        for (String policy : order) {
+            styles.computeIfPresent(
+                    policy,
+                    (name, style) ->
+                            new PolicyStyle(palette.take(style.color), style.dash, style.marker, style.prominent));
+        }
         return styles;
     }
 
     /**
-     * Returns the style of a policy. The style of a custom label is derived from its hash; if another policy of the
+     * Returns the style of a policy with its preferred colour. The style of a custom label is derived from its hash; if another policy of the
      * run has that style, the next free one is used.
      *
      * @param policies labels of all policies of the run, in order
@@ -108,9 +129,10 @@ public record PolicyStyle(String color, List<Integer> dash, Marker marker, boole
     /** Returns solid styles for values that need not be policies. Consecutive ones differ in colour and marker. */
     public static Map<String, PolicyStyle> inTurn(List<String> names) {
         Map<String, PolicyStyle> styles = new LinkedHashMap<>();
+        Palette palette = new Palette(COLORS);
         for (String name : names) {
             PolicyStyle style = styleAt(styles.size());
-            styles.put(name, new PolicyStyle(style.color, List.of(), style.marker));
+            styles.put(name, new PolicyStyle(palette.take(style.color), List.of(), style.marker));
         }
         return styles;
     }

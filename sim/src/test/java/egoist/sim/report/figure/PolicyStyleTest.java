@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.sim.scenario.ScenarioRegistries;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -33,5 +35,39 @@ class PolicyStyleTest {
             PolicyStyle style = PolicyStyle.of(policy, policies);
             assertTrue(looks.add(style.dash() + " " + style.marker()), policy + " looks like another in grey");
         }
+    }
+
+    @Test
+    void thePoliciesOfARunHaveDistinctColours() {
+        List<String> policies =
+                new ArrayList<>(ScenarioRegistries.standard().policies().names());
+        policies.addAll(List.of("a.py", "b.py", "label"));
+        List<String> own = List.of("a.py", "b.py");
+        assertEquals(
+                policies.size(),
+                PolicyStyle.all(policies, own).values().stream()
+                        .map(PolicyStyle::color)
+                        .distinct()
+                        .count());
+        assertEquals(
+                PolicyStyle.of("full-mesh", policies),
+                PolicyStyle.all(policies, own).get("full-mesh"));
+        policies.remove("full-mesh");
+        for (int seed = 0; seed < 200; seed++) {
+            Collections.shuffle(policies, new Random(seed));
+            Palette earlier = new Palette(List.of());
+            for (PolicyStyle style :
+                    PolicyStyle.all(policies.subList(0, 2 + seed % 8), own).values()) {
+                assertTrue(earlier.distance(style.color()) >= Palette.DISTINCT, "seed " + seed);
+                assertEquals(style.color(), earlier.take(style.color()));
+            }
+        }
+    }
+
+    @Test
+    void redAndGreenCountAsAlike() {
+        Palette palette = new Palette(List.of("#1f77b4"));
+        assertEquals("#d62728", palette.take("#d62728"));
+        assertEquals("#1f77b4", palette.take("#2ca02c"));
     }
 }

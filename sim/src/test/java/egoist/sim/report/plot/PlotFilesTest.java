@@ -63,7 +63,7 @@ class PlotFilesTest {
                 ImageIO.read(folder.resolve("png/cost-k.delay.n10.png").toFile());
         List<String> policies = Figures.policies(run.summary());
         for (String policy : policies) {
-            int color = Color.decode(PolicyStyle.of(policy, policies).color()).getRGB();
+            int color = Color.decode(PolicyStyle.all(run).get(policy).color()).getRGB();
             assertTrue(pixels(cost, color) > 100, "the curve of " + policy + " has its colour");
         }
     }
@@ -183,7 +183,7 @@ class PlotFilesTest {
                 ImageIO.read(panels.resolve("cost-k.delay.n10.by-policy.png").toFile());
         List<String> policies = Figures.policies(run.summary());
         for (String policy : policies) {
-            int color = Color.decode(PolicyStyle.of(policy, policies).color()).getRGB();
+            int color = Color.decode(PolicyStyle.all(run).get(policy).color()).getRGB();
             assertTrue(pixels(costs, color) > 40, "a panel has the curve of " + policy);
         }
         Figure cost = Figures.of(run, point -> true).get(0);
