@@ -22,6 +22,9 @@ import java.util.Map;
 @Internal
 public record Cell(int index, Point point, int peers, String metric, int degree, int policy, String label, int seed)
         implements Serializable {
+    /** The number of peers up to which the links of a full mesh are always written. */
+    static final int MAX_LISTED_MESH = 100;
+
     /** Creates a single run (cell) of an experiment that varies only the policy, k, n, metric and seed. */
     public Cell(int index, int peers, String metric, int degree, int policy, String label, int seed) {
         this(index, Point.NONE, peers, metric, degree, policy, label, seed);
@@ -61,5 +64,10 @@ public record Cell(int index, Point point, int peers, String metric, int degree,
         String where = point.toString();
         return label + " k=" + degree + " n=" + peers + " " + metric + " seed " + seed
                 + (where.isEmpty() ? "" : " (" + where + ")");
+    }
+
+    /** Returns whether {@code wirings.csv} lists this cell's links even if they form a full mesh: if it is small, or if k asks for one. */
+    public boolean listsFullMesh() {
+        return peers <= MAX_LISTED_MESH || degree >= peers - 1;
     }
 }

@@ -43,7 +43,7 @@ public record Grid(Map<Point, Scenario> scenarios, Condition where) {
         }
     }
 
-    private record Twin(Point point, int peers, String metric, int policy, int links, boolean uneven, int seed) {}
+    private record Twin(Point point, int peers, String metric, int policy, String links, int seed) {}
 
     public static Grid of(Sweep sweep) {
         return new Grid(sweep.scenarios(), sweep.base().where());
@@ -144,13 +144,26 @@ public record Grid(Map<Point, Scenario> scenarios, Condition where) {
             // the outcome always depends on k. The same holds for groups with their own policies.
             boolean usesK = scenario(cell).game().newcomers() > 0
                     || !scenario(cell).groups().isEmpty();
-            int links = usesK ? cell.degree() : links(cell);
-            Twin twin = new Twin(
-                    cell.point(), cell.peers(), cell.metric(), cell.policy(), links, hasUnevenLinks(cell), cell.seed());
+            String links = usesK ? "k " + cell.degree() : degreeKey(cell);
+            Twin twin = new Twin(cell.point(), cell.peers(), cell.metric(), cell.policy(), links, cell.seed());
             Integer earlier = first.putIfAbsent(twin, cell.index());
             twins[cell.index()] = earlier == null ? cell.index() : earlier;
         }
         return twins;
+    }
+
+    /**
+     * Returns a text that is equal for those values of k that give a cell the same rows. A user's policy is not asked how many
+     * links it opens, because {@code merge} and {@code report} must find its cells without starting it.
+     */
+    public String degreeKey(Cell cell) {
+        boolean hasProgram =
+                scenario(cell).policies().get(cell.policy()).selection().program() != null
+                        || scenario(cell).groups().policies().stream()
+                                .anyMatch(policy -> policy.selection().program() != null);
+        return hasProgram || (cell.peers() > Cell.MAX_LISTED_MESH && cell.listsFullMesh())
+                ? "k " + cell.degree()
+                : links(cell) + (hasUnevenLinks(cell) ? ".5" : "");
     }
 
     /**

@@ -135,7 +135,7 @@ public record CellRows(Map<String, List<List<String>>> rows) {
     private static List<List<String>> wirings(Replication replication) {
         List<List<String>> rows = new PackedRows();
         Wiring[] all = replication.wirings();
-        if (all.length > ResultFiles.MESH_PEERS && all[0].size() == all.length - 1) {
+        if (!replication.cell().listsFullMesh() && isMesh(all)) {
             return rows;
         }
         for (int peer = 0; peer < all.length; peer++) {
@@ -153,6 +153,12 @@ public record CellRows(Map<String, List<List<String>>> rows) {
             }
         }
         return rows;
+    }
+
+    /** Counts links, because a mesh under churn lacks some, and because one hub does not make a mesh. */
+    private static boolean isMesh(Wiring[] all) {
+        long others = all.length - 1L;
+        return all[0].size() == others && Stream.of(all).mapToLong(Wiring::size).sum() > all.length * others / 2;
     }
 
     private static String cost(Replication replication, int from, int to) {

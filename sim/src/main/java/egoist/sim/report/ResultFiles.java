@@ -33,7 +33,7 @@ import java.util.function.Function;
  *       of the 95 % confidence interval over the seeds, and {@code ratio_to_br} is the paired ratio to best response.
  *   <li>{@code runs.csv}: one row per replication.
  *   <li>{@code wirings.csv}: the final links of every replication. {@code back_cost} is the cost of the reverse
- *       direction of a two-way link. Full meshes of more than {@value #MESH_PEERS} peers are omitted.
+ *       direction of a two-way link. Large full meshes are omitted; see {@link Cell#listsFullMesh}.
  *   <li>{@code peers.csv}: for each seed and peer, the row in the matrix file, the location if known, and the
  *       popularity (the mean of the other peers' preferences p_ij) if preferences differ.
  *   <li>{@code timeseries.csv}: one row per replication and epoch (game) or observation (protocol).
@@ -53,8 +53,6 @@ import java.util.function.Function;
  */
 @Internal
 public final class ResultFiles implements AutoCloseable {
-    /** Number of peers of the largest full mesh whose links are written to {@code wirings.csv}. */
-    static final int MESH_PEERS = 100;
 
     private static final List<String> PEER_COLUMNS =
             List.of("peer", "row", "n", "place", "longitude", "latitude", "popularity");

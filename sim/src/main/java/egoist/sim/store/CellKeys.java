@@ -17,7 +17,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Computes the <em>key</em> of a cell: a hash of everything that determines its outcome. That is the settings at its
@@ -34,6 +36,8 @@ public final class CellKeys {
      */
     private static final Pattern GRID_SETTINGS = Pattern.compile(
             "(name|description|compare|assert|peers|k|metric|policies|today|seeds|sweep|where|history|measures)([.\\[].*)?");
+
+    private static final Pattern PARAMETER = Pattern.compile("(.*(?:policy|churn|latency)\\.)[^.]+");
 
     private final Grid grid;
     private final String build;
@@ -100,14 +104,24 @@ public final class CellKeys {
 
     /**
      * Returns whether a setting can be left out of the key. The effect of {@code protocol.defaults} is in the values of
-     * the other settings. The defaults of a forwarding rule follow from its code, and are unknown to {@code merge}, which
+     * the other settings. The defaults of a forwarding rule or a user's program follow from its code, and are unknown to {@code merge}, which
      * starts no program.
      */
     private static boolean addsNothing(Scenario scenario, Setting setting) {
         return (!scenario.publishes() && setting.path().startsWith("messages."))
-                || (setting.origin().isDefault() && setting.path().contains(".forwarding."))
+                || (setting.origin().isDefault()
+                        && (setting.path().contains(".forwarding.") || isOfProgram(scenario, setting)))
                 || setting.path().equals("protocol.defaults")
                 || (setting.path().equals(SpeedUp.KEY) && Double.parseDouble(setting.value()) == 1);
+    }
+
+    /** Returns whether a setting is a parameter of a policy or model that is named by its file. */
+    private static boolean isOfProgram(Scenario scenario, Setting setting) {
+        Matcher parameter = PARAMETER.matcher(setting.path());
+        return parameter.matches()
+                && Stream.of("policy", "model")
+                        .anyMatch(key ->
+                                scenario.setting(parameter.group(1) + key).matches(".*[./].*"));
     }
 
     /** Returns a cell's key as 40 hexadecimal digits. */
@@ -116,7 +130,7 @@ public final class CellKeys {
         String text = shared.get(cell.point()) + newcomerPart(scenario, cell) + groupPart(scenario, cell) + "policy "
                 + identity(scenario.policies().get(cell.policy())) + "\nmetric "
                 + identity(scenario.metric(cell.metric()))
-                + "\nn " + cell.peers() + " links " + grid.links(cell) + (grid.hasUnevenLinks(cell) ? ".5" : "")
+                + "\nn " + cell.peers() + " links " + grid.degreeKey(cell)
                 + " seed " + cell.seed();
         return Hash.of(text).substring(0, 40);
     }

@@ -115,17 +115,22 @@ public final class CellStore {
 
     /** Copies the journals, the history and the raw data of a cell to another store. */
     public void copyFiles(String key, CellStore other) throws IOException {
-        journals(key).copyTo(other.journals(key));
+        copyFiles(key, other, key);
+    }
+
+    /** Copies those files to a store in which the cell has another key. */
+    public void copyFiles(String key, CellStore other, String otherKey) throws IOException {
+        journals(key).copyTo(other.journals(otherKey));
         try (Stream<Path> files = Files.isDirectory(history(key)) ? Files.list(history(key)) : Stream.empty()) {
             for (Path file : files.toList()) {
                 Files.copy(
                         file,
-                        Files.createDirectories(other.history(key)).resolve(file.getFileName()),
+                        Files.createDirectories(other.history(otherKey)).resolve(file.getFileName()),
                         StandardCopyOption.REPLACE_EXISTING);
             }
         }
         for (String name : Files.isDirectory(deliveries(key)) ? DeliveryRows.FILES : List.<String>of()) {
-            Path target = Files.createDirectories(other.deliveries(key)).resolve(name);
+            Path target = Files.createDirectories(other.deliveries(otherKey)).resolve(name);
             Files.copy(deliveries(key).resolve(name), target, StandardCopyOption.REPLACE_EXISTING);
         }
     }

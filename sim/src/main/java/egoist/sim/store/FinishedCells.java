@@ -80,6 +80,12 @@ public final class FinishedCells {
      * cell.
      */
     public Optional<CellRecord> read(int position, Cell cell) throws IOException {
+        Optional<String> key = key(position, cell);
+        return key.isEmpty() ? Optional.empty() : CellStore.existing(folder).read(key.get(), cell);
+    }
+
+    /** Like {@link #read}, but returns the key under which the record and its other files are stored. */
+    public Optional<String> key(int position, Cell cell) throws IOException {
         if (position >= runs.size()) {
             return Optional.empty();
         }
@@ -91,13 +97,17 @@ public final class FinishedCells {
         }
         List<Path> files =
                 filesByOutcome.getOrDefault(outcome(run.traceHash(), run.value(ResultColumn.COST)), List.of());
-        CellRecord best = null;
+        CellStore store = CellStore.existing(folder);
+        String best = null;
         int bestAgreement = -1;
         for (Path file : files) {
             CellRecord record = CellCodec.decode(Files.readAllBytes(file), cell);
             int agreement = files.size() == 1 ? 0 : agreement(record, cell);
-            if (agreement > bestAgreement) {
-                best = record;
+            String key = String.valueOf(file.getFileName()).replaceFirst("\\.gz$", "");
+            // A run that was repeated to get raw data has stored the same rows twice.
+            boolean hasRawData = Files.exists(store.history(key)) || Files.exists(store.deliveries(key));
+            if (agreement > bestAgreement || (agreement == bestAgreement && hasRawData)) {
+                best = key;
                 bestAgreement = agreement;
             }
         }
