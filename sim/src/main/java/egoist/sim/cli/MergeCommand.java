@@ -67,7 +67,8 @@ import tools.jackson.databind.JsonNode;
         exitCodeList = {
             "0:merged",
             "1:a bug in Egoist",
-            "2:the parts are incomplete or do not match, or cannot be read or written"
+            "2:the parts are incomplete or do not match, or cannot be read or written",
+            "4:a part lacks the values of a measure; the other results are written"
         })
 final class MergeCommand implements Callable<Integer> {
     @Parameters(paramLabel = "DIR", arity = "1..*", description = "folders that 'egoist sim run --shard' wrote")
@@ -209,6 +210,7 @@ final class MergeCommand implements Callable<Integer> {
         String otherBuild = recorded.isOfThisBuild() ? "" : "; " + recorded.otherBuild();
         List<Cell> cells = whole.cells(grid, Map.of());
         try (RunFolder folder = RunFolder.open(out, whole, sweep, keys)) {
+            folder.lockWarning().ifPresent(line -> err.println("warning: " + line));
             folder.keep(programs);
             folder.takenFrom(first);
             ExperimentRunner.Listener listener = folder.begin(done -> {}, () -> {});
@@ -219,17 +221,22 @@ final class MergeCommand implements Callable<Integer> {
                     throw new IllegalStateException("every part was checked");
                 }
                 String key = keys.key(cell);
-                Optional<CellRecord> record = CellStore.existing(part).read(key, cell);
+                CellStore store = CellStore.existing(part);
+                String keyInPart = key;
+                Optional<CellRecord> record = store.read(key, cell);
                 if (record.isEmpty()) {
                     if (!finished.containsKey(part)) {
                         finished.put(part, new FinishedCells(part, cell));
                     }
-                    record = finished.get(part).read(cell.index() / byIndex.size(), cell);
+                    keyInPart = finished.get(part)
+                            .key(cell.index() / byIndex.size(), cell)
+                            .orElse(key);
+                    record = store.read(keyInPart, cell);
                 }
                 CellRecord found = record.orElseThrow(() -> new UserError(part + " lacks " + cell
                         + ": it was run with other data, or is damaged; run the part again" + otherBuild));
                 folder.store().write(key, CellCodec.encode(found));
-                CellStore.existing(part).copyFiles(key, folder.store());
+                store.copyFiles(keyInPart, folder.store(), key);
                 listener.result(found.figures());
             }
             String reference = grid.scenarios().values().iterator().next().reference();
@@ -247,6 +254,11 @@ final class MergeCommand implements Callable<Integer> {
             messages.printNotes(folder, details.isBrief(output.format()));
             messages.failedMeasures(folder.failedMeasures());
             messages.check(Assertions.check(sweep.base(), new ResultFolder(out)));
+            if (!folder.failedMeasures().isEmpty()) {
+                messages.always(
+                        "egoist sim: the merged results lack these measures; run their parts again with --force, and merge again\n");
+                return SimExitCodes.PARTIAL;
+            }
         }
         return ExitCodes.OK;
     }

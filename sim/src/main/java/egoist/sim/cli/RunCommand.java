@@ -230,6 +230,7 @@ final class RunCommand implements Callable<Integer> {
         boolean earlier = Files.exists(job.directory.resolve(Manifest.FILE));
         String kept = RunFolder.keptByAnotherBuild(job.directory, job.keys);
         try (RunFolder folder = RunFolder.open(job.directory, job.asked, job.sweep, job.keys)) {
+            folder.lockWarning().ifPresent(line -> messages.always("warning: " + line + "\n"));
             if (force) {
                 for (Cell cell : job.cells) {
                     folder.store().forget(job.keys.key(cell));

@@ -42,7 +42,8 @@ import picocli.CommandLine.Spec;
         })
 final class TraceCommand implements Callable<Integer> {
     private static final String NOT_LOGGED =
-            "; games and partial views log them only up to 'game.exact-up-to' peers, and games only if no policy talks";
+            "; games and partial views log them only up to 'game.exact-up-to' peers, and games only if no policy talks"
+                    + "; with 'history: true', history.csv.gz lists every change of every cell";
 
     @Parameters(paramLabel = "DIR", description = "result folder of 'egoist sim run'")
     private Path directory = Path.of("");

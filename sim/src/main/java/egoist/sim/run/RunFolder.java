@@ -33,9 +33,9 @@ import egoist.sim.store.CellRecord;
 import egoist.sim.store.CellStore;
 import egoist.sim.store.internal.CellMeasures;
 import egoist.sim.sweep.Point;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
@@ -80,10 +80,11 @@ public final class RunFolder implements AutoCloseable {
     private final Manifest manifest;
     private final List<Replication> finished = new ArrayList<>();
     private final List<Failure> failures = new ArrayList<>();
+    private final List<Cell> unlistedMeshes = new ArrayList<>();
     private final CellNotes cellNotes = new CellNotes();
     private OwnResults own = new OwnResults();
     private ResultFiles files;
-    private Closeable lock = () -> {};
+    private Optional<FolderLock> lock = Optional.empty();
 
     /**
      * A cell (one policy run in one setting with one seed) that could not be run.
@@ -131,13 +132,13 @@ public final class RunFolder implements AutoCloseable {
         }
         Files.createDirectories(directory);
         CellStore store = CellStore.in(directory);
-        Closeable lock = FolderLock.take(directory);
+        FolderLock lock = FolderLock.take(directory, FileChannel::tryLock);
         try {
             Manifest manifest = new Manifest(directory, spec, sweep, keys);
             manifest.write("running", 0, 0);
             store.sweepUp();
             RunFolder folder = new RunFolder(directory, sweep, keys, manifest, store);
-            folder.lock = lock;
+            folder.lock = Optional.of(lock);
             return folder;
         } catch (IOException | RuntimeException e) {
             lock.close();
@@ -257,6 +258,11 @@ public final class RunFolder implements AutoCloseable {
         return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
     }
 
+    /** Returns a warning if the file system could not lock the folder. */
+    public Optional<String> lockWarning() {
+        return lock.flatMap(FolderLock::warning);
+    }
+
     /** Returns the notes for readers of the results. */
     public List<String> notes() {
         return manifest.notes();
@@ -356,6 +362,7 @@ public final class RunFolder implements AutoCloseable {
         finished.clear();
         failures.clear();
         cellNotes.clear();
+        unlistedMeshes.clear();
         Set<World> placed = new HashSet<>();
         return new ExperimentRunner.Listener() {
             @Override
@@ -412,6 +419,11 @@ public final class RunFolder implements AutoCloseable {
             files.writePeers(point, cell.seed(), record.places());
         }
         cellNotes.add(cell, record.notes());
+        if (!cell.listsFullMesh()
+                && grid.links(cell) >= cell.peers() - 1
+                && record.rows().rows().getOrDefault("wirings.csv", List.of()).isEmpty()) {
+            unlistedMeshes.add(cell);
+        }
         files.write(cell, record.rows());
     }
 
@@ -443,6 +455,7 @@ public final class RunFolder implements AutoCloseable {
         manifest.notes().stream().filter(LiveNotes::isWarning).forEach(manifest::limit);
         failures.forEach(failure -> manifest.failed(failure.cell()));
         own.describeIn(manifest);
+        noteUnlistedMeshes();
         files.close();
         if (grouped) {
             GroupFiles.writeSummary(directory, axes, groups());
@@ -451,12 +464,27 @@ public final class RunFolder implements AutoCloseable {
         manifest.write(status, finished.size(), seconds);
     }
 
+    /** A mesh beside other policies is only their bound, but one that runs alone was probably run for its links. */
+    private void noteUnlistedMeshes() {
+        for (int peers : unlistedMeshes.stream().map(Cell::peers).distinct().toList()) {
+            String sentence = "wirings.csv leaves out the full mesh of " + peers
+                    + " peers because of its size; set 'k: " + (peers - 1) + "' to get its links";
+            if (unlistedMeshes.size() == finished.size()) {
+                note(sentence);
+            } else {
+                manifest.note(List.of(sentence));
+            }
+        }
+    }
+
     @Override
     public void close() throws IOException {
         try {
             files.close();
         } finally {
-            lock.close();
+            if (lock.isPresent()) {
+                lock.get().close();
+            }
         }
     }
 }

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The results that a folder has now. The files of a run that is still going, or was killed, lack most of its finished
@@ -30,6 +31,7 @@ public final class RunSnapshot implements AutoCloseable {
     public ResultFolder of(Path directory, PrintWriter err) throws IOException {
         ResultFolder run = ResultFolder.open(directory);
         if (!run.manifest().path("status").asString("").equals("running")) {
+            noteMissingFiles(run, err);
             return run;
         }
         try {
@@ -50,11 +52,36 @@ public final class RunSnapshot implements AutoCloseable {
             RunFolder.writeSnapshot(run, spec, sweep, copy);
             ResultFolder snapshot = new ResultFolder(copy);
             // A changed data file gives other keys, under which no cell is stored.
+            if (snapshot.runs().size() < run.runs().size()) {
+                throw new UserError("its stored cells are missing, or its data files have changed");
+            }
             return snapshot.runs().isEmpty() ? run : snapshot;
         } catch (UserError e) {
             err.println("note: only the rows that the unfinished run has written are shown, because " + e.getMessage());
             err.flush();
             return run;
+        }
+    }
+
+    /** Readers take a missing file for an empty one, so its charts and checks would otherwise vanish silently. */
+    private static void noteMissingFiles(ResultFolder run, PrintWriter err) {
+        List<String> missing = Stream.of(
+                        "summary",
+                        "timeseries",
+                        "peers",
+                        "wirings",
+                        "rewirings",
+                        "paths",
+                        "overhead",
+                        "measures",
+                        "measures-summary")
+                .map(name -> name + ".csv")
+                .filter(name -> !Files.exists(run.directory().resolve(name)))
+                .toList();
+        if (!missing.isEmpty() && run.manifest().has("build")) {
+            err.println("note: " + run.directory() + " lacks " + String.join(", ", missing)
+                    + ", so some results may be left out; restore the folder, or repeat its run");
+            err.flush();
         }
     }
 
