@@ -126,7 +126,8 @@ final class PlotCommand implements Callable<Integer> {
                     .getErr()
                     .append(new AnswerTable(given).notes(false))
                     .flush());
-            for (Path file : PlotFiles.write(folder, target, format, choice(condition), answer)) {
+            RunMessages messages = new RunMessages(spec.commandLine().getErr(), false);
+            for (Path file : PlotFiles.write(folder, target, format, choice(condition), answer, messages::note)) {
                 spec.commandLine().getOut().println(file);
             }
             PrintWriter listed = spec.commandLine().getOut();

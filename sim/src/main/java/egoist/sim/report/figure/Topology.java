@@ -14,8 +14,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The links of one replication: in every epoch if its rewirings were recorded, otherwise only at the end.
@@ -33,6 +35,8 @@ public record Topology(Treatment treatment, World world, List<RewiringRow> log, 
     private static final int MAX_LINKS = 1500;
 
     private static final int SAMPLED_LINKS = 300;
+    private static final int MAX_CHANGES = 500;
+    private static final int MAX_MESH_PEERS = 100;
 
     /** Number of peers of the largest overlay that reports and plots draw. */
     public static final int MAX_PEERS = 20_000;
@@ -52,7 +56,7 @@ public record Topology(Treatment treatment, World world, List<RewiringRow> log, 
         Map<Treatment, Integer> firstSeeds = new HashMap<>();
         folder.runs().forEach(run -> firstSeeds.putIfAbsent(run.treatment(), run.seed()));
         Map<Treatment, Topology> first = new LinkedHashMap<>();
-        for (Topology topology : all(folder, at, MAX_PEERS, Set.copyOf(firstSeeds.values())::contains)) {
+        for (Topology topology : all(folder, at, Topology::isDrawable, Set.copyOf(firstSeeds.values())::contains)) {
             first.putIfAbsent(topology.treatment, topology);
         }
         return List.copyOf(first.values());
@@ -60,17 +64,29 @@ public record Topology(Treatment treatment, World world, List<RewiringRow> log, 
 
     /** Returns the topology of every replication, omitting full meshes. */
     public static List<Topology> all(ResultFolder folder, Predicate<Point> at) {
-        return all(folder, at, Integer.MAX_VALUE, seed -> true);
+        return all(folder, at, treatment -> true, seed -> true);
     }
 
-    private static List<Topology> all(ResultFolder folder, Predicate<Point> at, int mostPeers, IntPredicate seeds) {
-        if (folder.runs().stream().allMatch(run -> run.treatment().peers() > mostPeers)) {
+    /** Returns false for too many peers, and for a mesh whose links would fill the memory. */
+    public static boolean isDrawable(Treatment treatment) {
+        return treatment.peers() <= (treatment.degree() < treatment.peers() - 1 ? MAX_PEERS : MAX_MESH_PEERS);
+    }
+
+    private static List<Topology> all(
+            ResultFolder folder, Predicate<Point> at, Predicate<Treatment> wanted, IntPredicate seeds) {
+        int mostPeers = folder.runs().stream()
+                .map(run -> run.treatment())
+                .filter(wanted)
+                .mapToInt(Treatment::peers)
+                .max()
+                .orElse(0);
+        if (mostPeers == 0) {
             return List.of();
         }
         Map<Drawn, List<RewiringRow>> rewirings =
                 Figures.groups(folder.rewirings(), row -> new Drawn(row.treatment(), row.seed()));
         Map<Drawn, List<FinalLink>> finals =
-                Figures.groups(folder.finalLinks(mostPeers, seeds), row -> new Drawn(row.treatment(), row.seed()));
+                Figures.groups(folder.finalLinks(wanted, seeds), row -> new Drawn(row.treatment(), row.seed()));
         Map<WorldKey, List<PeerPlace>> places = new HashMap<>();
         folder.forEachPlace(place -> {
             if (place.peers() <= mostPeers) {
@@ -95,15 +111,64 @@ public record Topology(Treatment treatment, World world, List<RewiringRow> log, 
             // If any rewiring has reverse links, those without them belong to peers whose links are one-way.
             boolean unrecorded =
                     bothWays && log.stream().allMatch(row -> row.back().isEmpty());
-            all.add(new Topology(treatment, world, unrecorded ? withBack(log) : log, cell.getValue()));
+            all.add(new Topology(treatment, world, unrecorded ? withBack(log, peer -> true) : log, cell.getValue()));
         }
         return all;
     }
 
-    /** Adds reverse links of unknown cost to the rewirings of older versions, which did not record them. */
-    private static List<RewiringRow> withBack(List<RewiringRow> log) {
+    /**
+     * Fills in the rewirings that were not recorded from the run's history, if it has one.
+     *
+     * @see ResultFolder#rewiringsFromHistory
+     */
+    public static List<Topology> withHistory(ResultFolder folder, List<Topology> topologies, int until, int epochs) {
+        Set<Drawn> lacking = topologies.stream()
+                .filter(topology -> topology.log.isEmpty())
+                .map(Topology::key)
+                .collect(Collectors.toSet());
+        if (lacking.isEmpty()) {
+            return topologies;
+        }
+        Map<Drawn, List<RewiringRow>> logs = Figures.groups(
+                folder.rewiringsFromHistory(
+                        (treatment, seed) -> lacking.contains(new Drawn(treatment, seed)), until, epochs),
+                row -> new Drawn(row.treatment(), row.seed()));
+        return topologies.stream()
+                .map(each -> each.log.isEmpty()
+                        ? each.withLog(withBack(logs.getOrDefault(each.key(), List.of()), each.twoWayPeers()))
+                        : each)
+                .toList();
+    }
+
+    private Drawn key() {
+        return new Drawn(treatment, world.seed());
+    }
+
+    /** Returns a copy with other rewirings. */
+    public Topology withLog(List<RewiringRow> rows) {
+        return new Topology(treatment, world, rows, finals);
+    }
+
+    /** Returns whether the rewirings come from the history, and so lack costs and the marks of donated links. */
+    public boolean isFromHistory() {
+        return !log.isEmpty() && log.get(0).cause().equals("history");
+    }
+
+    /** A history does not say whose links are two-way. The peers of a group share a policy, so one final link shows it for all. */
+    private IntPredicate twoWayPeers() {
+        IntFunction<String> group =
+                peer -> world.groups().isEmpty() ? "" : world.groups().get(peer);
+        Set<String> twoWay = finals.stream()
+                .filter(row -> !Double.isNaN(row.back()))
+                .map(row -> group.apply(row.peer()))
+                .collect(Collectors.toSet());
+        return peer -> twoWay.contains(group.apply(peer));
+    }
+
+    /** Adds reverse links of unknown cost to the rewirings of a history or of older versions, which do not record them. */
+    private static List<RewiringRow> withBack(List<RewiringRow> log, IntPredicate twoWay) {
         return log.stream()
-                .map(row -> row.back().isEmpty()
+                .map(row -> twoWay.test(row.peer())
                         ? row.withBack(row.after().stream()
                                 .map(link -> new Link(link.neighbour(), link.donated(), Double.NaN))
                                 .toList())
@@ -171,11 +236,17 @@ public record Topology(Treatment treatment, World world, List<RewiringRow> log, 
      * The HTML report uses the same sample.
      */
     public List<Integer> drawnPeers() {
+        return drawnPeers(Integer.MAX_VALUE);
+    }
+
+    /** Returns the peers whose new links are drawn, if an epoch has so many. Few changes are all drawn, even in a large overlay. */
+    public List<Integer> drawnPeers(int newLinks) {
         List<Integer> drawn = new ArrayList<>();
         long links = (long) treatment.peers() * treatment.degree();
+        double share = Math.max((double) SAMPLED_LINKS / links, (double) MAX_CHANGES / newLinks);
         for (int peer = 0; peer < treatment.peers(); peer++) {
             double place = Integer.toUnsignedLong((peer + 1) * 0x9E3779B1) / (double) (1L << 32);
-            if (links <= MAX_LINKS || place < (double) SAMPLED_LINKS / links) {
+            if (links <= MAX_LINKS || place < share) {
                 drawn.add(peer);
             }
         }

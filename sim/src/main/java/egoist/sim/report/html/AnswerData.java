@@ -9,6 +9,8 @@ import egoist.sim.report.compare.internal.TradeOff;
 import egoist.sim.report.compare.internal.Verdict;
 import egoist.sim.report.figure.Figure;
 import egoist.sim.report.figure.Ruler;
+import egoist.sim.report.results.ResultFolder;
+import egoist.sim.result.internal.Question;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +20,7 @@ import java.util.TreeMap;
 final class AnswerData {
     private AnswerData() {}
 
-    static Map<String, Object> of(Answer answer) {
+    static Map<String, Object> of(Answer answer, ResultFolder folder) {
         AnswerText text = new AnswerText(answer);
         AnswerTable table = new AnswerTable(answer);
         Map<String, Object> data = new LinkedHashMap<>();
@@ -48,8 +50,11 @@ final class AnswerData {
                                         .toList())))
                         .toList());
         Map<String, Object> styles = new LinkedHashMap<>();
-        ReachCurves.styles(answer).forEach((name, style) -> styles.put(name, ReportData.style(name, style)));
+        ReachCurves.styles(answer, folder).forEach((name, style) -> styles.put(name, ReportData.style(name, style)));
         data.put("styles", styles);
+        data.put("ofPolicies", answer.question().among().equals(Question.POLICY));
+        data.put(
+                "ofCosts", answer.outcome().isCalled("cost") || answer.outcome().isCalled("path-cost"));
         return data;
     }
 
@@ -97,6 +102,7 @@ final class AnswerData {
         double start = setting.axisStart();
         double length = setting.axisEnd() - start;
         Map<String, Object> row = new LinkedHashMap<>();
+        row.put("name", entry.name());
         row.put("cells", table.table(List.of(), List.of()).cells(entry));
         row.put("style", entry.verdict() == Verdict.BEST ? "best" : entry.competes() ? "" : "unranked");
         row.put("zero", start < 0 ? ReportData.number(-100 * start / length) : 0);

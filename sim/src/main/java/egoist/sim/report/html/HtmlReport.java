@@ -39,6 +39,7 @@ public final class HtmlReport {
         "paper.js",
         "figures.js",
         "topology.js",
+        "degrees.js",
         "sweep.js",
         "trends.js",
         "modes.js",
@@ -85,7 +86,7 @@ public final class HtmlReport {
         Map<String, Object> data =
                 ReportData.of(folder, answer.map(Answer::rankingOfCosts).orElse(List.of()));
         answer.ifPresentOrElse(
-                given -> data.put("answer", AnswerData.of(given)),
+                given -> data.put("answer", AnswerData.of(given, folder)),
                 () -> AnswerText.hint(folder).ifPresent(hint -> data.put("hint", hint)));
         Map<String, String> parts = new LinkedHashMap<>();
         parts.put("title", escapeHtml(folder.name()) + " – Egoist");

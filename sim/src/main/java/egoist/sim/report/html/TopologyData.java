@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The data for the report's topology view: the peers' positions and, for one seed of each policy and setting, the link
- * changes of each epoch. If no rewirings were recorded, the final links are given instead. Full meshes are omitted.
+ * changes of each epoch. Without rewirings or a history, the final links are given instead. Full meshes are omitted.
  *
  * @param omitted a note for the reader if links were omitted to limit the page's size; otherwise empty
  */
@@ -33,8 +33,18 @@ record TopologyData(
         List<Map<String, Object>> runs = new ArrayList<>();
         Set<World> worlds = new LinkedHashSet<>();
         int links = 0;
-        boolean left = folder.runs().stream().anyMatch(run -> run.treatment().peers() > Topology.MAX_PEERS);
-        for (Topology topology : Topology.of(folder, point -> true)) {
+        boolean left = folder.runs().stream().anyMatch(run -> !Topology.isDrawable(run.treatment()));
+        List<Topology> recorded = Topology.of(folder, point -> true);
+        int peers = recorded.stream()
+                .filter(each -> each.log().isEmpty())
+                .mapToInt(each -> each.treatment().peers())
+                .sum();
+        // A peer has at most one row in an epoch, so this bounds the memory that a long history takes.
+        List<Topology> all = Topology.withHistory(folder, recorded, Integer.MAX_VALUE, MAX_LINKS / Math.max(1, peers));
+        int share = share(all);
+        for (Topology whole : all) {
+            Topology topology = lastEpochs(whole, share);
+            left |= topology.size() < whole.size();
             if (links + topology.size() > MAX_LINKS) {
                 left = true;
             } else {
@@ -46,13 +56,58 @@ record TopologyData(
         return new TopologyData(
                 worlds.stream().map(TopologyData::world).toList(),
                 runs,
-                left ? "To keep the page small some links are left out; all are in wirings.csv and rewirings.csv." : "",
+                left
+                        ? "To keep the page small some links are left out; 'egoist sim plot --format graphml' exports them."
+                        : "",
                 worlds.stream().anyMatch(world -> world.kind() == World.Kind.GEO));
+    }
+
+    /** Returns the most links that each topology may have, after the smaller ones have left their share to the others. */
+    private static int share(List<Topology> topologies) {
+        int[] sizes = topologies.stream().mapToInt(Topology::size).sorted().toArray();
+        int room = MAX_LINKS;
+        for (int i = 0; i < sizes.length; i++) {
+            if (sizes[i] > room / (sizes.length - i)) {
+                return room / (sizes.length - i);
+            }
+            room -= sizes[i];
+        }
+        return MAX_LINKS;
+    }
+
+    /** Halves the epochs of a topology until it has at most so many links, or only its last epoch. */
+    static Topology lastEpochs(Topology topology, int links) {
+        int last = topology.lastEpoch();
+        if (topology.size() <= links
+                || topology.log().isEmpty()
+                || topology.log().get(0).epoch() == last) {
+            return topology;
+        }
+        int first = (topology.log().get(0).epoch() + last + 1) / 2;
+        Map<Integer, RewiringRow> start = new TreeMap<>();
+        List<RewiringRow> log = new ArrayList<>();
+        for (RewiringRow row : topology.log()) {
+            if (row.epoch() <= first) {
+                start.put(row.peer(), row.asStateAfter(first));
+            } else {
+                log.add(row);
+            }
+        }
+        log.addAll(0, start.values());
+        return lastEpochs(topology.withLog(log), links);
+    }
+
+    private static String note(Topology topology) {
+        if (topology.isFromHistory()) {
+            return "Only links that last until the end have a cost, which is their final one.";
+        }
+        return topology.log().isEmpty() ? "Earlier links were not recorded; 'history: true' keeps them." : "";
     }
 
     private static Map<String, Object> run(Topology topology) {
         Treatment treatment = topology.treatment();
         List<RewiringRow> log = topology.log();
+        Map<Integer, List<Link>> finals = topology.isFromHistory() ? topology.linksAtEnd() : Map.of();
         Map<String, Object> run = new LinkedHashMap<>();
         run.put("policy", treatment.policy());
         run.put("metric", treatment.metric());
@@ -60,12 +115,13 @@ record TopologyData(
         run.put("k", treatment.degree());
         run.put("point", treatment.point().toString());
         run.put("seed", topology.world().seed());
+        run.put("note", note(topology));
         run.put("times", times(log));
         run.put(
                 "log",
                 log.isEmpty()
                         ? finalLog(topology)
-                        : log.stream().map(TopologyData::entry).toList());
+                        : log.stream().map(row -> entry(row, finals)).toList());
         return run;
     }
 
@@ -73,7 +129,7 @@ record TopologyData(
     private static List<String> times(List<RewiringRow> log) {
         Map<Integer, String> known = new TreeMap<>();
         for (RewiringRow row : log) {
-            known.put(row.epoch(), row.epoch() == 0 ? "" : Span.text(row.timeSeconds()));
+            known.put(row.epoch(), row.timeSeconds() > 0 ? Span.text(row.timeSeconds()) : "");
         }
         List<String> times = new ArrayList<>();
         for (Map.Entry<Integer, String> time : known.entrySet()) {
@@ -89,7 +145,7 @@ record TopologyData(
      * Encodes a rewiring as a list: epoch, peer, first character of the cause, cost before and after, unreachable
      * peers before and after, the new links, and their reverse directions if links are two-way.
      */
-    private static List<@Nullable Object> entry(RewiringRow row) {
+    private static List<@Nullable Object> entry(RewiringRow row, Map<Integer, List<Link>> finals) {
         List<@Nullable Object> entry = new ArrayList<>();
         entry.add(row.epoch());
         entry.add(row.peer());
@@ -98,11 +154,24 @@ record TopologyData(
         entry.add(ReportData.number(row.costAfter()));
         entry.add(row.unreachableBefore());
         entry.add(row.unreachableAfter());
-        entry.add(text(row.after()));
+        entry.add(text(row.after().stream()
+                .map(link -> completed(link, row.peer(), link.neighbour(), finals))
+                .toList()));
         if (!row.back().isEmpty()) {
-            entry.add(text(row.back()));
+            entry.add(text(row.back().stream()
+                    .map(link -> completed(link, link.neighbour(), row.peer(), finals))
+                    .toList()));
         }
         return entry;
+    }
+
+    /** Adds to a link of the history what the final link between the same peers has, if there is one. */
+    private static Link completed(Link link, int from, int to, Map<Integer, List<Link>> finals) {
+        return finals.getOrDefault(from, List.of()).stream()
+                .filter(last -> last.neighbour() == to)
+                .findFirst()
+                .map(last -> new Link(link.neighbour(), last.donated(), last.cost()))
+                .orElse(link);
     }
 
     private static List<List<@Nullable Object>> finalLog(Topology topology) {

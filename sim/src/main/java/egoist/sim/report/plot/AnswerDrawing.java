@@ -15,6 +15,7 @@ import egoist.sim.report.figure.PolicyStyle;
 import egoist.sim.report.figure.Ruler;
 import egoist.sim.report.internal.Paragraphs;
 import egoist.sim.result.internal.Outcomes;
+import egoist.sim.result.internal.Question;
 import egoist.sim.sweep.Point;
 import java.awt.BasicStroke;
 import java.awt.Color;
@@ -36,7 +37,8 @@ import java.util.stream.Stream;
  * @param change whether a bar is the change against the question's reference. Its interval is that of the test, whereas the
  *     intervals of two means can overlap although they differ significantly
  */
-record AnswerDrawing(Answer answer, Answer.Setting setting, boolean change) implements Drawing {
+record AnswerDrawing(Answer answer, Answer.Setting setting, boolean change, Map<String, PolicyStyle> styles)
+        implements Drawing {
     private static final Color BEST = new Color(0xd55e00);
     private static final Color COMPETITOR = new Color(0x6fabdb);
     private static final Color GREY = new Color(0xd5dae0);
@@ -44,14 +46,13 @@ record AnswerDrawing(Answer answer, Answer.Setting setting, boolean change) impl
     private static final int MAX_BAR_HEIGHT = 48;
 
     /** Returns all charts of the selected settings of an answer. */
-    static List<Drawing> of(Answer answer, Predicate<Point> at) {
-        Map<String, PolicyStyle> styles = ReachCurves.styles(answer);
+    static List<Drawing> of(Answer answer, Predicate<Point> at, Map<String, PolicyStyle> styles) {
         return answer.settings().stream()
                 .filter(setting -> setting.entries().stream()
                         .anyMatch(entry -> at.test(entry.treatment().point())))
                 .flatMap(setting -> Stream.<Optional<Drawing>>of(
-                        Optional.of(new AnswerDrawing(answer, setting, false)),
-                        Optional.<Drawing>of(new AnswerDrawing(answer, setting, true))
+                        Optional.of(new AnswerDrawing(answer, setting, false, styles)),
+                        Optional.<Drawing>of(new AnswerDrawing(answer, setting, true, styles))
                                 .filter(drawing -> !answer.question().against().isEmpty()
                                         && setting.entries().stream().anyMatch(entry -> entry.change() != null)),
                         ReachCurves.of(setting).map(curves -> new CurveDrawing(curves, styles, "", List.of())),
@@ -189,12 +190,22 @@ record AnswerDrawing(Answer answer, Answer.Setting setting, boolean change) impl
                 .orElse(0);
     }
 
+    private Color color(Answer.Entry entry) {
+        if (!entry.competes()) {
+            return GREY;
+        }
+        if (answer.question().among().equals(Question.POLICY)) {
+            return Color.decode(Legend.style(styles, entry.name()).color());
+        }
+        return entry.verdict() == Verdict.BEST ? BEST : COMPETITOR;
+    }
+
     private void paintBar(Graphics2D graphics, Answer.Entry entry, DoubleUnaryOperator x, double y, double height) {
         Interval value = bar(entry);
         if (value.count() > 0) {
             double start = x.applyAsDouble(origin());
             double end = x.applyAsDouble(value.mean());
-            graphics.setColor(entry.verdict() == Verdict.BEST ? BEST : entry.competes() ? COMPETITOR : GREY);
+            graphics.setColor(color(entry));
             graphics.fill(new Rectangle2D.Double(Math.min(start, end), y - height / 2, Math.abs(end - start), height));
         }
         graphics.setColor(Legend.INK);

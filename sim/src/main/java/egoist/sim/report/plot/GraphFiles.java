@@ -44,7 +44,8 @@ final class GraphFiles {
             try (Writer writer = Files.newBufferedWriter(file)) {
                 Map<Integer, List<Link>> links =
                         epoch == PlotFiles.Choice.END ? topology.linksAtEnd() : topology.linksAfter(epoch);
-                exporter(topology.world()).exportGraph(graph(topology.world().peers(), links), writer);
+                exporter(topology.world(), !topology.isFromHistory())
+                        .exportGraph(graph(topology.world().peers(), links), writer);
             }
             files.add(file);
         }
@@ -61,7 +62,7 @@ final class GraphFiles {
         return graph;
     }
 
-    private static GraphMLExporter<Integer, Edge> exporter(World world) {
+    private static GraphMLExporter<Integer, Edge> exporter(World world, boolean knowsDonated) {
         GraphMLExporter<Integer, Edge> exporter = new GraphMLExporter<>(String::valueOf);
         exporter.registerAttribute("label", AttributeCategory.NODE, AttributeType.STRING);
         exporter.registerAttribute("cost", AttributeCategory.EDGE, AttributeType.DOUBLE);
@@ -97,7 +98,9 @@ final class GraphFiles {
             if (!Double.isNaN(edge.link.cost())) {
                 about.put("cost", DefaultAttribute.createAttribute(edge.link.cost()));
             }
-            about.put("donated", DefaultAttribute.createAttribute(edge.link.donated()));
+            if (knowsDonated) {
+                about.put("donated", DefaultAttribute.createAttribute(edge.link.donated()));
+            }
             return about;
         });
         return exporter;

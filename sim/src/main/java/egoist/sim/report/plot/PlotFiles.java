@@ -3,6 +3,7 @@ package egoist.sim.report.plot;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.report.Summary;
 import egoist.sim.report.compare.internal.Answer;
+import egoist.sim.report.compare.internal.ReachCurves;
 import egoist.sim.report.figure.Figure;
 import egoist.sim.report.figure.Figures;
 import egoist.sim.report.figure.Land;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -102,12 +104,26 @@ public final class PlotFiles {
     public static List<Path> write(
             ResultFolder folder, Path directory, Format format, Choice choice, Optional<Answer> answer)
             throws IOException {
+        return write(folder, directory, format, choice, answer, note -> {});
+    }
+
+    /** Also passes a sentence to {@code notes} for each kind of overlay that the results cannot give as it was selected. */
+    public static List<Path> write(
+            ResultFolder folder,
+            Path directory,
+            Format format,
+            Choice choice,
+            Optional<Answer> answer,
+            Consumer<String> notes)
+            throws IOException {
+        SelectedLinks links = new SelectedLinks(folder, choice, notes);
         if (format == Format.GRAPHML) {
-            return GraphFiles.write(Topology.all(folder, choice.at), directory, choice.epoch);
+            return GraphFiles.write(links.toExport(), directory, choice.epoch);
         }
         Fonts.load();
-        List<Drawing> drawings = drawings(folder, choice);
-        answer.ifPresent(given -> drawings.addAll(0, AnswerDrawing.of(given, choice.at)));
+        List<Drawing> drawings = drawings(folder, choice, links.toDraw());
+        answer.ifPresent(
+                given -> drawings.addAll(0, AnswerDrawing.of(given, choice.at, ReachCurves.styles(given, folder))));
         List<Map.Entry<String, Picture>> pictures = new ArrayList<>();
         if (choice.few) {
             new MainDrawings(folder.summary()).of(drawings).forEach(drawing -> single(pictures, drawing, choice.size));
@@ -171,7 +187,7 @@ public final class PlotFiles {
         return new Group(drawing.id(), at);
     }
 
-    private static List<Drawing> drawings(ResultFolder folder, Choice choice) {
+    private static List<Drawing> drawings(ResultFolder folder, Choice choice, List<Topology> topologies) {
         List<Drawing> drawings = new ArrayList<>();
         Map<String, PolicyStyle> styles = PolicyStyle.all(folder);
         List<Figure> figures = Figures.of(folder, choice.at);
@@ -192,7 +208,7 @@ public final class PlotFiles {
             map.layers().forEach(layer -> drawings.add(new HeatDrawing(map, layer)));
         }
         Land land = Land.read();
-        for (Topology topology : Topology.of(folder, choice.at)) {
+        for (Topology topology : topologies) {
             boolean end = choice.epoch == Choice.END;
             drawings.add(new TopologyDrawing(topology, end ? topology.lastEpoch() : choice.epoch, !end, styles, land));
         }

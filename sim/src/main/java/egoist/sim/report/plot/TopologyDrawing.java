@@ -16,6 +16,7 @@ import java.awt.geom.Path2D;
 import java.awt.geom.Point2D;
 import java.awt.geom.QuadCurve2D;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -111,34 +112,50 @@ record TopologyDrawing(Topology topology, int epoch, boolean emphasizeNew, Map<S
         if (topology.world().kind() == World.Kind.GEO) {
             paintLand(graphics, frame);
         }
-        int newLinks = paintLinks(graphics, frame, links, color);
+        Map<Integer, List<Link>> before = emphasizeNew && epoch > 0 ? topology.linksAfter(epoch - 1) : links;
+        Map<Integer, List<Link>> fresh = without(links, before);
+        int shown = paintLinks(graphics, frame, without(links, fresh), color, false)
+                + paintLinks(graphics, frame, fresh, color, true);
         paintPeers(graphics, frame, width, height - BOTTOM);
         graphics.setClip(clip);
         graphics.setColor(Legend.MUTED);
-        Fonts.center(graphics, footer(links, newLinks), 11, width / 2.0, height - 11, width - 10);
+        Fonts.center(graphics, footer(count(links), shown, count(fresh)), 11, width / 2.0, height - 11, width - 10);
     }
 
-    private int paintLinks(Graphics2D graphics, Frame frame, Map<Integer, List<Link>> links, Color color) {
-        Map<Integer, List<Link>> before = emphasizeNew && epoch > 0 ? topology.linksAfter(epoch - 1) : Map.of();
+    private static Map<Integer, List<Link>> without(Map<Integer, List<Link>> links, Map<Integer, List<Link>> others) {
+        Map<Integer, List<Link>> rest = new HashMap<>();
+        links.forEach((peer, own) -> {
+            Set<Integer> known = others.getOrDefault(peer, List.of()).stream()
+                    .map(Link::neighbour)
+                    .collect(Collectors.toSet());
+            rest.put(
+                    peer,
+                    own.stream()
+                            .filter(link -> !known.contains(link.neighbour()))
+                            .toList());
+        });
+        return rest;
+    }
+
+    private static int count(Map<Integer, List<Link>> links) {
+        return links.values().stream().mapToInt(List::size).sum();
+    }
+
+    /** Draws the links, or a sample if there are too many, and returns how many it drew. */
+    private int paintLinks(
+            Graphics2D graphics, Frame frame, Map<Integer, List<Link>> links, Color color, boolean fresh) {
         boolean dense = topology.treatment().peers() > 400;
-        int newLinks = 0;
-        for (boolean strong : new boolean[] {false, true}) {
-            graphics.setStroke(new BasicStroke(strong ? 2f : dense ? 0.8f : 1.1f));
-            graphics.setColor(new Color(
-                    color.getRed(), color.getGreen(), color.getBlue(), strong ? 230 : emphasizeNew ? 110 : 150));
-            for (int peer : topology.drawnPeers()) {
-                Set<Integer> old = before.getOrDefault(peer, links.getOrDefault(peer, List.of())).stream()
-                        .map(Link::neighbour)
-                        .collect(Collectors.toSet());
-                for (Link link : links.getOrDefault(peer, List.of())) {
-                    if (strong != old.contains(link.neighbour())) {
-                        graphics.draw(curve(frame, peer, link.neighbour()));
-                        newLinks += strong ? 1 : 0;
-                    }
-                }
+        graphics.setStroke(new BasicStroke(fresh ? 2f : dense ? 0.8f : 1.1f));
+        graphics.setColor(
+                new Color(color.getRed(), color.getGreen(), color.getBlue(), fresh ? 230 : emphasizeNew ? 110 : 150));
+        int drawn = 0;
+        for (int peer : fresh ? topology.drawnPeers(count(links)) : topology.drawnPeers()) {
+            for (Link link : links.getOrDefault(peer, List.of())) {
+                graphics.draw(curve(frame, peer, link.neighbour()));
+                drawn++;
             }
         }
-        return newLinks;
+        return drawn;
     }
 
     private QuadCurve2D curve(Frame frame, int from, int to) {
@@ -206,19 +223,13 @@ record TopologyDrawing(Topology topology, int epoch, boolean emphasizeNew, Map<S
         return new Frame(left, top, pixels);
     }
 
-    private String footer(Map<Integer, List<Link>> links, int newLinks) {
-        int all = links.values().stream().mapToInt(List::size).sum();
+    private String footer(int all, int shown, int newLinks) {
         String when = !emphasizeNew || topology.log().isEmpty()
                 ? "at the end"
                 : epoch == 0 ? "at the start" : "after epoch " + epoch;
-        List<Integer> drawn = topology.drawnPeers();
-        int shown = drawn.stream()
-                .mapToInt(peer -> links.getOrDefault(peer, List.of()).size())
-                .sum();
+
         int peers = topology.world().peers();
-        String what = shown == all
-                ? all + " links of " + peers + " peers "
-                : shown + " of " + all + " links (" + drawn.size() + " of " + peers + " peers) ";
+        String what = (shown == all ? "" : shown + " of ") + all + " links of " + peers + " peers ";
         String changed = newLinks > 0 ? ", " + newLinks + " of these new" : "";
         return what + when + changed + "; seed " + topology.world().seed();
     }

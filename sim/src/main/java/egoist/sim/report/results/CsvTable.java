@@ -6,16 +6,22 @@ import de.siegmar.fastcsv.reader.NamedCsvRecord;
 import egoist.sim.data.SpreadsheetText;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.sweep.Point;
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.zip.GZIPInputStream;
 
 /** Reads a CSV file that has a header, converting each row to a record. */
 final class CsvTable {
@@ -38,7 +44,13 @@ final class CsvTable {
         if (!Files.exists(file)) {
             return;
         }
-        try (CsvReader<NamedCsvRecord> lines = CsvReader.builder().ofNamedCsvRecord(file)) {
+        try (InputStream bytes = Files.newInputStream(file);
+                CsvReader<NamedCsvRecord> lines = CsvReader.builder()
+                        .ofNamedCsvRecord(new InputStreamReader(
+                                file.toString().endsWith(".gz")
+                                        ? new GZIPInputStream(new BufferedInputStream(bytes))
+                                        : bytes,
+                                StandardCharsets.UTF_8))) {
             for (NamedCsvRecord line : lines) {
                 reader.accept(new Row(axes, file, line));
             }
@@ -74,6 +86,15 @@ final class CsvTable {
                 return Integer.parseInt(text);
             } catch (NumberFormatException e) {
                 throw invalidField(column, text, "a whole number", e);
+            }
+        }
+
+        /** Returns a field that names one of the peers of the row's cell. */
+        int peer(String column) {
+            try {
+                return Objects.checkIndex(integer(column), integer("n"));
+            } catch (IndexOutOfBoundsException e) {
+                throw invalidField(column, text(column), "a peer of the cell", e);
             }
         }
 

@@ -16,8 +16,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -271,9 +273,14 @@ public record ResultFolder(Path directory, List<ResultColumn> figures, String gr
 
     /** Like {@link #finalLinks(int)}, but parses only the rows of the selected seeds. */
     public List<ResultRows.FinalLink> finalLinks(int mostPeers, IntPredicate seeds) {
+        return finalLinks(treatment -> treatment.peers() <= mostPeers, seeds);
+    }
+
+    /** Returns the rows of {@code wirings.csv} for the selected treatments and seeds. */
+    public List<ResultRows.FinalLink> finalLinks(Predicate<Treatment> treatments, IntPredicate seeds) {
         List<ResultRows.FinalLink> links = new ArrayList<>();
         CsvTable.forEach(axes(), directory.resolve("wirings.csv"), row -> {
-            if (seeds.test(row.integer("seed")) && row.integer("n") <= mostPeers) {
+            if (seeds.test(row.integer("seed")) && treatments.test(row.treatment())) {
                 links.add(new ResultRows.FinalLink(
                         row.treatment(),
                         row.integer("seed"),
@@ -317,5 +324,18 @@ public record ResultFolder(Path directory, List<ResultColumn> figures, String gr
                         row.integer("unreachable_before"),
                         row.integer("unreachable_after"),
                         row.linksIfAny("links_back")));
+    }
+
+    /**
+     * Derives rewirings from {@code history.csv.gz}. They have the cause {@code history}, and lack costs, reverse
+     * directions and the marks of donated links. The rows of a cell's first epoch give the links of all its peers.
+     *
+     * @param wanted selects cells by treatment and seed
+     * @param until the last epoch to read
+     * @param epochs how many epochs before a cell's last one its rows begin
+     */
+    public List<ResultRows.RewiringRow> rewiringsFromHistory(
+            BiPredicate<Treatment, Integer> wanted, int until, int epochs) {
+        return HistoryRewirings.read(this, wanted, until, epochs);
     }
 }

@@ -168,5 +168,14 @@ public final class ResultRows {
         public RewiringRow withBack(List<Link> others) {
             return new RewiringRowBuilder().from(this).back(others).build();
         }
+
+        /** Returns a copy that stands for the peer's links after a later epoch, whose time is unknown. */
+        public RewiringRow asStateAfter(int later) {
+            return new RewiringRowBuilder()
+                    .from(this)
+                    .epoch(later)
+                    .timeSeconds(Double.NaN)
+                    .build();
+        }
     }
 }

@@ -15,7 +15,8 @@ function barCell({ zero, bar, half }) {
 
 function answerRow(row) {
   const [name, ...cells] = row.cells;
-  return make('tr', { class: row.style }, make('th', { scope: 'row' }, name), barCell(row), ...cells.map(cell => make('td', {}, typeset(cell))));
+  const style = data.answer.ofPolicies && '--bar: ' + data.answer.styles[row.name].color;
+  return make('tr', { class: row.style, style }, make('th', { scope: 'row' }, name), barCell(row), ...cells.map(cell => make('td', {}, typeset(cell))));
 }
 
 /** Returns the elements of a chart, if the setting has it. It is drawn whenever its width or the theme changes. */
@@ -59,6 +60,7 @@ function showAnswer() {
     make('ul', { class: 'quiet' }, ...legend.map(line => make('li', {}, typeset(line)))));
   byId('answer').hidden = false;
   byId('short').textContent = 'Cost';
+  document.querySelector('main').prepend(byId('topology'));
   // A long description would push the answer off the first screen of a phone.
   byId('answer').append(byId('description'));
 }

@@ -72,7 +72,9 @@ function penaltySentence(rows, unit) {
 function showHeadline() {
   const notes = [...(data.hint ? [data.hint] : []), ...data.meta.notes].map(note => make('p', { class: 'quiet' }, 'Note: ' + note));
   const trends = trendsOf(chosen);
-  byId('headline').replaceChildren(...trends, ...(trends.length || data.modes.names.length > 1 ? [make('h3', {}, 'At ' + chosen.point)] : []), make('p', {}, sentence(chosen)));
+  const ranking = costsAreAnswered() ? []
+    : [...(trends.length || data.modes.names.length > 1 ? [make('h3', {}, 'At ' + chosen.point)] : []), make('p', {}, sentence(chosen))];
+  byId('headline').replaceChildren(...trends, ...ranking);
   byId('notes').replaceChildren(...notes);
 }
 
@@ -217,7 +219,7 @@ function showOrigins() {
 /** Draws everything to the room it has. */
 function fit() {
   reach();
-  slots.concat(sweepMap.slot).forEach(slot => slot.resize());
+  slots.concat(sweepMap.slot, topology.degrees).forEach(slot => slot.resize());
   if (topology.run) {
     topology.size();
     topology.draw();
@@ -242,7 +244,7 @@ showChoices();
 setPaper();
 showAll();
 paperListeners.push(() => {
-  slots.concat(sweepMap.slot).forEach(slot => slot.draw());
+  slots.concat(sweepMap.slot, topology.degrees).forEach(slot => slot.draw());
   topology.draw();
 });
 requestAnimationFrame(() => requestAnimationFrame(() => { root.dataset.ready = String(Math.round(performance.now())); }));

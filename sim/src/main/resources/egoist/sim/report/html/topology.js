@@ -1,9 +1,11 @@
 /* The overlay on a map, epoch by epoch: who linked to whom, who changed and what it was worth. */
 
-const causes = { s: 'first links', c: 'own choice', r: 'donated ring', o: 'observed change' };
+const causes = { s: 'first links', c: 'own choice', r: 'donated ring', o: 'observed change', h: 'see history.csv.gz' };
 
 /** Of how many links of a run all are drawn; of more, those of some peers, about so many. */
 const mostLinks = 1500, someLinks = 300;
+/** Up to so many new links of an epoch are all drawn, however large the overlay is. */
+const mostChanges = 500;
 
 /** Links as the log writes them: 3:12.5 17*:40. */
 function parseLinks(written) {
@@ -51,6 +53,8 @@ class Topology {
     byId('epochs').append(this.back, this.slider, this.next);
     byId('rewired').addEventListener('toggle', () => this.fillTable());
     this.rings = landRings();
+    this.degrees = new Slot('links-per-peer');
+    byId('topology').append(this.degrees.element);
   }
 
   /** Shows the run of the setting chosen on the page, if its links are known. */
@@ -61,6 +65,7 @@ class Topology {
     for (const id of ['map', 'epochs', 'epoch-text', 'rewired', 'topology-choices']) byId(id).hidden = missing;
     byId('topology-intro').textContent = missing ? 'The links of this setting are not in this page. ' + data.omitted
       : 'The links of one replication. Hover over a peer to see its links and their costs; click to keep it selected. ' + data.omitted;
+    this.degrees.show(missing ? undefined : degreeFigure(this.runs));
     if (missing) return;
     const names = this.runs.map(run => run.policy);
     if (!names.includes(this.policy)) this.policy = (ranked({ point, metric, n, k }).find(row => names.includes(row.policy)) || { policy: names[0] }).policy;
@@ -90,8 +95,8 @@ class Topology {
   }
 
   /** Whether the links of a peer are drawn; the same peers in every epoch, picked by a hash of their number. */
-  isDrawn(peer) {
-    return this.all || peer === this.pinned || (Math.imul(peer + 1, 2654435761) >>> 0) < this.share() * 2 ** 32;
+  isDrawn(peer, share = this.share()) {
+    return this.all || peer === this.pinned || (Math.imul(peer + 1, 2654435761) >>> 0) < share * 2 ** 32;
   }
 
   open() {
@@ -99,8 +104,10 @@ class Topology {
     this.run = this.runs.find(run => run.policy === this.policy);
     this.world = data.worlds.find(world => world.point === this.run.point && world.n === this.run.n && world.seed === this.run.seed);
     this.last = this.run.log.reduce((most, entry) => Math.max(most, entry[0]), 0);
+    this.first = this.run.log[0][0];
+    this.slider.min = String(this.first);
     this.slider.max = String(this.last);
-    byId('epochs').hidden = this.last === 0;
+    byId('epochs').hidden = this.last === this.first;
     this.size();
     this.go(this.last);
   }
@@ -113,9 +120,9 @@ class Topology {
   }
 
   go(epoch) {
-    this.epoch = Math.max(0, Math.min(this.last, epoch));
+    this.epoch = Math.max(this.first, Math.min(this.last, epoch));
     this.slider.value = String(this.epoch);
-    this.back.disabled = this.epoch === 0;
+    this.back.disabled = this.epoch === this.first;
     this.next.disabled = this.epoch === this.last;
     const last = new Map(), earlier = this.earlier = new Map();
     this.changes = [];
@@ -139,23 +146,26 @@ class Topology {
     const time = this.run.times[this.epoch];
     const gained = [...this.before].map(([peer, old]) =>
       this.links.get(peer).filter(link => !old.some(other => other.to === link.to)).length).reduce((a, b) => a + b, 0);
+    const lost = [...this.before].reduce((sum, [peer, old]) => sum + old.length - this.links.get(peer).length, gained);
+    // Changes have a sample of their own, because a few among thousands of peers would hardly ever be drawn.
+    this.changedShare = Math.max(this.share(), Math.min(1, mostChanges / Math.max(gained, lost)));
     const head = 'Epoch ' + this.epoch + ' of ' + this.last + (time ? ' (' + time + ')' : '') + ': ';
-    const story = this.last === 0 ? 'The links at the end of the run.'
-      : this.epoch === 0 ? head + 'the initial links.'
+    const story = this.last === this.first ? 'The links at the end of the run.'
+      : this.epoch === this.first ? head + (this.first ? 'the first links in this page.' : 'the initial links.')
         : head + this.rewired.size + (this.rewired.size === 1 ? ' peer' : ' peers') + ' rewired, ' + gained
           + (gained === 1 ? ' link is' : ' links are') + ' new.';
-    byId('epoch-text').textContent = story + this.tellDrawn();
+    byId('epoch-text').textContent = story + this.tellDrawn() + (this.run.note ? ' ' + this.run.note : '');
     byId('map').setAttribute('aria-label', 'Map of ' + this.run.n + ' peers and their links under ' + this.run.policy + '. ' + story);
     byId('rewired').querySelector('summary').textContent = 'Rewirings and their causes';
-    byId('rewired').hidden = this.epoch === 0 || !this.rewired.size;
+    byId('rewired').hidden = this.epoch === this.first || !this.rewired.size;
   }
 
   tellDrawn() {
     if (this.all || this.share() === 1) return '';
-    const drawn = [...this.links.keys()].filter(peer => this.isDrawn(peer));
-    const links = list => list.reduce((sum, peer) => sum + this.links.get(peer).length, 0);
-    return ' Drawn are the ' + links(drawn) + ' links of ' + drawn.length + ' peers, of ' + links([...this.links.keys()]) + ' links of '
-      + this.links.size + '; hover over a peer to see its links.';
+    const drawn = this.segments('kept').length + this.segments('fresh').length;
+    const all = [...this.links.values()].reduce((sum, links) => sum + links.length, 0);
+    return ' The map shows ' + drawn + ' of ' + all + ' links: '
+      + (this.epoch > this.first && this.changedShare === 1 ? 'all changes, and ' : '') + 'those of a sample of peers.';
   }
 
   name(peer) {
@@ -186,7 +196,7 @@ class Topology {
     const inUnit = unit ? ' (' + unit + ')' : '';
     body.replaceChildren(tableElement([['peer', 'cause', 'dropped' + inUnit, 'new' + inUnit, 'cost before', 'cost after'], ...rows]));
     if (this.changes.length > most) {
-      body.append(make('p', { class: 'quiet' }, 'and ' + (this.changes.length - most) + ' more in rewirings.csv'));
+      body.append(make('p', { class: 'quiet' }, 'and ' + (this.changes.length - most) + ' more in ' + (this.changes[0][2] === 'h' ? 'history.csv.gz' : 'rewirings.csv')));
     }
     body.append(make('p', { class: 'quiet' }, '* a donated link'));
   }
@@ -213,9 +223,9 @@ class Topology {
     const lines = [];
     const add = (from, link) => lines.push({ coords: [this.at(from), this.at(link.to)], from, link });
     for (const [peer, links] of this.links) {
-      if (!this.isDrawn(peer)) continue;
+      if (!this.isDrawn(peer, kind === 'kept' ? this.share() : this.changedShare)) continue;
       const old = this.before.get(peer);
-      const isNew = link => this.epoch > 0 && old !== undefined && !old.some(other => other.to === link.to);
+      const isNew = link => this.epoch > this.first && old !== undefined && !old.some(other => other.to === link.to);
       if (kind === 'dropped') (old || []).filter(link => !links.some(other => other.to === link.to)).forEach(link => add(peer, link));
       else links.filter(link => isNew(link) === (kind === 'fresh')).forEach(link => add(peer, link));
     }
@@ -256,7 +266,7 @@ class Topology {
     });
     const dense = many && (this.all || this.share() === 1);
     const peers = this.world.x.map((x, peer) => {
-      const changed = this.epoch > 0 && this.rewired.has(peer);
+      const changed = this.epoch > this.first && this.rewired.has(peer);
       return { value: [x, this.world.y[peer]], symbolSize: peer === this.pinned ? 15 : many ? (changed ? 5 : 3) : changed ? 10 : 7,
         itemStyle: { color: changed ? policy.color : color('--ink'), borderColor: color('--paper'), borderWidth: many ? 0 : 1 } };
     });
@@ -311,11 +321,11 @@ class Topology {
     const tip = make('div', { class: 'tip' }, make('b', {}, 'Peer ' + this.name(peer)), make('div', {}, 'links'), ...list(links.slice(0, 12)));
     if (links.length > 12) tip.append(make('div', {}, '… ' + links.length + ' in all'));
     const old = this.before.get(peer);
-    if (this.epoch > 0 && old) {
+    if (this.epoch > this.first && old) {
       const entries = this.changes.filter(entry => entry[1] === peer), last = entries[entries.length - 1];
       const gone = old.filter(link => !links.some(other => other.to === link.to));
       tip.append(make('div', {}, 'dropped in this epoch'), ...list(gone.slice(0, 12)));
-      if (last) {
+      if (last && last[4] !== null) {
         tip.append(make('div', {}, 'cost ' + text(entries[0][3]) + ' → ' + text(last[4]) + ' ' + unit + ' (' + causes[last[2]] + ')'));
       }
     }

@@ -1,6 +1,9 @@
 /* The overview of a sweep: what changes along each axis, while the other settings stay as chosen. */
 /* global axes, data, make, shortly, text, unitOf, valuesOf, wider, withHalf */
-/* exported trendsOf */
+/* exported costsAreAnswered, trendsOf */
+
+/** Returns whether the answer has ranked the policies by their costs, which the overview then does not repeat. */
+const costsAreAnswered = () => data.answer?.ofPolicies && data.answer.ofCosts;
 
 /** Returns whether an axis has an order: all its values are numbers, percentages or durations. */
 const isOrdered = values => values.every(value => /^-?[\d.]+(e[+-]?\d+)?(%|us|ms|s|m|h|d)?$/i.test(value));
@@ -34,6 +37,7 @@ function course(points, ordered, unit) {
 
 /** Names the policy that is significantly best at each value, with neighbouring values of the same outcome joined. */
 function leaders(axis, rows) {
+  if (costsAreAnswered()) return '';
   const spans = [];
   for (const value of new Set(rows.map(row => row.at[axis]))) {
     const rivals = rows.filter(row => row.at[axis] === value && row.standing);

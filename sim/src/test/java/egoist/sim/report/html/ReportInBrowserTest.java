@@ -427,7 +427,7 @@ class ReportInBrowserTest {
                 const pinned = drawn().filter(line => line.from === left).length;
                 topology.all = true;
                 topology.go(topology.last);
-                return [some.length > 0 && some.length < all, caption.includes('Drawn are the ' + some.length + ' links'),
+                return [some.length > 0 && some.length < all, caption.includes('shows ' + some.length + ' of ' + all + ' links'),
                   hovered === topology.run.k, pinned === topology.run.k, drawn().length === all];
                 """));
     }

@@ -2,7 +2,9 @@ package egoist.sim.report.compare.internal;
 
 import egoist.sim.report.figure.Figure;
 import egoist.sim.report.figure.PolicyStyle;
+import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
+import egoist.sim.result.internal.Question;
 import egoist.sim.sweep.Point;
 import java.util.List;
 import java.util.Map;
@@ -41,9 +43,13 @@ public final class ReachCurves {
                 "");
     }
 
-    /** Returns a style for each compared value, which is the same in every chart of an answer. */
-    public static Map<String, PolicyStyle> styles(Answer answer) {
-        return PolicyStyle.inTurn(
+    /** Returns a style for each compared value, which is the same in every chart of an answer. Policies keep the style that they have in the run. */
+    public static Map<String, PolicyStyle> styles(Answer answer, ResultFolder folder) {
+        Map<String, PolicyStyle> styles = PolicyStyle.inTurn(
                 answer.entries().map(Answer.Entry::name).distinct().sorted().toList());
+        if (answer.question().among().equals(Question.POLICY)) {
+            styles.replaceAll(PolicyStyle.all(folder)::getOrDefault);
+        }
+        return styles;
     }
 }

@@ -1,0 +1,81 @@
+package egoist.sim.report.plot;
+
+import egoist.sim.report.figure.Topology;
+import egoist.sim.report.results.ResultFolder;
+import egoist.sim.report.results.ResultRows;
+import egoist.sim.report.results.Treatment;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Finds the overlays that a plot asks for, and reports those that the results lack. */
+record SelectedLinks(ResultFolder folder, PlotFiles.Choice choice, Consumer<String> notes) {
+    /** Returns the overlay of every cell. */
+    List<Topology> toExport() {
+        List<Topology> all = Topology.all(folder, choice.at());
+        Set<Treatment> found = all.stream().map(Topology::treatment).collect(Collectors.toSet());
+        note(
+                selected().stream().filter(each -> !found.contains(each)).toList(),
+                "are left out, because they are a full mesh or are not in wirings.csv; a full mesh is exported if k is the number of peers minus 1");
+        List<Topology> known = atEpoch(all);
+        note(
+                treatments(known, Topology::isFromHistory),
+                "come from the history, so their edges lack 'cost' and 'donated'");
+        if (known.isEmpty()) {
+            throw new IllegalArgumentException("there are no links to export");
+        }
+        return known;
+    }
+
+    /** Returns the overlay of each treatment's first seed. */
+    List<Topology> toDraw() {
+        note(
+                selected().stream()
+                        .filter(each -> !choice.few() && !Topology.isDrawable(each))
+                        .toList(),
+                "are too many for a map; --format graphml exports them");
+        return atEpoch(Topology.of(folder, choice.at()));
+    }
+
+    private List<Treatment> selected() {
+        return folder.runs().stream()
+                .map(ResultRows.Run::treatment)
+                .filter(each -> choice.at().test(each.point()))
+                .toList();
+    }
+
+    private List<Topology> atEpoch(List<Topology> topologies) {
+        int epoch = choice.epoch();
+        if (epoch == PlotFiles.Choice.END) {
+            return topologies;
+        }
+        Map<List<Object>, Integer> lastEpochs = new HashMap<>();
+        folder.samples().forEach(sample -> lastEpochs.put(List.of(sample.treatment(), sample.seed()), sample.epoch()));
+        Predicate<Topology> ended = each -> epoch
+                > lastEpochs.getOrDefault(List.of(each.treatment(), each.world().seed()), epoch);
+        Predicate<Topology> known = ended.or(each -> !each.log().isEmpty());
+        List<Topology> all = Topology.withHistory(folder, topologies, epoch, 1);
+        note(treatments(all, ended), "are the final ones, because these cells ended before epoch " + epoch);
+        note(
+                treatments(all, known.negate()),
+                "are left out, because epoch " + epoch
+                        + " was not recorded; a finished run with 'history: true' has every epoch of every cell");
+        return all.stream().filter(known).toList();
+    }
+
+    private static List<Treatment> treatments(List<Topology> topologies, Predicate<Topology> which) {
+        return topologies.stream().filter(which).map(Topology::treatment).toList();
+    }
+
+    private void note(List<Treatment> cells, String predicate) {
+        if (!cells.isEmpty()) {
+            String policies = cells.stream().map(Treatment::policy).distinct().collect(Collectors.joining(", "));
+            notes.accept("the links of " + cells.size() + (cells.size() == 1 ? " cell (" : " cells (") + policies + ") "
+                    + predicate);
+        }
+    }
+}

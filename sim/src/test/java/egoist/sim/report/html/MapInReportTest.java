@@ -1,0 +1,86 @@
+package egoist.sim.report.html;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.sim.cli.Run;
+import egoist.sim.report.figure.Topology;
+import egoist.sim.report.results.ResultFolder;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.chrome.ChromeDriver;
+
+class MapInReportTest {
+    @TempDir
+    static Path results;
+
+    /** The game counts as large, so only its history has the changes. */
+    @BeforeAll
+    static void play(@TempDir Path home) throws IOException {
+        Path scenario = Files.writeString(home.resolve("s.yaml"), """
+            {peers: 20, k: 4, seeds: 2, policies: [bounded-best-response, close-random], network.latency: euclidean,
+             game: {epochs: 5, exact-up-to: 10}, history: true, compare.by: cost}
+            """);
+        StringWriter output = new StringWriter();
+        int code = Run.parserFor("run")
+                .setOut(new PrintWriter(output))
+                .setErr(new PrintWriter(output))
+                .execute("run", scenario.toString(), "--out", results.toString());
+        assertEquals(0, code, output.toString());
+    }
+
+    @Test
+    void aFullPageKeepsTheLastEpochs() {
+        ResultFolder folder = ResultFolder.open(results);
+        Topology whole = Topology.withHistory(folder, Topology.of(folder, point -> true), 5, 5)
+                .get(0);
+        for (int links = 0; links < whole.size(); links += 10) {
+            Topology kept = TopologyData.lastEpochs(whole, links);
+            int first = kept.log().get(0).epoch();
+            assertTrue(first > 0 && (kept.size() <= links || first == whole.lastEpoch()));
+            for (int epoch = first; epoch <= whole.lastEpoch(); epoch++) {
+                assertEquals(whole.linksAfter(epoch), kept.linksAfter(epoch));
+            }
+        }
+    }
+
+    @Test
+    void theMapFollowsTheAnswerAndShowsEveryChange() {
+        ChromeDriver browser = Chromium.start();
+        try {
+            browser.get(results.resolve(HtmlReport.FILE).toUri().toString());
+            check(browser);
+            assertEquals(
+                    true,
+                    browser.executeScript("return [...topology.links.values()].flat().every(link => link.cost > 0)"));
+        } finally {
+            browser.quit();
+        }
+    }
+
+    private static void check(ChromeDriver browser) {
+        assertEquals(List.of("topology", "", 2L, true), browser.executeScript("""
+            const bars = [...document.querySelectorAll('#answer tbody tr')].map(row => row.style.getPropertyValue('--bar'));
+            return [document.querySelector('main section').id, byId('headline').textContent, new Set(bars).size,
+              data.answer.settings[0].rows.every((row, i) => bars[i] === policyOf(row.name).color)];
+            """));
+        assertEquals(List.of("h", false, true, 20L, true, 0L), browser.executeScript("""
+            topology.policy = 'bounded-best-response';
+            topology.open();
+            const pairs = new Set([...topology.links].flatMap(([peer, links]) => links.map(link => [peer, link.to].sort().join())));
+            const { x, y } = topology.degrees.figure.series[0], sum = values => values.reduce((a, b) => a + b);
+            const fresh = topology.segments('fresh').length;
+            topology.share = () => 0;
+            topology.go(topology.last);
+            return [topology.run.log[0][2], byId('epochs').hidden, sum(x.map((links, i) => links * y[i])) === 2 * pairs.size, sum(y),
+              fresh > 0 && topology.segments('fresh').length === fresh, topology.segments('kept').length];
+            """));
+    }
+}
