@@ -1,6 +1,5 @@
 package egoist.protocol.message;
 
-import java.math.BigInteger;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -76,12 +75,9 @@ final class LetterValues {
             list.forEach(element -> write(out, element, depth + 1));
         } else if (value instanceof Map<?, ?> map) {
             writeMap(out, map, depth);
-        } else if (value instanceof BigInteger) {
-            throw new IllegalArgumentException(
-                    "a letter's integers must be signed 64-bit numbers, from -2^63 to 2^63 - 1; send a larger one as a string");
         } else {
             throw new IllegalArgumentException(
-                    "a letter may hold null, booleans, longs, doubles, strings, lists and maps, but no "
+                    "a letter may hold null, booleans, integers from -2^63 to 2^63 - 1, floats, strings, lists and maps, but no "
                             + value.getClass().getSimpleName());
         }
     }

@@ -63,6 +63,7 @@ final class SimEnvironment implements Environment {
 
     void end() {
         peer = null;
+        simulator.records().left(id, simulator.nowMicros());
     }
 
     @Override
@@ -165,6 +166,11 @@ final class SimEnvironment implements Environment {
     @Override
     public void letterDropped() {
         simulator.traffic().lost(Message.Kind.LETTER);
+    }
+
+    @Override
+    public void recorded(String name, double value) {
+        simulator.records().recorded(id, simulator.nowMicros(), name, value);
     }
 
     @Override

@@ -19,6 +19,7 @@ import egoist.sim.engine.internal.PeerView;
 import egoist.sim.engine.internal.RunningLinks;
 import egoist.sim.group.internal.MixedPolicy;
 import egoist.sim.history.internal.HistoryLog;
+import egoist.sim.history.internal.RecordListener;
 import egoist.sim.history.internal.RewiringCounter;
 import egoist.sim.measure.Measured;
 import egoist.sim.measure.internal.DeliveryCosts;
@@ -70,6 +71,7 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
     private final DecisionExecutor decisions;
     private final RewiringCounter rewirings;
     private final List<Invariant> invariants = new ArrayList<>();
+    private RecordListener records = RecordListener.NONE;
 
     private long events;
 
@@ -160,6 +162,15 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
             population.history = new HistoryLog();
         }
         return population.history;
+    }
+
+    /** Sets the receiver of what the policies record. A checkpoint does not include it. */
+    public void reportRecordsTo(RecordListener listener) {
+        records = listener;
+    }
+
+    RecordListener records() {
+        return records;
     }
 
     /** Checks {@code invariant} after every subsequent event, which slows the run. */

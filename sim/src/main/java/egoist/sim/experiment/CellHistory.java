@@ -41,7 +41,7 @@ final class CellHistory {
                 shared.seeds.seed("measure", 0));
     }
 
-    private static StoredHistory.Timing timing(Scenario scenario) {
+    static StoredHistory.Timing timing(Scenario scenario) {
         Scenario.Timing timing = scenario.timing();
         long epoch = scenario.game().epochMicros();
         return scenario.simulated()

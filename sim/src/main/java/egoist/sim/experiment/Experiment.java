@@ -150,13 +150,11 @@ public final class Experiment implements CellRun {
             Path folder = scenario.keepsHistory() ? watch.history(cell) : null;
             try (CellPublishing messages = new CellPublishing(scenario, cell, worlds.of(cell), watch);
                     HistoryWriter history = folder == null ? null : new HistoryWriter(folder)) {
+                CellRecorder recorder = new CellRecorder(scenario, cell, history);
                 Replication run = scenario.simulated()
-                        ? simulate(scenario, cell, messages, history, stopped)
-                        : play(scenario, cell, messages, history, stopped);
-                if (run != null && history != null) {
-                    history.sync();
-                }
-                return run == null ? null : new Outcome(run, worlds.of(cell).world);
+                        ? simulate(scenario, cell, messages, recorder, stopped)
+                        : play(scenario, cell, messages, recorder, stopped);
+                return run == null ? null : new Outcome(recorder.finish(run), worlds.of(cell).world);
             }
         }
     }
@@ -246,11 +244,7 @@ public final class Experiment implements CellRun {
     }
 
     private @Nullable Replication play(
-            Scenario scenario,
-            Cell cell,
-            CellPublishing messages,
-            @Nullable HistoryWriter history,
-            BooleanSupplier stopped) {
+            Scenario scenario, Cell cell, CellPublishing messages, CellRecorder recorder, BooleanSupplier stopped) {
         GameRun game = new GameRun(scenario, cell, worlds.of(cell), keepsRewirings(cell), this::threadsEach);
         GameWatch listener = watch.game(cell);
         Replication run = game.play(
@@ -260,7 +254,7 @@ public final class Experiment implements CellRun {
                     }
                 },
                 cost -> watch.measured(cell, cost),
-                history,
+                recorder,
                 stopped);
         if (run == null) {
             return null;
@@ -344,11 +338,7 @@ public final class Experiment implements CellRun {
     }
 
     private @Nullable Replication simulate(
-            Scenario scenario,
-            Cell cell,
-            CellPublishing messages,
-            @Nullable HistoryWriter history,
-            BooleanSupplier stopped) {
+            Scenario scenario, Cell cell, CellPublishing messages, CellRecorder recorder, BooleanSupplier stopped) {
         Worlds.Shared shared = worlds.of(cell);
         Metric metric = scenario.metric(cell.metric()).made();
         Scenario.Chosen<WiringPolicy> choice = scenario.policies().get(cell.policy());
@@ -369,8 +359,9 @@ public final class Experiment implements CellRun {
         if (!claims.honest()) {
             observations.among(claims, true);
             honest.among(claims, false);
+            CellRecorder discarded = new CellRecorder(scenario, cell, null);
             try (ObservedPeers twin =
-                    drive(scenario, cell, settings.honest(), honest, Stage.BASELINE, messages, null, stopped)) {
+                    drive(scenario, cell, settings.honest(), honest, Stage.BASELINE, messages, discarded, stopped)) {
                 if (twin == null) {
                     return null;
                 }
@@ -379,7 +370,8 @@ public final class Experiment implements CellRun {
         }
         Stage stage = claims.honest() ? Stage.ONLY : Stage.AFTER_BASELINE;
         Setting actual = settings.actual().withMessages(messages.repaired());
-        try (ObservedPeers simulator = drive(scenario, cell, actual, observations, stage, messages, history, stopped)) {
+        try (ObservedPeers simulator =
+                drive(scenario, cell, actual, observations, stage, messages, recorder, stopped)) {
             if (simulator == null) {
                 return null;
             }
@@ -432,7 +424,7 @@ public final class Experiment implements CellRun {
             Observations seen,
             Stage stage,
             CellPublishing messages,
-            @Nullable HistoryWriter history,
+            CellRecorder recorder,
             BooleanSupplier stopped) {
         return scenario.mode() == Mode.LIVE
                 ? new LiveRun(
@@ -440,7 +432,7 @@ public final class Experiment implements CellRun {
                                 stage,
                                 seen,
                                 watch,
-                                history,
+                                recorder,
                                 stopped,
                                 scenario.timing().durationMicros())
                         .run(scenario, setting)
@@ -448,7 +440,7 @@ public final class Experiment implements CellRun {
                                 ? new SimulationRun(cell, setting, seen, CellWatch.NONE)
                                 : new SimulationRun(cell, setting, seen, watch)
                                         .with(messages)
-                                        .recording(history))
+                                        .recording(recorder))
                         .run(scenario.timing(), stopped);
     }
 

@@ -11,7 +11,6 @@ import egoist.sim.game.GameWatch;
 import egoist.sim.game.NewcomerStudy;
 import egoist.sim.game.WiringGame;
 import egoist.sim.group.internal.MixedPolicy;
-import egoist.sim.history.internal.HistoryWriter;
 import egoist.sim.history.internal.RewiringCounter;
 import egoist.sim.measure.CoordinateError;
 import egoist.sim.measure.Measured;
@@ -60,7 +59,7 @@ final class GameRun {
 
     /** Plays the game; returns null if it was stopped. */
     @Nullable
-    Replication play(GameWatch watch, DoubleConsumer costs, @Nullable HistoryWriter history, BooleanSupplier stopped) {
+    Replication play(GameWatch watch, DoubleConsumer costs, CellRecorder recorder, BooleanSupplier stopped) {
         Metric metric = scenario.metric(cell.metric()).made();
         Claims claims = shared.groups.claims(scenario.misbehaviour(), cell.peers(), shared.seeds);
         boolean byCoordinates = claims.audit() == PeerConfig.Audit.COORDINATES;
@@ -69,7 +68,8 @@ final class GameRun {
         int[] liars = IntStream.of(all).filter(claims::misbehaves).toArray();
         WiringGame game = game(metric)
                 .measuringAlso(liars)
-                .recordedBy(history)
+                .recordedBy(recorder.history())
+                .reportingRecords(recorder::recorded)
                 .reportingCosts(costs)
                 .watchedBy(progress -> watch.turned(progress.among(0, games)))
                 .among(claims, byCoordinates ? shared.coordinates(metric) : shared.costs(metric));

@@ -22,7 +22,7 @@ record LiveRun(
         Stage stage,
         Observations observations,
         CellWatch watch,
-        @Nullable HistoryWriter history,
+        CellRecorder recorder,
         BooleanSupplier stopped,
         long durationMicros)
         implements LiveDriver.Watcher {
@@ -69,9 +69,18 @@ record LiveRun(
 
     @Override
     public void happened(OverlayEvent event) {
+        HistoryWriter history = recorder.history();
         if (history != null) {
             history.accept(event);
         }
+        if (event.kind() == OverlayEvent.Kind.LEAVE) {
+            recorder.left(event.peer(), event.timeMicros());
+        }
+    }
+
+    @Override
+    public void recorded(int peer, long atMicros, String name, double value) {
+        recorder.recorded(peer, atMicros, name, value);
     }
 
     @Override

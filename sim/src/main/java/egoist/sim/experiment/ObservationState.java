@@ -30,7 +30,10 @@ final class ObservationState {
     /** Whether every user's policy has left its random start. A resumed run has new instances of them, which do not know. */
     boolean leftRandomStart;
     /** The size of the file of the history at the last checkpoint. */
-    HistoryWriter.Sizes historyBytes = new HistoryWriter.Sizes(0, 0);
+    HistoryWriter.Sizes historyBytes = new HistoryWriter.Sizes(0, 0, 0);
+    /** What the policies have recorded; null before the first checkpoint. */
+    @Nullable
+    RecordStatistics records;
 
     /** The wirings and the overlay at the last sample. */
     Wiring[] wirings;

@@ -8,6 +8,7 @@ import egoist.sim.engine.Simulator;
 import egoist.sim.engine.Snapshot;
 import egoist.sim.history.internal.HistoryLog;
 import egoist.sim.history.internal.HistoryWriter;
+import egoist.sim.history.internal.RecordListener;
 import egoist.sim.messages.internal.UnrepairedMessages;
 import egoist.sim.scenario.Scenario;
 import java.io.IOException;
@@ -27,7 +28,7 @@ final class SimulationRun {
     private final CellWatch watch;
     private @Nullable CheckpointFile file;
     private @Nullable CellPublishing messages;
-    private @Nullable HistoryWriter history;
+    private @Nullable CellRecorder recorder;
     private final Snapshot<ObservationState> snapshot;
     private final Supplier<Simulator> newSimulator;
 
@@ -60,9 +61,9 @@ final class SimulationRun {
         return this;
     }
 
-    /** Makes the run record its history, unless the writer is null. */
-    SimulationRun recording(@Nullable HistoryWriter writer) {
-        history = writer;
+    /** Makes the run report its history and its policies' records. */
+    SimulationRun recording(CellRecorder own) {
+        recorder = own;
         return this;
     }
 
@@ -86,8 +87,8 @@ final class SimulationRun {
         if (file != null && file.exists()) {
             try {
                 Snapshot.Resumed<ObservationState> resumed = file.read(snapshot::read);
-                if (history != null) {
-                    history.resume(resumed.seen().historyBytes);
+                if (recorder != null) {
+                    recorder.resume(resumed.seen());
                 }
                 observations.resume(resumed.seen());
                 watch.resumed(cell, resumed.simulator().nowMicros());
@@ -111,6 +112,8 @@ final class SimulationRun {
     /** Runs the simulation to its end. If it is stopped first, writes a checkpoint (if enabled) and returns false. */
     boolean runToEnd(Simulator simulator, Scenario.Timing timing, BooleanSupplier stopped) {
         UnrepairedMessages beside = messages == null ? null : messages.beside(simulator);
+        simulator.reportRecordsTo(recorder == null ? RecordListener.NONE : afterSamples(recorder, timing));
+        HistoryWriter history = recorder == null ? null : recorder.history();
         HistoryLog log = history == null ? null : simulator.history();
         Observer observer = (atMicros, seen) -> {
             watch.advanced(cell, seen, timing.durationMicros());
@@ -142,6 +145,8 @@ final class SimulationRun {
                 save(simulator);
             }
         }
+        // An application may let more time pass.
+        simulator.reportRecordsTo(RecordListener.NONE);
         return true;
     }
 
@@ -149,11 +154,27 @@ final class SimulationRun {
      * Moves an event at the time of a sample to the next microsecond. The simulator takes the sample first, whereas the state of a
      * history includes the events of its time.
      */
+    private static long afterSample(long micros, Scenario.Timing timing) {
+        return micros > 0 && micros % timing.sampleMicros() == 0 ? micros + 1 : micros;
+    }
+
     private static OverlayEvent afterSample(OverlayEvent event, Scenario.Timing timing) {
-        long time = event.timeMicros();
-        return time > 0 && time % timing.sampleMicros() == 0
-                ? new OverlayEvent(time + 1, event.kind(), event.peer(), event.other(), event.cause())
-                : event;
+        return new OverlayEvent(
+                afterSample(event.timeMicros(), timing), event.kind(), event.peer(), event.other(), event.cause());
+    }
+
+    private static RecordListener afterSamples(RecordListener listener, Scenario.Timing timing) {
+        return new RecordListener() {
+            @Override
+            public void recorded(int peer, long atMicros, String name, double value) {
+                listener.recorded(peer, afterSample(atMicros, timing), name, value);
+            }
+
+            @Override
+            public void left(int peer, long atMicros) {
+                listener.left(peer, afterSample(atMicros, timing));
+            }
+        };
     }
 
     /** Writes a checkpoint, if enabled, and returns whether that succeeded. */
@@ -161,8 +182,8 @@ final class SimulationRun {
         if (file == null) {
             return false;
         }
-        if (history != null) {
-            observations.seen().historyBytes = history.sync();
+        if (recorder != null) {
+            recorder.saveIn(observations.seen());
         }
         try {
             file.write(out -> {

@@ -3,6 +3,7 @@ package egoist.sim.history;
 import egoist.protocol.overlay.OverlayEvent;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * All that happened to the overlay of one cell. Times are seconds since the start of the run, and the state at a time includes
@@ -33,6 +34,9 @@ public interface History {
     /** A link, which {@code peer} chose. */
     record Link(int peer, int other) {}
 
+    /** A number that a peer's policy has recorded. */
+    record Value(double time, int peer, double value) {}
+
     /** Returns all peers, online or not, by their numbers. */
     List<Peer> peers();
 
@@ -62,4 +66,14 @@ public interface History {
 
     /** Returns the true cost of a direct link in the unit of the results, such as ms; NaN if there can be no such link. */
     double cost(int from, int to, double time);
+
+    /** Returns the numbers that policies have recorded under a name, in order. Each iteration reads them from the disk again. */
+    default Iterable<Value> records(String name) {
+        return List.of();
+    }
+
+    /** Returns each online peer's latest number of a name. A peer that has recorded none since it joined is left out. */
+    default SortedMap<Integer, Double> values(String name, double time) {
+        return new TreeMap<>();
+    }
 }

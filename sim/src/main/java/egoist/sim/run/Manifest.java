@@ -182,6 +182,8 @@ public final class Manifest {
         document.put("own_policies", ownPolicies());
         if (recorded || sweep.scenarios().values().stream().anyMatch(Scenario::keepsHistory)) {
             document.put("history", recorded ? "samples" : "events");
+        }
+        if (document.containsKey("history") || !measures.isEmpty()) {
             document.put(
                     OwnOutcome.FIELD, measures.stream().map(OwnOutcome::entry).toList());
         }

@@ -5,6 +5,7 @@ import egoist.sim.experiment.Replication;
 import egoist.sim.measure.Measured;
 import egoist.sim.result.internal.Limit;
 import egoist.sim.result.internal.OwnOutcome;
+import egoist.sim.result.internal.RecordNames;
 import egoist.sim.store.CellRecord;
 import egoist.sim.store.internal.CellMeasures;
 import java.io.IOException;
@@ -28,6 +29,13 @@ final class OwnResults {
                 .forEach(error ->
                         failures.add(new RunFolder.Failure(measures.cell(), new InvalidProgramException(error))));
         return stored.record();
+    }
+
+    /** Declares what the policies of a cell have recorded. */
+    void addRecords(CellRecord record) {
+        record.recordedNames().stream()
+                .flatMap(RecordNames::outcomes)
+                .forEach(outcome -> outcomes.putIfAbsent(outcome.name(), outcome));
     }
 
     List<RunFolder.Failure> failures() {

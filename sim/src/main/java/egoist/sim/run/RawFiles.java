@@ -39,6 +39,7 @@ record RawFiles(Path directory, List<String> axes) {
 
     void delete() throws IOException {
         Files.deleteIfExists(directory.resolve(HistoryWriter.FILE));
+        Files.deleteIfExists(directory.resolve(HistoryWriter.RECORDS_FILE));
         for (String name : DeliveryRows.FILES) {
             Files.deleteIfExists(directory.resolve(name));
         }

@@ -6,7 +6,6 @@ import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.ExperimentRunner;
 import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.Replication;
-import egoist.sim.history.internal.HistoryWriter;
 import egoist.sim.messages.internal.DeliveryRows;
 import egoist.sim.program.KeptProgram;
 import egoist.sim.report.MeasureSummary;
@@ -24,6 +23,7 @@ import egoist.sim.report.results.internal.GroupSummary;
 import egoist.sim.report.results.internal.ModeSummary;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Limit;
+import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.Question;
 import egoist.sim.run.internal.LiveNotes;
 import egoist.sim.run.internal.RecordedRun;
@@ -331,11 +331,14 @@ public final class RunFolder implements AutoCloseable {
         return own.failures();
     }
 
-    /** Returns whether the question names a result that the user's measures have not returned. That is unknown before the run. */
+    /** Returns whether the question names a result that the user's measures and policies have not given. That is unknown before the run. */
     public boolean lacksAskedMeasure() {
+        boolean mayBeRecorded = sweep.question()
+                .filter(asked -> Outcomes.find(asked.by()).isEmpty())
+                .isPresent();
         return sweep.question().isPresent()
                 && sweep.scenarios().values().stream()
-                        .anyMatch(scenario -> !scenario.measures().isEmpty())
+                        .anyMatch(scenario -> !scenario.measures().isEmpty() || mayBeRecorded)
                 && Answer.stored(new ResultFolder(directory), note -> {}).isEmpty();
     }
 
@@ -405,7 +408,7 @@ public final class RunFolder implements AutoCloseable {
             raw.append(cell, store.deliveries(key), DeliveryRows.FILES);
         }
         if (grid.scenario(cell).writesHistory()) {
-            raw.append(cell, store.history(key), List.of(HistoryWriter.FILE));
+            raw.append(cell, store.history(key), stored.historyFiles());
         }
     }
 
@@ -413,6 +416,7 @@ public final class RunFolder implements AutoCloseable {
         CellRecord record = grid.scenario(cell).measures().isEmpty()
                 ? stored
                 : own.addTo(stored, new CellMeasures(grid, cell, store.history(keys.key(cell))));
+        own.addRecords(stored);
         finished.add(record.figures());
         Point point = cell.point();
         if (placed.add(new World(point, cell.peers(), cell.seed()))) {

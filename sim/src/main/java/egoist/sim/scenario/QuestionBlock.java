@@ -168,6 +168,11 @@ final class QuestionBlock {
                 .toList();
         Set<String> own = all(scenario ->
                 scenario.measures().stream().map(measure -> MeasureLabels.labelled(measure.label(), asked.by())));
+        if (found.isEmpty()
+                && sweep.scenarios().values().stream()
+                        .anyMatch(scenario -> RecordingPolicies.mayRecord(scenario, asked.by(), offered))) {
+            own.add(asked.by());
+        }
         // The names of a user's results are known only after the run.
         found = found.isEmpty() ? List.copyOf(own) : found;
         if (found.isEmpty()) {

@@ -7,11 +7,15 @@ import egoist.sim.experiment.Experiment;
 import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.Replication;
 import egoist.sim.group.internal.Membership;
+import egoist.sim.history.internal.HistoryWriter;
 import egoist.sim.measure.Measured;
 import egoist.sim.network.World;
 import egoist.sim.report.CellRows;
 import egoist.sim.report.ResultFiles;
 import egoist.sim.report.internal.PackedRows;
+import egoist.sim.result.internal.RecordNames;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -32,6 +36,23 @@ public record CellRecord(Replication figures, CellRows rows, List<List<String>> 
     public CellRecord {
         places = places instanceof PackedRows ? Collections.unmodifiableList(places) : List.copyOf(places);
         notes = List.copyOf(notes);
+    }
+
+    /** Returns the names under which the cell's policies have recorded numbers. */
+    public List<String> recordedNames() {
+        return RecordNames.among(figures.measures().stream().map(Measured::name));
+    }
+
+    /** Returns the names of the files of the cell's history that a result folder shows. */
+    public List<String> historyFiles() {
+        return recordedNames().isEmpty()
+                ? List.of(HistoryWriter.FILE)
+                : List.of(HistoryWriter.FILE, HistoryWriter.RECORDS_FILE);
+    }
+
+    /** Returns whether a folder has this cell's history, complete and undamaged. */
+    public boolean hasHistoryIn(Path folder) {
+        return historyFiles().stream().map(folder::resolve).allMatch(Files::exists) && HistoryWriter.isIntact(folder);
     }
 
     /** Runs a cell and returns its record, or null if it was stopped. */
@@ -72,6 +93,13 @@ public record CellRecord(Replication figures, CellRows rows, List<List<String>> 
                     + " of more than 'game.exact-up-to' peers are measured from sampled sources. They log no rewirings; "
                     + Measured.SAMPLING_ERROR + " in measures.csv is the standard error of their "
                     + (game ? "cost" : "last sample's cost"));
+        }
+        for (String name : RecordNames.among(replication.measures().stream()
+                .filter(each -> each.value() == 0)
+                .map(Measured::name))) {
+            notes.add("'" + name
+                    + "' was recorded only during the warm-up, so it has no mean; shorten the warm-up, or rank by '"
+                    + name + ":T', the peers' latest values at T seconds");
         }
         return notes;
     }

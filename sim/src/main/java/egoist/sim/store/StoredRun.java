@@ -5,7 +5,6 @@ import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.CellRun;
 import egoist.sim.experiment.Experiment;
 import egoist.sim.experiment.Replication;
-import egoist.sim.history.internal.HistoryWriter;
 import egoist.sim.store.internal.CellMeasures;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,7 +46,9 @@ public final class StoredRun implements CellRun {
             synchronized (locks.computeIfAbsent(key, absent -> new Object())) {
                 // A live cell that runs again gets another history, so the results of its measures go too.
                 if (store.has(key)
-                        && (store.read(key, cell).isEmpty() || !HistoryWriter.isIntact(store.history(key)))) {
+                        && store.read(key, cell)
+                                .filter(kept -> kept.hasHistoryIn(store.history(key)))
+                                .isEmpty()) {
                     store.forget(key);
                 }
                 Replication run = storedOrRun(cell, key, stopped);

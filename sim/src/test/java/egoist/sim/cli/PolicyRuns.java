@@ -76,6 +76,16 @@ final class PolicyRuns {
                 .toList();
     }
 
+    /** Returns the measures of a policy's only cell, named {@code name} or {@code name:at}. A missing value is NaN. Rows with commas are left out. */
+    Map<String, Double> measures(String policy) throws IOException {
+        return rows("measures.csv").stream()
+                .filter(row ->
+                        row.get("policy").equals(policy) && !row.get("at").startsWith("\""))
+                .collect(Collectors.toMap(
+                        row -> row.get("measure") + (row.get("at").isEmpty() ? "" : ":" + row.get("at")),
+                        row -> row.get("value").isEmpty() ? Double.NaN : Double.parseDouble(row.get("value"))));
+    }
+
     /** Returns each final link of a policy as its opener and its far end. */
     List<List<Integer>> links(String policy) throws IOException {
         return rows("wirings.csv").stream()

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -77,6 +78,20 @@ class TalkingExamplesTest {
                 + "]");
 
         assertEquals(0, measure(policy, "strangers"));
+    }
+
+    /** In PeerSim's first tutorial, with 20 random links, the variance falls from 816.8 to 0.007807 in ten rounds. */
+    @Test
+    void averagingReducesTheVarianceByPeerSimsFactor() throws IOException {
+        runs.run(folder.resolve("averaging.yaml"), "seeds=1", "k=20", "compare.among=policy")
+                .expect(0);
+
+        Map<String, Double> measures = runs.measures("averaging.py");
+        double first = Math.pow(measures.get("estimate.sd:0"), 2);
+        double last = Math.pow(measures.get("estimate.sd:10"), 2);
+        assertEquals(816.8, first, 130, "three standard errors among 300 peers");
+        assertEquals(0.315, Math.pow(last / first, 0.1), 0.02);
+        assertEquals(measures.get("estimate:0"), measures.get("estimate:10"), 1e-6);
     }
 
     /** An exchange that halves the distance to the successor would need log2 n rounds. */

@@ -8,17 +8,23 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.sim.checkpoint.CheckpointFile;
 import egoist.sim.history.HistoryRows;
+import egoist.sim.program.OwnPrograms;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.ScenarioReader;
+import egoist.sim.scenario.ScenarioRegistries;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,7 +61,9 @@ class CheckpointedRunTest {
 
     private void plan(String text) throws IOException {
         Path written = Files.writeString(folder.resolve("s.yaml"), text);
-        scenario = new ScenarioReader().read(written, List.of()).orThrow();
+        scenario = new ScenarioReader(ScenarioRegistries.standard(), OwnPrograms.all())
+                .read(written, List.of())
+                .orThrow();
         cell = Grid.of(scenario).cells().get(0);
     }
 
@@ -162,6 +170,39 @@ class CheckpointedRunTest {
         assertEquals(expected, HistoryRows.text(folder));
         assertEquals(List.of("resumed at 70000000", "resumed at 70000000"), events.subList(0, 2));
         assertTrue(events.get(2).contains("the history before the checkpoint is missing"), events.toString());
+    }
+
+    @Test
+    @Tag("scripts")
+    void recordsAndTimersResumeWithoutWhatFollowedTheCheckpoint() throws IOException {
+        Files.writeString(folder.resolve("p.py"), """
+    import random
+    reads = []
+    def choose(problem):
+        problem.tell(problem.self, random.random(), after=25)
+        return problem.candidates[:problem.k]
+    def receive(problem, sender, value, peers):
+        problem.record("drawn", value)
+        return problem.current
+    """);
+        plan(scenario.text().replace("best-response", "p.py") + "history: true\n");
+        Replication expected = run(watch("me"), Integer.MAX_VALUE);
+        String rows = records();
+        Files.delete(file);
+        assertNull(run(watch("me"), 100));
+        byte[] early = Files.readAllBytes(file);
+        assertNull(run(watch("me"), 70));
+        Files.write(file, early);
+
+        assertSame(expected, run(watch("me"), Integer.MAX_VALUE));
+        assertEquals(rows, records());
+        assertEquals(List.of("resumed at 100000000", "resumed at 100000000"), events);
+    }
+
+    private String records() throws IOException {
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(folder.resolve("records.csv.gz")))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     @Test

@@ -29,7 +29,7 @@ final class LetterLines {
      *
      * @throws IllegalArgumentException if one is invalid
      */
-    static void parse(JsonNode list, Outbox outbox) {
+    static void parse(JsonNode list, int self, Outbox outbox) {
         if (!list.isArray()) {
             throw new IllegalArgumentException("'letters' must be a list");
         }
@@ -39,7 +39,15 @@ final class LetterLines {
                 throw new IllegalArgumentException("'to' must be a peer, and 'peers' a list of peers");
             }
             Object value = letter.has("value") ? JSON.treeToValue(letter.path("value"), Object.class) : null;
-            outbox.tell(letter.path("to").intValue(), Letter.of(value, peers));
+            int to = letter.path("to").intValue();
+            if (!letter.has("after")) {
+                outbox.tell(to, Letter.of(value, peers));
+            } else if (to == self && letter.path("after").isNumber()) {
+                outbox.tellSelf(letter.path("after").numberValue().doubleValue(), Letter.of(value, peers));
+            } else {
+                throw new IllegalArgumentException(
+                        "'after' sets a timer, so it must be a number of seconds in a letter to the peer itself");
+            }
         }
     }
 }

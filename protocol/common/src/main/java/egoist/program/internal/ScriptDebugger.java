@@ -74,6 +74,7 @@ public final class ScriptDebugger {
                                         ? "it closed " + answer.path("close")
                                         : answer.path("error").asString("it ended without a choice"));
                 answer.path("letters").forEach(letter -> out.println("it sent " + letter));
+                answer.path("records").forEach(pair -> out.println("it recorded " + pair));
             } finally {
                 process.destroy();
             }

@@ -201,14 +201,32 @@ final class ScriptPolicy
         if (answer.has("letters") && !traits.talks) {
             throw process.fault("sent letters, but its first answer lacks 'talks' or 'reads' (" + where + ")");
         }
+        Outbox outbox = problem.newOutbox();
         try {
-            Outbox outbox = problem.newOutbox();
+            addRecords(answer.path("records"), outbox);
+        } catch (IllegalArgumentException e) {
+            throw process.fault("cannot record: " + e.getMessage() + " (" + where + ")");
+        }
+        try {
             if (answer.has("letters")) {
-                LetterLines.parse(answer.path("letters"), outbox);
+                LetterLines.parse(answer.path("letters"), problem.self(), outbox);
             }
             return new Decision(Wiring.of(links), kept.isEmpty() ? Memory.NONE : new ScriptMemory(kept), outbox);
         } catch (IllegalArgumentException e) {
             throw process.fault("cannot send a letter: " + e.getMessage() + " (" + where + ")");
+        }
+    }
+
+    private static void addRecords(JsonNode list, Outbox outbox) {
+        String format = "'records' must be a list of pairs [name, number]";
+        if (!list.isArray() && !list.isMissingNode()) {
+            throw new IllegalArgumentException(format);
+        }
+        for (JsonNode pair : list) {
+            if (pair.size() != 2 || !pair.path(0).isString() || !pair.path(1).isNumber()) {
+                throw new IllegalArgumentException(format);
+            }
+            outbox.record(pair.path(0).asString(), pair.path(1).numberValue().doubleValue());
         }
     }
 

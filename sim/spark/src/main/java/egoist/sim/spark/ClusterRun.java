@@ -3,7 +3,6 @@ package egoist.sim.spark;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.CellRun;
 import egoist.sim.experiment.Replication;
-import egoist.sim.history.internal.HistoryWriter;
 import egoist.sim.program.KeptProgram;
 import egoist.sim.run.Engine;
 import egoist.sim.store.CellCodec;
@@ -134,7 +133,8 @@ final class ClusterRun implements CellRun, AutoCloseable {
                 Optional<CellRecord> kept = work.store().read(work.keys().key(cell), cell);
                 Path history = work.store().history(work.keys().key(cell));
                 if (kept.isPresent()
-                        && (!work.grid().scenario(cell).keepsHistory() || HistoryWriter.isIntact(history))) {
+                        && (!work.grid().scenario(cell).keepsHistory()
+                                || kept.get().hasHistoryIn(history))) {
                     processors.acquire();
                     try {
                         return new CellMeasures(work.grid(), cell, history).compute(stopping)

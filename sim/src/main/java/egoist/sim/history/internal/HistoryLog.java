@@ -47,6 +47,10 @@ public final class HistoryLog {
         return links.subMap(link(peer, 0), link(peer + 1, 0));
     }
 
+    public boolean isOnline(int peer) {
+        return online.get(peer);
+    }
+
     public void joined(long nowMicros, int peer, Cause cause) {
         online.set(peer);
         events.add(new OverlayEvent(nowMicros, Kind.JOIN, peer, OverlayEvent.NOBODY, cause));

@@ -1,26 +1,18 @@
 package egoist.sim.history.internal;
 
 import egoist.protocol.overlay.OverlayEvent;
-import java.io.BufferedWriter;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
-import java.io.Writer;
 import java.math.BigDecimal;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import java.util.zip.GZIPOutputStream;
-import org.jspecify.annotations.Nullable;
+import tools.jackson.core.io.NumberOutput;
 
-/** Writes the events of one cell to a compressed CSV file as they happen. Not thread-safe. */
+/** Writes the events and records of one cell to compressed CSV files as they happen. Not thread-safe. */
 public final class HistoryWriter implements Consumer<OverlayEvent>, AutoCloseable {
     /** The name of the file of a cell, and of the file that joins those of all cells. */
     public static final String FILE = "history.csv.gz";
@@ -31,38 +23,30 @@ public final class HistoryWriter implements Consumer<OverlayEvent>, AutoCloseabl
      */
     static final String BACK_FILE = "back.csv.gz";
 
+    /** The name of the file with the numbers that policies have recorded. It exists only if there are any. */
+    public static final String RECORDS_FILE = "records.csv.gz";
+
     static final String HEADER = "time_s,event,peer,other,cause";
     static final List<String> KINDS = labels(OverlayEvent.Kind.values());
     static final List<String> CAUSES = labels(OverlayEvent.Cause.values());
 
-    private static final int BUFFER_BYTES = 1 << 16;
+    private final RowWriter events;
+    private final RowWriter back;
+    private final RowWriter records;
 
-    private final Path file;
-
-    /** The number of bytes at the start of the file that hold the events before the open gzip member. */
-    private long keptBytes;
-
-    private @Nullable Writer member;
-    private @Nullable HistoryWriter back;
-
-    /** Prepares to replace the file in a folder. It is first touched by an event, so that a checkpoint can still {@link #resume} it. */
+    /** Prepares to replace the files in a folder, unless a checkpoint {@linkplain #resume resumes} them. */
     public HistoryWriter(Path folder) {
-        this(folder, FILE);
+        this.events = new RowWriter(folder.resolve(FILE), HEADER);
+        this.back = new RowWriter(folder.resolve(BACK_FILE), HEADER);
+        this.records = new RowWriter(folder.resolve(RECORDS_FILE), "time_s,peer,name,value");
     }
 
-    private HistoryWriter(Path folder, String name) {
-        this.file = folder.resolve(name);
-    }
+    /** The sizes of the files in bytes; the last two are 0 if they have no rows. */
+    public record Sizes(long events, long back, long records) {}
 
-    /** The sizes of the two files in bytes; that of the second is 0 if it has no events. */
-    public record Sizes(long events, long back) {}
-
-    /** Returns the writer of {@link #BACK_FILE}, which this writer syncs and closes. */
-    public HistoryWriter back() {
-        if (back == null) {
-            back = new HistoryWriter(file.resolveSibling(""), BACK_FILE);
-        }
-        return back;
+    /** Returns the writer of {@link #BACK_FILE}. */
+    public Consumer<OverlayEvent> back() {
+        return event -> back.write(row(event));
     }
 
     private static List<String> labels(Enum<?>[] values) {
@@ -71,62 +55,46 @@ public final class HistoryWriter implements Consumer<OverlayEvent>, AutoCloseabl
                 .toList();
     }
 
-    /** Continues after an earlier call of {@link #sync}, whose result is given. Later events in the file are dropped. */
+    /** Continues after an earlier call of {@link #sync}, whose result is given. Later rows in the files are dropped. */
     public void resume(Sizes sizes) throws IOException {
-        if (!GzipMembers.areIntact(file, sizes.events)) {
-            throw new IOException("the history before the checkpoint is missing from " + file);
-        }
+        events.check(sizes.events);
         if (sizes.back > 0) {
-            back().resume(new Sizes(sizes.back, 0));
+            back.check(sizes.back);
         }
-        keptBytes = sizes.events;
-    }
-
-    private Writer out() throws IOException {
-        if (member == null) {
-            Files.createDirectories(file.resolveSibling(""));
-            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-                channel.truncate(keptBytes);
-            }
-            OutputStream bytes =
-                    new GZIPOutputStream(Files.newOutputStream(file, StandardOpenOption.APPEND), BUFFER_BYTES);
-            member = new BufferedWriter(new OutputStreamWriter(bytes, StandardCharsets.UTF_8), BUFFER_BYTES);
-            member.write(keptBytes == 0 ? HEADER + '\n' : "");
+        if (sizes.records > 0) {
+            records.check(sizes.records);
         }
-        return member;
+        events.resume(sizes.events);
+        back.resume(sizes.back);
+        records.resume(sizes.records);
     }
 
     @Override
     public void accept(OverlayEvent event) {
-        String time =
-                BigDecimal.valueOf(event.timeMicros(), 6).stripTrailingZeros().toPlainString();
-        String other = event.other() == OverlayEvent.NOBODY ? "" : Integer.toString(event.other());
-        try {
-            out().write(time
-                    + ','
-                    + KINDS.get(event.kind().ordinal())
-                    + ','
-                    + event.peer()
-                    + ','
-                    + other
-                    + ','
-                    + CAUSES.get(event.cause().ordinal())
-                    + '\n');
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        events.write(row(event));
     }
 
-    /** Makes the events so far readable and durable, and returns the sizes of the files. More events may follow. */
+    private static String row(OverlayEvent event) {
+        String other = event.other() == OverlayEvent.NOBODY ? "" : Integer.toString(event.other());
+        return seconds(event.timeMicros()) + "," + KINDS.get(event.kind().ordinal()) + "," + event.peer() + "," + other
+                + "," + CAUSES.get(event.cause().ordinal());
+    }
+
+    /** Writes a number that a policy has recorded, without rounding it. */
+    public void recorded(int peer, long atMicros, String name, double value) {
+        // The digits of Double.toString depend on the version of Java.
+        records.write(seconds(atMicros) + "," + peer + "," + name + "," + NumberOutput.toString(value, true));
+    }
+
+    /** Formats a time as the files have it. */
+    public static String seconds(long micros) {
+        return BigDecimal.valueOf(micros, 6).stripTrailingZeros().toPlainString();
+    }
+
+    /** Makes the rows so far readable and durable, and returns the sizes of the files. More rows may follow. */
     public Sizes sync() {
         try {
-            out().close();
-            member = null;
-            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-                channel.force(false);
-                keptBytes = channel.size();
-            }
-            return new Sizes(keptBytes, back == null ? 0 : back.sync().events);
+            return new Sizes(events.sync(), back.syncIfUsed(), records.syncIfUsed());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -134,26 +102,25 @@ public final class HistoryWriter implements Consumer<OverlayEvent>, AutoCloseabl
 
     /** Returns whether the history in a folder exists and passes its checksums. */
     public static boolean isIntact(Path folder) {
-        Path events = folder.resolve(FILE);
-        Path back = folder.resolve(BACK_FILE);
         try {
-            return GzipMembers.areIntact(events, Files.size(events))
-                    && (!Files.exists(back) || GzipMembers.areIntact(back, Files.size(back)));
+            for (String name : List.of(FILE, BACK_FILE, RECORDS_FILE)) {
+                Path file = folder.resolve(name);
+                if ((name.equals(FILE) || Files.exists(file)) && !GzipMembers.areIntact(file, Files.size(file))) {
+                    return false;
+                }
+            }
+            return true;
         } catch (IOException e) {
             return false;
         }
     }
 
-    /** Releases the file. Only {@link #sync} completes it. */
+    /** Releases the files. Only {@link #sync} completes them. */
     @Override
     public void close() {
-        if (back != null) {
-            back.close();
-        }
-        try {
-            if (member != null) {
-                member.close();
-            }
+        try (back;
+                records) {
+            events.close();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -24,6 +24,7 @@ public record ScriptedMeasure(MeasureScript script) implements Measure {
         ObjectNode request = JsonMapper.shared().createObjectNode();
         request.put("file", stored.file().toString());
         stored.backFile().ifPresent(file -> request.put("back_file", file.toString()));
+        stored.recordsFile().ifPresent(file -> request.put("records_file", file.toString()));
         request.put("warmup", history.warmup())
                 .put("end", history.end())
                 .put("seed", history.seed() & MeasureScript.EXACT_BITS);

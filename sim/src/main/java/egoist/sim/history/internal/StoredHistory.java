@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -52,10 +54,15 @@ public final class StoredHistory implements History, AutoCloseable {
     /** For each peer, the open links that lead to it. */
     private final Map<Integer, Set<Link>> inLinks = new HashMap<>();
 
-    private @Nullable Events replay;
+    private @Nullable Rows<OverlayEvent> replay;
 
     /** The time of the latest event that {@link #online} and {@link #links} include. */
     private double replayed = Double.NEGATIVE_INFINITY;
+
+    /** When each online peer joined. */
+    private final double[] joined;
+
+    private final Map<String, LatestValues> latest = new HashMap<>();
 
     private @Nullable CostTable table;
 
@@ -78,6 +85,7 @@ public final class StoredHistory implements History, AutoCloseable {
                 ? new StoredHistory(folder, HistoryWriter.BACK_FILE, peers, timing, costs, seed)
                 : null;
         this.peers = List.copyOf(peers);
+        this.joined = new double[peers.size()];
         this.timing = timing;
         this.costs = costs;
         this.seed = seed;
@@ -120,7 +128,50 @@ public final class StoredHistory implements History, AutoCloseable {
 
     @Override
     public Iterable<OverlayEvent> events() {
-        return Events::new;
+        return () -> new Rows<>(file, StoredHistory::parse);
+    }
+
+    private static OverlayEvent parse(String[] fields) {
+        return new OverlayEvent(
+                new BigDecimal(fields[0]).movePointRight(6).longValue(),
+                OverlayEvent.Kind.values()[HistoryWriter.KINDS.indexOf(fields[1])],
+                Integer.parseInt(fields[2]),
+                fields[3].isEmpty() ? OverlayEvent.NOBODY : Integer.parseInt(fields[3]),
+                OverlayEvent.Cause.values()[HistoryWriter.CAUSES.indexOf(fields[4])]);
+    }
+
+    Optional<Path> recordsFile() {
+        return Optional.of(file.resolveSibling(HistoryWriter.RECORDS_FILE)).filter(Files::exists);
+    }
+
+    @Override
+    public Iterable<Value> records(String name) {
+        return recordsFile().isEmpty() ? List.of() : () -> readRecords(name);
+    }
+
+    private Rows<Value> readRecords(String name) {
+        return new Rows<>(
+                recordsFile().orElseThrow(),
+                fields -> fields[2].equals(name)
+                        ? new Value(
+                                Double.parseDouble(fields[0]),
+                                Integer.parseInt(fields[1]),
+                                Double.parseDouble(fields[3]))
+                        : null);
+    }
+
+    @Override
+    public SortedMap<Integer, Double> values(String name, double time) {
+        replayUntil(time);
+        SortedMap<Integer, Double> values = new TreeMap<>();
+        if (recordsFile().isPresent()) {
+            for (Value last : latest.computeIfAbsent(name, LatestValues::new).at(time)) {
+                if (online.get(last.peer()) && last.time() >= joined[last.peer()]) {
+                    values.put(last.peer(), last.value());
+                }
+            }
+        }
+        return values;
     }
 
     @Override
@@ -190,7 +241,7 @@ public final class StoredHistory implements History, AutoCloseable {
             if (replay != null) {
                 replay.close();
             }
-            replay = new Events();
+            replay = new Rows<>(file, StoredHistory::parse);
             replayed = Double.NEGATIVE_INFINITY;
             online.clear();
             links.clear();
@@ -204,6 +255,7 @@ public final class StoredHistory implements History, AutoCloseable {
             switch (event.kind()) {
                 case JOIN -> {
                     online.set(event.peer());
+                    joined[event.peer()] = event.seconds();
                     forgotten.addAll(inLinks(event.peer()));
                 }
                 case LEAVE -> online.clear(event.peer());
@@ -236,12 +288,42 @@ public final class StoredHistory implements History, AutoCloseable {
         }
     }
 
-    /** Reads the file from its start. */
-    private final class Events implements Iterator<OverlayEvent> {
-        private final BufferedReader rows;
-        private @Nullable OverlayEvent next;
+    /** Replays the records of one name. */
+    private final class LatestValues {
+        private final String name;
+        private final Map<Integer, Value> byPeer = new HashMap<>();
+        private Rows<Value> rows;
+        private double reached;
 
-        Events() {
+        LatestValues(String name) {
+            this.name = name;
+            this.rows = readRecords(name);
+        }
+
+        Collection<Value> at(double time) {
+            if (time < reached) {
+                rows.close();
+                rows = readRecords(name);
+                byPeer.clear();
+            }
+            reached = time;
+            while (rows.next != null && rows.next.time() <= time) {
+                Value value = rows.next();
+                byPeer.put(value.peer(), value);
+            }
+            return byPeer.values();
+        }
+    }
+
+    /** Reads a file from its start. */
+    private final class Rows<T> implements Iterator<T> {
+        private final Function<String[], @Nullable T> parser;
+        private final BufferedReader rows;
+        private @Nullable T next;
+
+        /** @param parser returns null for a row to skip */
+        Rows(Path file, Function<String[], @Nullable T> parser) {
+            this.parser = parser;
             try {
                 rows = new BufferedReader(
                         new InputStreamReader(new GZIPInputStream(Files.newInputStream(file)), StandardCharsets.UTF_8));
@@ -254,20 +336,14 @@ public final class StoredHistory implements History, AutoCloseable {
         }
 
         private void advance() throws IOException {
-            String row = rows.readLine();
-            next = row == null ? null : parse(row.split(",", -1));
+            String row;
+            do {
+                row = rows.readLine();
+                next = row == null ? null : parser.apply(row.split(",", -1));
+            } while (row != null && next == null);
             if (next == null) {
                 close();
             }
-        }
-
-        private static OverlayEvent parse(String[] fields) {
-            return new OverlayEvent(
-                    new BigDecimal(fields[0]).movePointRight(6).longValue(),
-                    OverlayEvent.Kind.values()[HistoryWriter.KINDS.indexOf(fields[1])],
-                    Integer.parseInt(fields[2]),
-                    fields[3].isEmpty() ? OverlayEvent.NOBODY : Integer.parseInt(fields[3]),
-                    OverlayEvent.Cause.values()[HistoryWriter.CAUSES.indexOf(fields[4])]);
         }
 
         void close() {
@@ -285,14 +361,14 @@ public final class StoredHistory implements History, AutoCloseable {
         }
 
         @Override
-        public OverlayEvent next() {
-            OverlayEvent event = Optional.ofNullable(next).orElseThrow();
+        public T next() {
+            T current = Optional.ofNullable(next).orElseThrow();
             try {
                 advance();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            return event;
+            return current;
         }
     }
 }

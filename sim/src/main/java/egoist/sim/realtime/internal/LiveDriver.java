@@ -18,6 +18,9 @@ public interface LiveDriver {
 
         /** Receives the events of the overlay in order. */
         default void happened(OverlayEvent event) {}
+
+        /** Receives what the policies record, in order with the events. */
+        default void recorded(int peer, long atMicros, String name, double value) {}
     }
 
     /** Returns a class of the node, by which its code can be located. */

@@ -6,6 +6,7 @@ import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.ObservationTable;
 import egoist.sim.result.internal.OwnOutcome;
+import egoist.sim.result.internal.RecordNames;
 import egoist.sim.sweep.Point;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,14 +14,13 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Builds the charts of the user's measures: each number against the variables of the run, and each series over time. */
+/** Builds the charts of the user's measures and records: each number against the variables of the run, and each series over time. */
 final class OwnFigures {
     private final Map<String, OwnOutcome> outcomes;
     private final Map<String, Map<Treatment, Interval>> means = new HashMap<>();
@@ -56,11 +56,11 @@ final class OwnFigures {
     /** Returns the numbers to plot against each variable of the run. */
     Stream<Subject> subjects() {
         return outcomes.values().stream()
-                .filter(outcome -> means.containsKey(outcome.name()))
+                .filter(outcome -> means.containsKey(outcome.name()) && hasChart(outcome))
                 .map(outcome -> new Subject(
                         id(outcome),
                         outcome.name(),
-                        caption(outcome, ""),
+                        caption(outcome),
                         label(outcome),
                         row -> means.getOrDefault(outcome.name(), Map.of())
                                 .getOrDefault(
@@ -74,18 +74,17 @@ final class OwnFigures {
         List<Figure> figures = new ArrayList<>();
         series.forEach((name, byTreatment) -> {
             OwnOutcome outcome = Objects.requireNonNull(outcomes.get(name));
-            Figure.Words words = new Figure.Words(
-                    name + " over time",
-                    caption(outcome, " A value holds until the next one."),
-                    "time (s)",
-                    label(outcome));
+            if (!hasChart(outcome)) {
+                return;
+            }
+            Figure.Words words =
+                    new Figure.Words(name + " over time", captionOverTime(outcome), "time (s)", label(outcome));
             Figures.groups(
                             List.copyOf(byTreatment.entrySet()),
                             each -> each.getKey().setting())
                     .forEach((setting, policies) -> {
                         List<Figure.Series> curves = policies.stream()
-                                .map(each -> curve(
-                                        each.getKey().policy(), each.getValue().values()))
+                                .flatMap(each -> curvesOf(outcome, each.getKey()))
                                 .toList();
                         if (setting.point().equals(point)
                                 && curves.stream()
@@ -105,8 +104,28 @@ final class OwnFigures {
         return figures;
     }
 
+    /** A record's extremes are in the chart of its mean. */
+    private static boolean hasChart(OwnOutcome outcome) {
+        return !outcome.isRecorded()
+                || Stream.of(RecordNames.COUNT, RecordNames.LEAST, RecordNames.GREATEST)
+                        .noneMatch(outcome.name()::endsWith);
+    }
+
+    private Stream<Figure.Series> curvesOf(OwnOutcome outcome, Treatment treatment) {
+        String name = outcome.name();
+        return outcome.isRecorded() && !outcome.series()
+                ? Stream.of(
+                        curve(name, treatment, ""),
+                        curve(name + RecordNames.GREATEST, treatment, ", max"),
+                        curve(name + RecordNames.LEAST, treatment, ", min"))
+                : Stream.of(curve(name, treatment, ""));
+    }
+
     /** Averages the seeds, whose times may differ. A time at which some seed has no value is left out. */
-    private static Figure.Series curve(String policy, Collection<? extends NavigableMap<Double, Double>> seeds) {
+    private Figure.Series curve(String name, Treatment treatment, String detail) {
+        Collection<TreeMap<Double, Double>> seeds = series.getOrDefault(name, Map.of())
+                .getOrDefault(treatment, Map.of())
+                .values();
         double[] all = seeds.stream()
                 .flatMap(seed -> seed.keySet().stream())
                 .mapToDouble(Double::doubleValue)
@@ -125,10 +144,11 @@ final class OwnFigures {
                 .map(mean -> mean.count() < seeds.size() ? Interval.NONE : mean)
                 .toList();
         return new Figure.Series(
-                policy,
+                treatment.policy() + detail,
                 times,
                 values.stream().mapToDouble(Interval::mean).toArray(),
-                values.stream().mapToDouble(Interval::halfWidth).toArray());
+                values.stream().mapToDouble(Interval::halfWidth).toArray(),
+                treatment.policy());
     }
 
     /** Returns whether a chart is one of these. */
@@ -140,9 +160,19 @@ final class OwnFigures {
         return "measure-" + outcome.name().replaceAll("[/ ]", "-");
     }
 
-    private static String caption(OwnOutcome outcome, String more) {
-        return "Mean over seeds of your measure " + outcome.program() + "; "
-                + (outcome.moreIsBetter() ? "more" : "less") + " is better." + more;
+    private static String caption(OwnOutcome outcome) {
+        return outcome.isRecorded()
+                ? "Mean of the values that the policy recorded after the warm-up, averaged over seeds."
+                : "Mean over seeds of your measure " + outcome.program() + "; "
+                        + (outcome.moreIsBetter() ? "more" : "less") + " is better.";
+    }
+
+    private static String captionOverTime(OwnOutcome outcome) {
+        if (!outcome.isRecorded()) {
+            return caption(outcome) + " A value holds until the next one.";
+        }
+        return (outcome.series() ? "Standard deviation" : "Mean, maximum and minimum")
+                + " of the online peers' latest values, averaged over seeds.";
     }
 
     private static String label(OwnOutcome outcome) {

@@ -4,6 +4,7 @@ import egoist.sim.result.ResultColumn;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -12,11 +13,26 @@ import tools.jackson.databind.JsonNode;
  *
  * @param name {@code [label/]name}
  * @param series whether its values have times as their {@code at}
- * @param program the name of the measure's file
+ * @param program the name of the measure's file; empty for a policy's record
  */
 public record OwnOutcome(String name, String unit, boolean moreIsBetter, boolean series, String program) {
     /** The manifest's field. */
     public static final String FIELD = "measures";
+
+    /** Names that a user's result must not have, because an answer would take it for a built-in measure of messages, or for a ratio of costs. */
+    private static final Pattern RESERVED = Pattern.compile("(messages|propagation|reception)-.*|ratio");
+
+    /** Returns whether a user's result cannot have a name. */
+    public static boolean isReserved(String name) {
+        return RESERVED.matcher(name).matches()
+                || Outcomes.figure(name).isPresent()
+                || GroupColumns.called(name).isPresent();
+    }
+
+    /** Returns whether a policy has recorded this outcome. */
+    public boolean isRecorded() {
+        return program.isEmpty();
+    }
 
     /** Returns the declarations in a manifest, by name. */
     public static Map<String, OwnOutcome> in(JsonNode manifest) {

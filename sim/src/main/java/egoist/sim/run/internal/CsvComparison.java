@@ -74,10 +74,11 @@ public record CsvComparison(List<String> differences, List<String> extended) {
             differences.add("the counts of changed links differ in " + String.join(", ", recounted)
                     + "; versions up to 0.7 counted them in other ways");
         }
-        Path history = repeated.resolve(HistoryWriter.FILE);
-        if (Files.exists(history)
-                && !Arrays.equals(digestOfText(history), digestOfText(stored.resolve(HistoryWriter.FILE)))) {
-            differences.add(HistoryWriter.FILE + " differs, or is missing or damaged");
+        for (String name : List.of(HistoryWriter.FILE, HistoryWriter.RECORDS_FILE)) {
+            Path now = repeated.resolve(name);
+            if (Files.exists(now) && !Arrays.equals(digestOfText(now), digestOfText(stored.resolve(name)))) {
+                differences.add(name + " differs, or is missing or damaged");
+            }
         }
         return new CsvComparison(differences, extended);
     }

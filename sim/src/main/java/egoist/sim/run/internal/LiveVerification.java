@@ -4,7 +4,6 @@ import egoist.cli.UserError;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Experiment;
 import egoist.sim.experiment.Grid;
-import egoist.sim.history.internal.HistoryWriter;
 import egoist.sim.realtime.internal.Journals;
 import egoist.sim.store.CellCodec;
 import egoist.sim.store.CellKeys;
@@ -60,7 +59,7 @@ public final class LiveVerification {
                             + directory.resolve(CellStore.FOLDER) + " has no result and journals for it" + cause);
                 }
                 if (grid.scenario(cell).keepsHistory()) {
-                    copyHistory(cell, key, repetition);
+                    copyHistory(cell, record.get(), key, repetition);
                 }
                 repetition.write(key, CellCodec.encode(record.get()));
                 fingerprints.put(cell, record.get().figures().traceHash());
@@ -69,14 +68,16 @@ public final class LiveVerification {
     }
 
     /** Leaves out the results of the user's measures, so that those run again. */
-    private void copyHistory(Cell cell, String key, CellStore repetition) throws IOException {
-        if (!HistoryWriter.isIntact(stored.history(key))) {
+    private void copyHistory(Cell cell, CellRecord record, String key, CellStore repetition) throws IOException {
+        if (!record.hasHistoryIn(stored.history(key))) {
             throw new UserError(
                     "cannot verify the live cell " + cell + ": " + stored.history(key) + " is missing or damaged");
         }
-        Files.copy(
-                stored.history(key).resolve(HistoryWriter.FILE),
-                Files.createDirectories(repetition.history(key)).resolve(HistoryWriter.FILE));
+        for (String name : record.historyFiles()) {
+            Files.copy(
+                    stored.history(key).resolve(name),
+                    Files.createDirectories(repetition.history(key)).resolve(name));
+        }
     }
 
     /** Replays the journals of the supplied cells, and returns the differences. */

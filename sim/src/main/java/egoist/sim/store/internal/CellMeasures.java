@@ -10,8 +10,6 @@ import egoist.sim.history.Measure;
 import egoist.sim.measure.Measured;
 import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.report.Numbers;
-import egoist.sim.result.internal.GroupColumns;
-import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.OwnOutcome;
 import egoist.sim.store.CellRecord;
 import egoist.sim.store.Hash;
@@ -28,7 +26,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,9 +45,6 @@ public record CellMeasures(Grid grid, Cell cell, Path folder) {
     private static final int MAX_VALUES = 10_000;
     private static final String RESULTS = "results";
     private static final String ERROR = "error";
-
-    /** Names that a user's result must not have, because an answer would take it for a built-in measure of messages, or for a ratio of costs. */
-    private static final Pattern RESERVED = Pattern.compile("(messages|propagation|reception)-.*|ratio");
 
     /**
      * The stored results.
@@ -144,7 +138,7 @@ public record CellMeasures(Grid grid, Cell cell, Path folder) {
             for (JsonNode result : document.path(RESULTS)) {
                 String plain = result.path("name").asString("");
                 String name = MeasureLabels.labelled(selection.label(), plain);
-                if (isReserved(plain)) {
+                if (OwnOutcome.isReserved(plain)) {
                     errors.add(file + ": the name '" + plain + "' belongs to Egoist's own results; choose another");
                 } else if (!taken.add(name)) {
                     errors.add(
@@ -167,12 +161,6 @@ public record CellMeasures(Grid grid, Cell cell, Path folder) {
                         record.figures().with(values), record.rows().with(values), record.places(), record.notes()),
                 outcomes,
                 errors);
-    }
-
-    private static boolean isReserved(String name) {
-        return RESERVED.matcher(name).matches()
-                || Outcomes.figure(name).isPresent()
-                || GroupColumns.called(name).isPresent();
     }
 
     private JsonNode read(Selection selection) throws IOException {

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import bisect
 import difflib
 import gzip
 import math
@@ -71,6 +72,47 @@ class Events(Sequence[Event]):
         return map(self.__getitem__, range(len(self)))
 
 
+class Record(NamedTuple):
+    """A number that a peer's policy has recorded."""
+
+    time: float
+    peer: int
+    value: float
+
+
+class Records(Sequence[Record]):
+    """The records of one name in order, stored by column in 24 bytes each."""
+
+    def __init__(self, file: str | None, name: str) -> None:
+        self.times, self.peers, self.values = array("d"), array("i"), array("d")
+        self.of_peer: dict[int, array[int]] = {}
+        if file is None:
+            return
+        with gzip.open(file, "rt", encoding="utf-8") as rows:
+            next(rows)
+            for row in rows:
+                time, peer, its_name, value = row.split(",")
+                if its_name == name:
+                    self.of_peer.setdefault(int(peer), array("i")).append(len(self.times))
+                    self.times.append(float(time))
+                    self.peers.append(int(peer))
+                    self.values.append(float(value))
+
+    def __len__(self) -> int:
+        return len(self.times)
+
+    def __getitem__(self, at: Any) -> Any:
+        if isinstance(at, slice):
+            return [self[each] for each in range(len(self))[at]]
+        return Record(self.times[at], self.peers[at], self.values[at])
+
+    def latest(self, peer: int, since: float, until: float) -> float | None:
+        """A peer's last value between two times."""
+        own = self.of_peer.get(peer, array("i"))
+        count = bisect.bisect_right(own, until, key=self.times.__getitem__)
+        return self.values[own[count - 1]] if count and self.times[own[count - 1]] >= since else None
+
+
 class History:
     """All that happened to the overlay of one cell. Times are in seconds, and the state at a time includes its events."""
 
@@ -90,6 +132,7 @@ class History:
         self._applied = 0
         self._described = described
         self._back: History | None = None
+        self._records: dict[str, Records] = {}
 
     def __getattr__(self, name: str) -> Any:
         """Called only for an attribute that a history lacks."""
@@ -132,6 +175,18 @@ class History:
         if "row" in answer:
             self._rows[peer] = array("d", (math.nan if cost is None else cost for cost in answer["row"]))
         return math.nan if answer["cost"] is None else float(answer["cost"])
+
+    def records(self, name: str) -> Records:
+        """The numbers that policies have recorded under a name, in order."""
+        if name not in self._records:
+            self._records[name] = Records(self._described.get("records_file"), name)
+        return self._records[name]
+
+    def values(self, name: str, time: float) -> dict[int, float]:
+        """Each online peer's latest number of a name. A peer that has recorded none since it joined is left out."""
+        records = self.records(name)
+        latest = {peer: records.latest(peer, self._events.times[self._online[peer]], time) for peer in self.online(time)}
+        return {peer: value for peer, value in latest.items() if value is not None}
 
     def _check(self, time: float) -> None:
         if not 0 <= time <= self.end:

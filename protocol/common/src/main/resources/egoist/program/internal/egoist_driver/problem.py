@@ -39,6 +39,13 @@ def plain(value: Any) -> Any:
     raise TypeError(f"a letter may hold None, booleans, numbers, strings, lists and dictionaries, but no {type(value).__name__}")
 
 
+def finite(value: Any, name: str) -> float:
+    """Converts any kind of number, such as a bool or one of NumPy."""
+    if isinstance(value, str) or not hasattr(value, "__float__") or not math.isfinite(value):
+        raise ValueError(f"{name!r:.60} must be a finite number, not {value!r:.60}")
+    return float(value)
+
+
 class Problem:
     """All that a peer knows when it chooses its links. Read only.
 
@@ -69,12 +76,25 @@ class Problem:
     def __setattr__(self, name: str, value: object) -> None:
         raise TypeError(f"a problem can only be read; problem.{name} cannot be set")
 
-    def tell(self, peer: int, value: Any, peers: Iterable[int] = ()) -> None:
-        """Sends a letter once this call has succeeded. The receiver gets the peers under its own ids."""
+    def tell(self, peer: int, value: Any, peers: Iterable[int] = (), *, after: float | None = None) -> None:
+        """Sends a letter once this call has succeeded. The receiver gets the peers under its own ids.
+
+        A letter to problem.self is a timer, which arrives after that many seconds.
+        """
         if not self._talks or "request" in self._asked:
             raise TypeError("only choose and receive can tell, in a script that has reads and receive(problem, sender, value, peers)")
         letter = {"to": operator.index(peer), "value": plain(value), "peers": list(map(operator.index, peers))}
+        if after is not None:
+            letter["after"] = finite(after, "after")
         self._answer.setdefault("letters", []).append(letter)
+
+    def record(self, name: str, value: float) -> None:
+        """Reports a number as a result, once this call has succeeded."""
+        if "request" in self._asked:
+            raise TypeError("only choose and receive can record")
+        if not isinstance(name, str):
+            raise TypeError(f"the name of a record must be a string, not {name!r:.60}")
+        self._answer.setdefault("records", []).append((name, finite(value, name)))
 
     def nearest(self) -> list[int]:
         """The peers it may link to, best link first: least delay or load, most bandwidth."""

@@ -47,7 +47,8 @@ def measure(asked: dict[str, Any]) -> dict[str, Any]:
     """The results of a measure for the history of one cell."""
     module = load("measure", asked["history"]["seed"])
     past = history.History(asked["history"], lambda question: query({"turn": asked["turn"], **question}))
-    reads.told.add(os.path.abspath(asked["history"].get("back_file", "")))  # the history reads this file only when it is needed
+    for file in ("back_file", "records_file"):  # the history reads these only when they are needed
+        reads.told.add(os.path.abspath(asked["history"].get(file, "")))
     seeds.reseed(past.seed)
     reads.during = "measure"
     try:

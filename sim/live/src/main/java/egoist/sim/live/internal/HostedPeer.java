@@ -370,6 +370,11 @@ final class HostedPeer implements Harness, StateMachine {
         }
 
         @Override
+        public void recorded(String name, double value) {
+            context.history().recorded(id, name, value);
+        }
+
+        @Override
         public double localLoad() {
             return context.conditions().load(id, context.clock().nowMicros());
         }

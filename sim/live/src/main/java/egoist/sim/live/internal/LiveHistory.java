@@ -1,16 +1,18 @@
 package egoist.sim.live.internal;
 
-import egoist.protocol.overlay.OverlayEvent;
 import egoist.sim.history.internal.HistoryLog;
 import egoist.sim.live.cell.internal.CellClock;
 import egoist.sim.live.cell.internal.Moment;
+import egoist.sim.realtime.internal.LiveDriver;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
 /** The log to which the peers of a cell report from their threads. It ignores what happens after the cell's end. Thread-safe. */
 final class LiveHistory {
     private final HistoryLog log = new HistoryLog();
+    private final List<Consumer<LiveDriver.Watcher>> queue = new ArrayList<>();
     private final CellClock clock;
     private final long endMicros;
 
@@ -32,10 +34,28 @@ final class LiveHistory {
         log.observed(endMicros, end.peers(), end::present, end::wiring);
     }
 
-    /** Returns the events since the last call. */
-    synchronized List<OverlayEvent> take() {
-        List<OverlayEvent> events = new ArrayList<>();
-        log.drain(events::add);
-        return events;
+    /** Adds a number that a peer's policy has recorded just now. */
+    synchronized void recorded(int peer, String name, double value) {
+        long now = clock.nowMicros();
+        if (now < endMicros && log.isOnline(peer)) {
+            queueEvents();
+            queue.add(watcher -> watcher.recorded(peer, now, name, value));
+        }
+    }
+
+    /** Passes on the events and records since the last call, without making the peers wait. */
+    void passTo(LiveDriver.Watcher watcher) {
+        take().forEach(report -> report.accept(watcher));
+    }
+
+    private synchronized List<Consumer<LiveDriver.Watcher>> take() {
+        queueEvents();
+        List<Consumer<LiveDriver.Watcher>> taken = List.copyOf(queue);
+        queue.clear();
+        return taken;
+    }
+
+    private void queueEvents() {
+        log.drain(event -> queue.add(watcher -> watcher.happened(event)));
     }
 }

@@ -68,7 +68,7 @@ public final class RealNodes implements LiveDriver {
             if (moment != null && ended) {
                 nodes.history().finish(moment);
             }
-            nodes.history().take().forEach(watcher::happened);
+            nodes.history().passTo(watcher);
             if (ended) {
                 return moment;
             }

@@ -1,0 +1,112 @@
+package egoist.sim.experiment;
+
+import egoist.sim.history.internal.HistoryWriter;
+import egoist.sim.history.internal.StoredHistory;
+import egoist.sim.measure.Measured;
+import egoist.sim.result.internal.RecordNames;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.TreeMap;
+
+/**
+ * Summarizes what the policies of a cell record. For each name it keeps a sum, each peer's latest value and a bounded number of
+ * samples, so it does not grow with the number of calls. It is part of a checkpoint.
+ */
+final class RecordStatistics {
+    /** A longer run keeps every second sample, or every third, and so on. */
+    private static final int MAX_SAMPLES = 500;
+
+    private final int peers;
+    private final long warmupMicros;
+    private final long endMicros;
+    private final long stepMicros;
+    private final TreeMap<String, Values> byName = new TreeMap<>();
+    private long nextSampleMicros;
+
+    /** Describes the latest values of the online peers. All figures are NaN if none has a value. */
+    private record Sample(long atMicros, double mean, double deviation, double least, double greatest) {
+        static Sample of(long atMicros, double[] latest) {
+            double[] values = Arrays.stream(latest).filter(Double::isFinite).toArray();
+            double least = Arrays.stream(values).min().orElse(Double.NaN);
+            double greatest = Arrays.stream(values).max().orElse(Double.NaN);
+            // DoubleStream.sum rounds differently in some versions of Java.
+            double mean = least == greatest ? least : Arrays.stream(values).reduce(0, Double::sum) / values.length;
+            double squares = Arrays.stream(values)
+                    .map(value -> (value - mean) * (value - mean))
+                    .reduce(0, Double::sum);
+            return new Sample(atMicros, mean, Math.sqrt(squares / values.length), least, greatest);
+        }
+    }
+
+    private static final class Values {
+        /** By peer; NaN if it has recorded nothing since it joined. */
+        final double[] latest;
+
+        final List<Sample> samples = new ArrayList<>();
+        double sum;
+        long count;
+
+        Values(int peers) {
+            latest = new double[peers];
+            Arrays.fill(latest, Double.NaN);
+        }
+    }
+
+    RecordStatistics(int peers, StoredHistory.Timing timing) {
+        this.peers = peers;
+        this.warmupMicros = timing.warmupMicros();
+        this.endMicros = timing.endMicros();
+        this.stepMicros = timing.sampleMicros() * (1 + (endMicros - 1) / timing.sampleMicros() / MAX_SAMPLES);
+    }
+
+    boolean has(String name) {
+        return byName.containsKey(name);
+    }
+
+    void add(int peer, long atMicros, String name, double value) {
+        sampleBefore(atMicros);
+        Values values = byName.computeIfAbsent(name, absent -> new Values(peers));
+        values.latest[peer] = value;
+        if (atMicros >= warmupMicros) {
+            values.sum += value;
+            values.count++;
+        }
+    }
+
+    void left(int peer, long atMicros) {
+        sampleBefore(atMicros);
+        byName.values().forEach(values -> values.latest[peer] = Double.NaN);
+    }
+
+    private void sampleBefore(long micros) {
+        while (nextSampleMicros < micros) {
+            long at = nextSampleMicros;
+            byName.values().forEach(values -> values.samples.add(Sample.of(at, values.latest)));
+            nextSampleMicros = at == endMicros ? Long.MAX_VALUE : Math.min(at + stepMicros, endMicros);
+        }
+    }
+
+    /** Takes the remaining samples, and returns the rows of {@code measures.csv}. */
+    List<Measured> finish() {
+        sampleBefore(Long.MAX_VALUE);
+        List<Measured> rows = new ArrayList<>();
+        byName.forEach((name, values) -> {
+            rows.add(row(name, "", values.sum / values.count));
+            rows.add(row(name + RecordNames.COUNT, "", (double) values.count));
+            for (Sample sample : values.samples) {
+                String at = HistoryWriter.seconds(sample.atMicros);
+                rows.add(row(name, at, sample.mean));
+                rows.add(row(name + RecordNames.DEVIATION, at, sample.deviation));
+                rows.add(row(name + RecordNames.LEAST, at, sample.least));
+                rows.add(row(name + RecordNames.GREATEST, at, sample.greatest));
+            }
+        });
+        return rows;
+    }
+
+    /** A sum that has overflowed counts as missing. */
+    private static Measured row(String name, String at, double value) {
+        return new Measured(name, at, Double.isFinite(value) ? value : Double.NaN);
+    }
+}
