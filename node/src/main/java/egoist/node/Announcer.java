@@ -1,6 +1,7 @@
 package egoist.node;
 
 import egoist.config.InvalidProgramException;
+import egoist.node.identity.Credentials;
 import egoist.node.transport.Reporter;
 import egoist.node.view.Announced;
 import egoist.node.view.FlightEvents;
@@ -136,6 +137,13 @@ final class Announcer implements Reporter {
             listeners.forEach(listener -> listener.happened(event));
         } else {
             happened(event);
+        }
+    }
+
+    void warnIfInsecure(Credentials credentials) {
+        if (credentials.admission() == Credentials.Admission.ANYONE) {
+            String text = "any machine that reaches this node can join its overlay";
+            happened(NodeEvent.Kind.WARNING, "", "insecure", text);
         }
     }
 

@@ -2,7 +2,6 @@ package egoist.node;
 
 import egoist.node.driver.PeerDriver;
 import egoist.node.driver.internal.Harness;
-import egoist.node.identity.Credentials;
 import egoist.node.identity.GlobalId;
 import egoist.node.identity.internal.RevocationList;
 import egoist.node.state.internal.DataDirectory;
@@ -41,6 +40,7 @@ import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
@@ -109,6 +109,7 @@ public final class Node implements NodeView, AutoCloseable {
                     announcer::decided,
                     this::failed);
             driver.addDeliveriesWith(machine::withDeliveries);
+            driver.describeLettersWith(snapshots::nameOf, config.rewiring().epochMicros());
             driver.reportLinksTo(snapshots::linkChanged);
             this.survey = new Survey(transport, driver);
             toDriver.connect(driver, survey);
@@ -315,10 +316,7 @@ public final class Node implements NodeView, AutoCloseable {
     private static Node begin(Node node, StreamRules announced) throws IOException {
         try {
             node.streams.announce(announced);
-            if (node.settings.credentials().admission() == Credentials.Admission.ANYONE) {
-                String text = "any machine that reaches this node can join its overlay";
-                node.announcer.happened(NodeEvent.Kind.WARNING, "", "insecure", text);
-            }
+            node.announcer.warnIfInsecure(node.settings.credentials());
             node.transport.start();
             node.driver.start();
             node.topics.start();
@@ -509,6 +507,11 @@ public final class Node implements NodeView, AutoCloseable {
     }
 
     @Override
+    public Map<String, Double> policyRecords() {
+        return driver.records();
+    }
+
+    @Override
     public String policyWarning() {
         return driver.policyWarning();
     }
@@ -525,8 +528,7 @@ public final class Node implements NodeView, AutoCloseable {
 
     @Override
     public void leave(boolean restarts) {
-        Thread thread = new Thread(() -> leave(LEAVE_TIMEOUT, restarts), "egoist leaving");
-        thread.start();
+        new Thread(() -> leave(LEAVE_TIMEOUT, restarts), "egoist leaving").start();
     }
 
     /** Leaves the overlay permanently, see {@link #leave(Duration, boolean)}. */

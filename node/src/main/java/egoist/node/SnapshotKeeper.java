@@ -50,6 +50,12 @@ final class SnapshotKeeper {
         this.slowdown = slowdown;
     }
 
+    /** Returns the name of the member with a local id, or else its global id. */
+    String nameOf(int local) {
+        NodeTransport.Card card = transport.card(local);
+        return card == null || card.name().isEmpty() ? transport.text(local) : card.name();
+    }
+
     /** Must be called on the peer's thread after each input. */
     void afterInput() {
         long now = clock.micros();

@@ -62,6 +62,7 @@ class TalkingNodesTest {
 
         @Override
         public Choice receive(WiringProblem problem, int sender, @Nullable Object value, int[] peers) {
+            problem.record("answer", 42);
             inReceive.run();
             if (!keys(problem, sender, peers).equals(value)) {
                 faults.add("the ids do not name " + value);
@@ -91,6 +92,7 @@ class TalkingNodesTest {
                 overlay.start(overlay.settings(number).withHidden(NodeSettings.Hidden.TRUE));
             }
             overlay.await("letters between all pairs", Await.DEADLINE, () -> heard.size() == 6 && overlay.whole());
+            overlay.await("a record", Await.DEADLINE, () -> open.policyRecords().equals(Map.of("answer", 42.0)));
 
             AtomicInteger hanging = new AtomicInteger();
             inReceive = () -> {
@@ -119,7 +121,9 @@ class TalkingNodesTest {
                 throw new IllegalStateException("out of ideas");
             };
             overlay.await(
-                    "a warning", Await.DEADLINE, () -> open.policyWarning().contains("receive failed"));
+                    "a warning",
+                    Await.DEADLINE,
+                    () -> open.policyWarning().matches(".*receive failed .*on a letter from (?!peer ).*out of ideas"));
             heard.clear();
             inReceive = () -> {};
             overlay.await(

@@ -172,6 +172,8 @@ public final class StatusCommand extends Reading {
                         + status.path("metric").asString() + ", k "
                         + status.path("k").asInt() + ", every "
                         + status.path("epochSeconds").asDouble() + " s");
+        status.path("policyRecords")
+                .forEachEntry((name, value) -> line(out, "recorded", name + " = " + value.asDouble()));
         line(
                 out,
                 "links",

@@ -35,12 +35,22 @@ final class DecisionHealth {
         failuresInRow = 0;
     }
 
+    /** Ends a call whose failure is reported elsewhere. */
+    synchronized void ended() {
+        beganMicros = IDLE;
+    }
+
     synchronized void failed(RuntimeException failure) {
         beganMicros = IDLE;
         failuresInRow++;
+        reason = reason(failure);
+    }
+
+    /** Describes a failure in one line. */
+    static String reason(RuntimeException failure) {
         String text = failure instanceof InvalidProgramException ? failure.getMessage() : failure.toString();
         // The log has the traceback that follows the first line.
-        reason = String.valueOf(text).lines().findFirst().orElse("").replaceAll("\\p{Cc}", " ");
+        return String.valueOf(text).lines().findFirst().orElse("").replaceAll("\\p{Cc}", " ");
     }
 
     /** Returns one line for the operator, or an empty string if there is nothing to report. */

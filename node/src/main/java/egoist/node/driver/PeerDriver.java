@@ -18,11 +18,16 @@ import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.Decision;
+import egoist.protocol.policy.internal.Mail;
 import egoist.protocol.policy.internal.Talk;
 import java.lang.management.ManagementFactory;
 import java.lang.management.OperatingSystemMXBean;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -30,6 +35,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -81,6 +87,12 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
     private final FadingPeak late = new FadingPeak(60_000_000);
     private final DecisionHealth decisions = new DecisionHealth();
     private final DecisionHealth letters = new DecisionHealth("the policy's receive", "letters go unanswered");
+
+    private volatile LetterFailures letterFailures =
+            new LetterFailures(id -> "peer " + id, TimeUnit.MINUTES.toMicros(1));
+
+    /** The latest number that the policy has recorded under each name. */
+    private final Map<String, Double> records = new ConcurrentHashMap<>();
 
     /** The duration of the latest call of the policy for a letter. */
     private volatile long receiveMicros;
@@ -261,10 +273,21 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
     public String policyWarning() {
         String warning = decisions.warning(clock.micros());
         warning = warning.isEmpty() ? letters.warning(clock.micros()) : warning;
+        warning = warning.isEmpty() ? letterFailures.warning(clock.micros()) : warning;
         if (warning.isEmpty() && receiveMicros >= SLOW_RECEIVE_MICROS) {
             return "the policy's receive took " + receiveMicros / 1_000_000 + " s, so other letters and decisions wait";
         }
         return warning.isEmpty() && screen != null ? screen.warning() : warning;
+    }
+
+    /** Makes the errors of letters name their senders, and stay in {@link #policyWarning} for some epochs. */
+    public void describeLettersWith(IntFunction<String> names, long epochMicros) {
+        letterFailures = new LetterFailures(names, epochMicros);
+    }
+
+    /** Returns the latest number that the policy has recorded under each name. */
+    public SortedMap<String, Double> records() {
+        return new TreeMap<>(records);
     }
 
     // The event loop.
@@ -349,8 +372,8 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
      */
     private void solve() throws InterruptedException {
         WiringProblem problem = problems.take();
-        boolean isLetter = Talk.letterOf(problem) != null;
-        DecisionHealth health = isLetter ? letters : decisions;
+        Mail letter = Talk.letterOf(problem);
+        DecisionHealth health = letter != null ? letters : decisions;
         Runnable answer = () -> machine.decisionFailed(problem.current());
         try {
             long beganNanos = System.nanoTime();
@@ -359,14 +382,19 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
             answer = () -> machine.decided(decision);
             health.succeeded();
             long micros = (System.nanoTime() - beganNanos) / 1000;
-            if (isLetter) {
+            if (letter != null) {
                 receiveMicros = micros;
             } else {
                 decided.accept(micros);
             }
         } catch (RuntimeException e) {
-            health.failed(e);
-            failed.accept(e);
+            if (letter == null) {
+                health.failed(e);
+                failed.accept(e);
+            } else {
+                health.ended();
+                failed.accept(letterFailures.failed(problem.self(), letter.peer(), e, clock.micros()));
+            }
         } finally {
             add(answer);
         }
@@ -429,6 +457,11 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
     @Override
     public void letterDropped() {
         counters.rejected("letter-queue");
+    }
+
+    @Override
+    public void recorded(String name, double value) {
+        records.put(name, value);
     }
 
     @Override

@@ -122,6 +122,7 @@ final class Documents {
         long upSeconds = Math.max(0, Duration.between(started, Instant.now()).toSeconds());
         document.put("uptimeSeconds", upSeconds);
         document.put("policy", status.policy());
+        view.policyRecords().forEach(document.putObject("policyRecords")::put);
         document.put("metric", status.metric());
         document.put("unit", unit());
         document.put("k", status.degree());

@@ -17,6 +17,7 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
@@ -66,6 +67,7 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
     private final RouteMetrics routes;
     private final MessageMetrics messages;
     private final MqttReport mqtt;
+    private final MultiGauge records;
     /**
      * The counters that are already registered with Prometheus. A counter is registered when its label value first
      * appears.
@@ -80,6 +82,9 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
         this.routes = new RouteMetrics(view, registry);
         this.messages = new MessageMetrics(view, registry);
         this.mqtt = new MqttReport(view, registry);
+        this.records = MultiGauge.builder("egoist.policy.record")
+                .description("latest number that the policy has recorded, by name")
+                .register(registry);
         this.roundTrips = histogram("egoist.ping.rtt", "measured round trips to all members");
         this.gain = histogram(
                 "egoist.route.gain",
@@ -335,6 +340,10 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
         routes.update();
         messages.update();
         mqtt.update();
+        records.register(view.policyRecords().keySet().stream()
+                .map(name -> MultiGauge.Row.of(
+                        Tags.of("name", name), () -> view.policyRecords().getOrDefault(name, UNKNOWN)))
+                .toList());
         counters(
                 "egoist.rejected",
                 "rejected input and internal failures, by reason",

@@ -8,6 +8,7 @@ import egoist.node.topic.Topics;
 import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -114,9 +115,14 @@ public interface NodeView {
     /** Returns how much the machine's load is delaying the node. */
     LocalHealth localHealth();
 
-    /** Returns why the node's policy fails or hangs, or an empty string if its last decision succeeded. */
+    /** Returns why the node's policy fails or hangs, or an empty string if it works. */
     default String policyWarning() {
         return "";
+    }
+
+    /** Returns the latest number that the node's policy has recorded under each name, in alphabetical order. */
+    default Map<String, Double> policyRecords() {
+        return Map.of();
     }
 
     /** Returns what currently impairs the node. The list is empty on a healthy node. */

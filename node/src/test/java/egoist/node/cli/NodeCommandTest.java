@@ -213,6 +213,12 @@ class NodeCommandTest {
     }
 
     @Test
+    void statusShowsWhatThePolicyHasRecorded() {
+        assertEquals(ExitCodes.OK, run("status"));
+        assertTrue(out.toString().contains("recorded estimate = 12.5"), out.toString());
+    }
+
+    @Test
     void exitCodesIdentifyTheFailure() throws IOException {
         assertEquals(ExitCodes.OK, run("status"));
         node.notReady("no links yet");

@@ -298,6 +298,7 @@ class StatusServerTest {
                         line -> line.substring(0, line.lastIndexOf(' ')),
                         line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1))));
         assertEquals(6, values.get("egoist_members{state=\"alive\"}"), metrics);
+        assertEquals(12.5, values.get("egoist_policy_record{name=\"estimate\"}"));
         assertEquals(2, values.get("egoist_neighbors{dir=\"out\"}"));
         assertEquals(3, values.get("egoist_rejected_total{reason=\"bad-frame\"}"));
         assertEquals(640, values.get("egoist_control_bytes_total{class=\"ping\",dir=\"in\"}"));

@@ -378,6 +378,11 @@ public final class FakeNode implements NodeView {
     }
 
     @Override
+    public Map<String, Double> policyRecords() {
+        return Map.of("estimate", 12.5);
+    }
+
+    @Override
     public LocalHealth localHealth() {
         return new LocalHealth(250_000, 4_000_000, 3);
     }

@@ -23,6 +23,7 @@ import egoist.node.view.RouteTestResult;
 import egoist.node.view.Traffic;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -150,6 +151,11 @@ public final class LeavingView implements NodeView {
     @Override
     public List<NodeProblem> problems() {
         return node.problems();
+    }
+
+    @Override
+    public Map<String, Double> policyRecords() {
+        return node.policyRecords();
     }
 
     @Override

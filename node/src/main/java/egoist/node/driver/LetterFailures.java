@@ -1,0 +1,44 @@
+package egoist.node.driver;
+
+import egoist.config.InvalidProgramException;
+import java.util.function.IntFunction;
+
+/**
+ * Remembers the latest letter on which the policy failed. A call that succeeds proves nothing about other letters, and the sender
+ * is ignored for the rest of the epoch, so only time ends the warning. Safe for use by many threads.
+ */
+final class LetterFailures {
+    private static final int EPOCHS_SHOWN = 5;
+
+    private final IntFunction<String> names;
+    private final long shownMicros;
+    private long untilMicros = Long.MIN_VALUE;
+    private int count;
+    private String latest = "";
+
+    /** @param names returns the name of the member with a local id */
+    LetterFailures(IntFunction<String> names, long epochMicros) {
+        this.names = names;
+        this.shownMicros = EPOCHS_SHOWN * epochMicros;
+    }
+
+    /** Notes a failed call, and returns its error with the sender's name, because a local id means nothing to an operator. */
+    RuntimeException failed(int self, int sender, RuntimeException failure, long nowMicros) {
+        String call = sender == self ? "on a timer: " : "on a letter from " + names.apply(sender) + ": ";
+        synchronized (this) {
+            count = nowMicros < untilMicros ? count + 1 : 1;
+            untilMicros = nowMicros + shownMicros;
+            latest = call + DecisionHealth.reason(failure);
+        }
+        return failure instanceof InvalidProgramException
+                ? new InvalidProgramException(call + failure.getMessage())
+                : failure;
+    }
+
+    /** Returns one line for the operator, or an empty string if no call has failed lately. */
+    synchronized String warning(long nowMicros) {
+        return nowMicros < untilMicros
+                ? "the policy's receive failed " + (count > 1 ? count + " times, last " : "") + latest
+                : "";
+    }
+}
