@@ -78,14 +78,19 @@ public record PeerConfig(
      *
      * @param partial whether it knows only a sample of them. Only the simulator runs such peers
      * @param size number of members in that sample
-     * @param shuffleMicros interval between the exchanges that keep the sample random
+     * @param shuffleMicros interval between the exchanges that keep the sample random; 0 for no {@linkplain #hasUpkeep upkeep}
      */
     public record Viewing(boolean partial, int size, long shuffleMicros) {
         private static Viewing of(Parameters protocol) {
             return new Viewing(
                     protocol.choice("view").equals("partial"),
                     protocol.integer("view-size"),
-                    protocol.micros("shuffle"));
+                    protocol.choice("upkeep").equals("none") ? 0 : protocol.micros("shuffle"));
+        }
+
+        /** Returns false if a link is only an entry in its peer's table, and the peer sends little but its policy's letters. */
+        public boolean hasUpkeep() {
+            return shuffleMicros > 0;
         }
     }
 

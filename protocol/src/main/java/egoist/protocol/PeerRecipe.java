@@ -70,6 +70,10 @@ public record PeerRecipe(
             throw new IllegalArgumentException("'view' must be full: real nodes keep full views, and partial views"
                     + " exist only in simulations with 'mode: protocol'");
         }
+        if (keys.choice("upkeep").equals("none")) {
+            throw new IllegalArgumentException(
+                    "'upkeep: none' is only for scenarios with partial views; a node opens and checks its links");
+        }
         if (Budgeted.kbpsOf(wiring) > 0) {
             throw new IllegalArgumentException("'budget-kbps' must be 0: only peers with partial views keep a budget,"
                     + " and they exist only in simulations with 'mode: protocol'");

@@ -185,6 +185,11 @@ final class ProtocolKeys {
                         List.of("full", "partial"),
                         "full: a peer knows all members and their links; partial: only a sample of the members, for"
                                 + " simulations of up to a million peers. Real nodes keep full views"),
+                Parameter.choice(
+                        "upkeep",
+                        "all",
+                        List.of("all", "none"),
+                        "none: a talking policy with a partial view runs alone; nothing opens or checks its links, and there are no shuffles"),
                 Parameter.integer("view-size", 30, 8, 1_000, "number of members in a partial view"),
                 Parameter.duration(
                         "shuffle", "10s", "10ms", "1d", "time between two exchanges of entries of a partial view"));

@@ -1,5 +1,6 @@
 package egoist.protocol.overlay;
 
+import egoist.protocol.annotation.Internal;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
@@ -88,6 +89,28 @@ public final class Wiring {
             }
         }
         return count;
+    }
+
+    /**
+     * Returns the neighbours that this wiring has and {@code other} does not, ascending.
+     *
+     * @hidden
+     */
+    @Internal
+    public int[] neighboursNotIn(Wiring other) {
+        int[] found = new int[neighbours.length];
+        int count = 0;
+        int at = 0;
+        // A merge without branches, which the processor could not predict.
+        for (int otherAt = 0; at < neighbours.length && otherAt < other.neighbours.length; ) {
+            int difference = neighbours[at] - other.neighbours[otherAt];
+            found[count] = neighbours[at];
+            count += difference >>> 31;
+            at += (difference - 1) >>> 31;
+            otherAt += ~difference >>> 31;
+        }
+        System.arraycopy(neighbours, at, found, count, neighbours.length - at);
+        return Arrays.copyOf(found, count + neighbours.length - at);
     }
 
     /** Returns whether any link is donated, that is, kept for the overlay's connectivity. */

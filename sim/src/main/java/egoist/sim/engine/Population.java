@@ -6,7 +6,7 @@ import egoist.protocol.PeerConfig;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
-import egoist.protocol.partial.internal.PartialPeer;
+import egoist.protocol.partial.internal.PartialViews;
 import egoist.protocol.partial.internal.Workspace;
 import egoist.sim.history.internal.HistoryLog;
 import egoist.sim.misbehaviour.Claims;
@@ -146,7 +146,7 @@ final class Population {
         RandomGenerator random = seeds.random("peer", incarnation);
         PeerConfig own = environment.config(id % 2 == 0 ? config : oddConfig);
         OverlayPeer peer = workspace != null
-                ? new PartialPeer(id, own, environment, random, workspace)
+                ? PartialViews.newPeer(id, own, environment, random, workspace)
                 : table == null
                         ? new Peer(id, own, environment, random)
                         : new Peer(id, own, environment, random, table.row(id));

@@ -10,6 +10,7 @@ import egoist.protocol.forwarding.internal.SpreadEnvironment;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.overlay.AnnouncementArray;
 import egoist.protocol.overlay.AnnouncementStore;
+import egoist.protocol.partial.internal.BarePeer;
 import egoist.protocol.partial.internal.PartialPeer;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicy;
@@ -146,7 +147,7 @@ public final class Snapshot<T> {
                         PeerConfig.Announcing.class, PeerConfig.Rewiring.class, PeerConfig.Auditing.class, Claims.class)
                 .outside(ForwardingRule.class, PeerConfig.Coordinates.class, Observations.Access.class)
                 .stand(Environment.class, List.of(SimEnvironment.class))
-                .stand(OverlayPeer.class, List.of(Peer.class, PartialPeer.class))
+                .stand(OverlayPeer.class, List.of(Peer.class, PartialPeer.class, BarePeer.class))
                 .stand(SpreadEnvironment.class, List.of(SpreadingPeer.class))
                 .stand(RandomGenerator.class, List.of(SplitMix64.class))
                 .stand(Memory.class, memories)

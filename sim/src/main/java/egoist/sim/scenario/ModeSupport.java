@@ -48,7 +48,7 @@ final class ModeSupport {
 
     /** The keys of the protocol that a peer with a partial view reads. */
     private static final String PARTIAL_KEYS =
-            "defaults|view|view-size|shuffle|boot-delay|join-retry|join-retry-max|ping-timeout|smoothing|keep-alive"
+            "defaults|view|upkeep|view-size|shuffle|boot-delay|join-retry|join-retry-max|ping-timeout|smoothing|keep-alive"
                     + "|keep-alive-misses|max-in-links|epoch|epoch-jitter|real-sizes";
 
     private final List<Row> rows = new ArrayList<>();

@@ -196,6 +196,7 @@ public final class ScenarioReader {
         if (runs) {
             problems.addAll(scenario.where() == Condition.ALL ? List.of() : checks.problems(cells));
             problems.addAll(ModeSupport.problems(scenario, cells));
+            problems.addAll(UpkeepRules.problems(scenario, cells));
             problems.addAll(ForwardingKey.sizeProblems(scenario, cells));
             problems.addAll(MessagesBlock.problems(scenario, section.value()));
         }

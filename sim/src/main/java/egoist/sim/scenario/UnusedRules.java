@@ -244,6 +244,11 @@ final class UnusedRules {
                 "'view: full'",
                 "protocol.(view-size|shuffle|real-sizes)",
                 "set 'protocol.view: partial'");
+        unless(
+                !is("protocol.upkeep", "none"),
+                "'upkeep: none'",
+                "protocol.(shuffle|ping-timeout|smoothing|keep-alive|keep-alive-misses|max-in-links)",
+                "");
         if (scenario.partialViews()) {
             partly("the choice of links with 'view: partial'", "preferences", "it gives all targets the same weight");
         }

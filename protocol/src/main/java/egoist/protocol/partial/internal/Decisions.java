@@ -1,5 +1,6 @@
 package egoist.protocol.partial.internal;
 
+import egoist.protocol.PeerConfig;
 import egoist.protocol.Timer;
 import egoist.protocol.message.ViewMessage.BriefReply;
 import egoist.protocol.message.ViewMessage.PackedVector;
@@ -12,6 +13,7 @@ import egoist.protocol.policy.internal.Discovery;
 import egoist.protocol.policy.internal.Mail;
 import egoist.protocol.policy.rival.CloseAndRandom;
 import java.util.Arrays;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,9 +99,7 @@ final class Decisions {
 
     /** Starts an epoch. Called by the REWIRE timer. */
     void nextEpoch() {
-        long epoch = self.config.rewiring().epochMicros();
-        long jitter = (long) (epoch * self.config.rewiring().epochJitter());
-        self.environment.wake(Timer.REWIRE, epoch - jitter + self.random.nextLong(2 * jitter + 1));
+        self.environment.wake(Timer.REWIRE, nextEpochMicros(self.config, self.random));
         // A policy that only draws random peers has nothing to decide while it has all its links.
         epochDue = needs.measures() || needs.deliveries() || explores;
         slowestMicros -= slowestMicros / 4;
@@ -115,6 +115,13 @@ final class Decisions {
             // The decision waits for a message, but the review must not.
             Arrays.stream(problems.review()).forEach(linker::evict);
         }
+    }
+
+    /** Draws the length of an epoch. */
+    static long nextEpochMicros(PeerConfig config, RandomGenerator random) {
+        long epoch = config.rewiring().epochMicros();
+        long jitter = (long) (epoch * config.rewiring().epochJitter());
+        return epoch - jitter + random.nextLong(2 * jitter + 1);
     }
 
     /** Called with every keep-alive. */

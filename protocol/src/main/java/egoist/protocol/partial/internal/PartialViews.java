@@ -1,16 +1,63 @@
 package egoist.protocol.partial.internal;
 
+import egoist.protocol.Environment;
+import egoist.protocol.OverlayPeer;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.message.KeepAlive;
 import egoist.protocol.message.MessageCodec;
 import egoist.protocol.message.ViewMessage.Shuffle;
+import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.Budgeted;
 import egoist.protocol.policy.internal.DeclaredPolicy;
+import egoist.protocol.policy.internal.InLinkLimit;
+import egoist.protocol.policy.internal.Talk;
 import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
-/** What cannot run on a peer with a partial view, and why. */
+/** Creates peers with partial views, and says what cannot run on them. */
 public final class PartialViews {
+    private static final Set<Input> READ_WITHOUT_UPKEEP = Set.of(Input.TIME, Input.KEYS, Input.GROUPS, Input.LINK_AGES);
+
     private PartialViews() {}
+
+    /** Returns a {@link PartialPeer}, or a {@link BarePeer} if the configuration has no upkeep. */
+    public static OverlayPeer newPeer(
+            int id, PeerConfig config, Environment environment, RandomGenerator random, Workspace workspace) {
+        return config.viewing().hasUpkeep()
+                ? new PartialPeer(id, config, environment, random, workspace)
+                : new BarePeer(id, config, environment, random);
+    }
+
+    /** Returns why a policy cannot run with {@code upkeep: none}, as a sentence; empty if it can. */
+    public static Optional<String> needOfUpkeep(WiringPolicy policy, int degree) {
+        if (!Talk.isUsedBy(policy)) {
+            return Optional.of("it has no 'receive', and only letters tell a peer about others");
+        }
+        if (policy.connectivity() == WiringPolicy.Connectivity.RING) {
+            return Optional.of("it has the ring, which needs keep-alives; give it 'ring: false'");
+        }
+        if (policy.inLinkRule() != null) {
+            return Optional.of("it has 'accept', but no link is requested");
+        }
+        if (policy.linkUse() == WiringPolicy.LinkUse.BOTH_WAYS) {
+            return Optional.of("it uses links both ways, but their far ends do not know of them");
+        }
+        if (InLinkLimit.withPartialView(policy, degree) != InLinkLimit.NONE) {
+            return Optional.of("it limits its links, but a peer does not know its in-links");
+        }
+        if (Budgeted.kbpsOf(policy) > 0) {
+            return Optional.of("it has 'budget-kbps', which limits only searches");
+        }
+        return Stream.of(Input.values())
+                .filter(DeclaredPolicy.declaration(policy, degree)::has)
+                .filter(input -> !READ_WITHOUT_UPKEEP.contains(input))
+                .findFirst()
+                .map(input -> "it reads '" + input.label()
+                        + "', but a peer knows only 'time', 'keys', 'groups' and 'link_ages'");
+    }
 
     /** Returns why a policy cannot run, as text that continues its name; empty if it can. */
     public static Optional<String> refusal(WiringPolicy policy) {

@@ -40,9 +40,11 @@ public final class Roster implements StateMachine {
         if (from < 0 || gone) {
             return;
         }
-        if (message instanceof Shuffle request && request.wanted() > 0) {
+        if (message instanceof Shuffle request) {
             remove(from);
-            environment.send(from, new Shuffle(0, false, draw(request.wanted()), 0));
+            if (request.wanted() > 0) {
+                environment.send(from, new Shuffle(0, false, draw(request.wanted()), 0));
+            }
             if (request.listed()) {
                 add(from);
             }

@@ -103,11 +103,7 @@ final class Talker {
 
     /** Passes the due timers to a receiver. */
     void wake(Consumer<Mail> receiver) {
-        long now = self.now();
-        for (Mail timer = mailbox.poll(now); timer != null; timer = mailbox.poll(now)) {
-            receiver.accept(timer);
-        }
-        mailbox.woke();
+        mailbox.deliverTimers(self.now(), receiver);
         sleep();
     }
 

@@ -19,6 +19,8 @@
  *   <li>{@code Decisions}: when a decision starts, and how long it waits for replies.
  * </ol>
  *
+ * <p>With {@code upkeep: none}, {@code BarePeer} and its {@code Contacts} replace all of these.
+ *
  * <p>A simulation holds up to a million of these peers, so state is kept in few objects and in arrays of primitives.
  */
 @NullMarked

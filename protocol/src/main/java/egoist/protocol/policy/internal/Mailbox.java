@@ -6,6 +6,7 @@ import egoist.protocol.policy.WiringProblem;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
@@ -89,6 +90,14 @@ public final class Mailbox {
     /** Must be called at each wake-up. */
     public void woke() {
         wakeMicros = Timers.NEVER;
+    }
+
+    /** Handles a wake-up of a peer that runs its policy itself, and so has no waiting letters. */
+    public void deliverTimers(long nowMicros, Consumer<Mail> receiver) {
+        for (Mail timer = poll(nowMicros); timer != null; timer = poll(nowMicros)) {
+            receiver.accept(timer);
+        }
+        woke();
     }
 
     /** Discards the timers and the waiting letters, and returns the number of those letters. */

@@ -1,0 +1,69 @@
+package egoist.sim.scenario;
+
+import egoist.config.ConfigCodes;
+import egoist.config.Problem;
+import egoist.protocol.partial.internal.PartialViews;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.sim.scenario.SettingUses.Use;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds the settings that cannot work with {@code protocol.upkeep: none}. */
+final class UpkeepRules {
+    private static final String KEY = "protocol.upkeep";
+
+    private UpkeepRules() {}
+
+    static List<Problem> problems(Scenario scenario, SelectedCells cells) {
+        if (!scenario.simulated()
+                || scenario.floods()
+                || !scenario.protocol().choice("upkeep").equals("none")) {
+            return List.of();
+        }
+        SettingUses uses = new SettingUses(scenario, cells.scenario(), cells);
+        if (!scenario.partialViews()) {
+            return uses.values(KEY, value -> true)
+                    .map(use -> problem(use, " needs partial views", "set 'protocol.view: partial'"))
+                    .toList();
+        }
+        List<Problem> problems = new ArrayList<>();
+        scenario.everyPolicy().stream()
+                .flatMap(policy -> cells.stream().map(cell -> need(policy, cell)))
+                .filter(need -> !need.isEmpty())
+                .distinct()
+                .forEach(need -> refuse(
+                        uses.policies((policy, cell) -> need(policy, cell).equals(need)), need, problems));
+        refuse(
+                uses.key(
+                        "messages",
+                        scenario.publishes() && scenario.messages().repair(),
+                        "messages with 'repair: true'"),
+                "repair needs both ends of a link; set 'messages.repair: false'",
+                problems);
+        refuse(
+                uses.values("groups\\.[^.]+\\.accepts-links", value -> !Boolean.parseBoolean(value)),
+                "no link is requested",
+                problems);
+        return problems;
+    }
+
+    private static String need(Scenario.Chosen<WiringPolicy> policy, SelectedCells.Cell cell) {
+        return PartialViews.needOfUpkeep(policy.made(), policy.made().degree(cell.degree(), cell.peers()))
+                .orElse("");
+    }
+
+    private static void refuse(Stream<Use> uses, String reason, List<Problem> problems) {
+        uses.forEach(
+                use -> problems.add(problem(use, " cannot run with 'upkeep: none': " + reason, "change this setting")));
+    }
+
+    private static Problem problem(Use use, String text, String advice) {
+        return new Problem(
+                ConfigCodes.NOT_TOGETHER,
+                use.origin(),
+                use.path(),
+                use.subject() + text,
+                List.of(advice + ", remove '" + KEY + "', or leave out these runs with 'where'"));
+    }
+}
