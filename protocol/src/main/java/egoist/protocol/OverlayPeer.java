@@ -21,4 +21,9 @@ public interface OverlayPeer extends StateMachine {
 
     /** Returns whether the peer is about to leave, but still forwards traffic. */
     boolean leaving();
+
+    /** Returns the number of letters that have arrived, and are lost if the peer ends now. */
+    default int unhandledLetters() {
+        return 0;
+    }
 }

@@ -32,7 +32,7 @@ final class OwnFacts {
     private final Partners partners;
     private final boolean read;
     private final boolean countsLinks;
-    private final boolean readsSilence;
+    private final boolean choosesInSilence;
     private final boolean talks;
 
     private final LinkGap gap = new LinkGap();
@@ -56,7 +56,8 @@ final class OwnFacts {
         this.read = LinkFacts.areReadBy(own, config.degree()) || context.inputsMayChange();
         this.countsLinks = DeclaredPolicy.readsLinkCounts(own, config.degree()) || context.inputsMayChange();
         this.talks = context.talks();
-        this.readsSilence = own.reads(config.degree()).has(Reads.Input.SILENCE);
+        this.choosesInSilence =
+                own.reads(config.degree()).has(Reads.Input.SILENCE) || (talks && !context.hasFirstLetterRules());
     }
 
     /** Returns the problem with a snapshot if the policy reads one. It has only the partners that are members. */
@@ -123,7 +124,7 @@ final class OwnFacts {
                 .withDeliveryCosts(
                         lasting ? problem.withDegree(problem.current().size()) : problem)
                 .withDegree(problem.degree());
-        return lasting || readsSilence ? timed.withCandidates(problem.candidates()) : timed;
+        return lasting || choosesInSilence ? timed.withCandidates(problem.candidates()) : timed;
     }
 
     /** Returns the problem that the request of a peer, or {@link InLinkRule#NO_REQUEST}, poses to the policy's rule for in-links. */

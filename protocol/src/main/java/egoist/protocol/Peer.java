@@ -440,6 +440,17 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
         return own.draining();
     }
 
+    /**
+     * Returns the number of letters that wait for the policy.
+     *
+     * @hidden
+     */
+    @Internal
+    @Override
+    public int unhandledLetters() {
+        return rewirer.unhandledLetters();
+    }
+
     public int id() {
         return id;
     }

@@ -1,6 +1,8 @@
 package egoist.protocol;
 
 import egoist.protocol.policy.internal.DeclaredPolicy;
+import egoist.protocol.policy.internal.FirstLetterRules;
+import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.protocol.policy.internal.Talk;
 import egoist.protocol.policy.internal.WithoutHealing;
 import java.util.random.RandomGenerator;
@@ -25,5 +27,10 @@ record PeerContext(int id, PeerConfig config, Environment environment, RandomGen
     /** Returns whether this peer's policy sends and receives letters. */
     boolean talks() {
         return Talk.isUsedBy(config.policy().forPeer(id));
+    }
+
+    /** Returns true only while a journal of version 0.9 is replayed. */
+    boolean hasFirstLetterRules() {
+        return ForwardingPolicy.find(config.policy(), FirstLetterRules.class) != null;
     }
 }

@@ -5,6 +5,7 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.Decision;
+import egoist.protocol.policy.internal.Mail;
 
 /** The calls of a policy that does not talk. It may decide at any time, and the peer may apply only a part of its answer. */
 final class PlainCalls implements PolicyCalls {
@@ -33,6 +34,11 @@ final class PlainCalls implements PolicyCalls {
     @Override
     public Memory memory() {
         return memory;
+    }
+
+    @Override
+    public void arrived(Mail mail) {
+        environment.letterDropped();
     }
 
     @Override

@@ -23,13 +23,23 @@ sealed interface PolicyCalls permits PlainCalls, TalkingCalls {
         return null;
     }
 
+    /** Returns a snapshot of the view with any further candidates that the policy gets. */
+    default WiringProblem widened(WiringProblem snapshot) {
+        return snapshot;
+    }
+
     /** Completes the problem of a decision that begins. */
     default WiringProblem begin(WiringProblem problem) {
         return problem;
     }
 
     /** Queues a letter. A policy that does not talk drops it. */
-    default void arrived(Mail mail) {}
+    void arrived(Mail mail);
+
+    /** Returns the number of letters in the queue. */
+    default int waitingLetters() {
+        return 0;
+    }
 
     /** Must be called when the POLICY timer fires. */
     default void woke() {}

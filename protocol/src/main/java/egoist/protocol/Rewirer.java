@@ -157,8 +157,9 @@ final class Rewirer {
             change(undecided);
             return;
         }
-        WiringProblem problem = facts.addTo(freeze(random.nextLong()));
-        orphans.note(problem.overlay(), problem.members(), mover.chosen());
+        WiringProblem snapshot = freeze(random.nextLong());
+        WiringProblem problem = facts.addTo(calls.widened(snapshot));
+        orphans.note(snapshot.overlay(), snapshot.members(), mover.chosen());
         choice = problem.linkable().length;
         if (choice > 0) {
             pending = calls.begin(config.policy().observesDeliveries() ? facts.withDeliveries(problem) : problem);
@@ -168,10 +169,18 @@ final class Rewirer {
 
     /** Passes a letter to the policy, after any earlier calls. A policy that does not talk drops it. */
     void onLetter(Mail mail) {
-        if (!own.draining()) {
+        if (own.draining()) {
+            environment.letterDropped();
+        } else {
             calls.arrived(mail);
             proceed();
         }
+    }
+
+    /** Returns the number of letters that have arrived, and that the policy has not handled yet. */
+    int unhandledLetters() {
+        Mail mail = pending == null ? null : Talk.letterOf(pending);
+        return calls.waitingLetters() + (mail != null && mail.peer() != self ? 1 : 0);
     }
 
     /** Passes the policy's due timers to it, after any earlier calls. Called when the POLICY timer fires. */

@@ -1,11 +1,15 @@
 package egoist.protocol;
 
+import egoist.protocol.metric.PathAlgebra;
+import egoist.protocol.overlay.IdSet;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.Decision;
 import egoist.protocol.policy.internal.Mail;
 import egoist.protocol.policy.internal.Mailbox;
+import egoist.protocol.policy.internal.ProblemBuilder;
 import egoist.protocol.policy.internal.Talk;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
@@ -13,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The calls of a talking policy on a peer with a full view. {@link Mailbox} has the rules. */
 final class TalkingCalls implements PolicyCalls {
+    private final int self;
     private final PeerConfig config;
     private final Environment environment;
     private final RandomGenerator random;
@@ -21,6 +26,7 @@ final class TalkingCalls implements PolicyCalls {
     private final OwnFacts facts;
     private final ConnectingLinks connecting;
     private final Refusals refusals;
+    private final boolean firstRules;
     private final Mailbox mailbox = new Mailbox();
     private Memory memory = Memory.NONE;
 
@@ -34,6 +40,7 @@ final class TalkingCalls implements PolicyCalls {
             OwnFacts facts,
             ConnectingLinks connecting,
             Refusals refusals) {
+        this.self = context.id();
         this.config = context.config();
         this.environment = context.environment();
         this.random = context.random();
@@ -42,6 +49,7 @@ final class TalkingCalls implements PolicyCalls {
         this.facts = facts;
         this.connecting = connecting;
         this.refusals = refusals;
+        this.firstRules = context.hasFirstLetterRules();
     }
 
     @Override
@@ -60,9 +68,46 @@ final class TalkingCalls implements PolicyCalls {
     }
 
     @Override
+    public WiringProblem widened(WiringProblem snapshot) {
+        if (firstRules) {
+            return snapshot;
+        }
+        // Refusals must not cost the policy its rounds.
+        WiringProblem problem = snapshot.linkable().length > 0
+                ? snapshot
+                : view.freeze(new IdSet(), snapshot.current(), memory, snapshot.seed());
+        Reads reads = config.policy().forPeer(self).reads(config.degree());
+        return reads.allows(Reads.Input.COSTS) || reads.scoresDeliveries() ? withNeighbours(problem) : problem;
+    }
+
+    /** Makes all neighbours candidates, because a missing one would look as if its link had failed. An unknown cost is the worst. */
+    private WiringProblem withNeighbours(WiringProblem problem) {
+        int[] neighbours = problem.current().toArray();
+        int[] costs = problem.linkCosts().clone();
+        for (int peer : neighbours) {
+            if (costs[peer] == PathAlgebra.NO_LINK) {
+                costs[peer] = problem.algebra() == PathAlgebra.ADDITIVE ? PathAlgebra.MAX_LINK_COST : 0;
+            }
+        }
+        int[] members = ProblemBuilder.union(problem.members(), neighbours);
+        return new ProblemBuilder(self, problem.degree(), problem.algebra(), members)
+                .costs(problem.overlay(), costs)
+                .ring(config.ring().sorted(members))
+                .weights(problem.weights())
+                .candidates(ProblemBuilder.union(problem.linkable(), neighbours))
+                .ties(problem.ties())
+                .build(problem.current(), problem.seed(), memory);
+    }
+
+    @Override
     public WiringProblem begin(WiringProblem problem) {
         mailbox.beginRound();
         return pose(problem, null);
+    }
+
+    @Override
+    public int waitingLetters() {
+        return mailbox.size();
     }
 
     @Override
@@ -109,12 +154,15 @@ final class TalkingCalls implements PolicyCalls {
         decision.records().forEach(each -> environment.recorded(each.name(), each.value()));
         int[] links =
                 Arrays.stream(answer.links().toArray()).filter(this::mayLinkTo).toArray();
-        Arrays.stream(links).forEach(membership::learn);
+        for (int peer : links) {
+            membership.learn(peer);
+            refusals.peers.clear(peer);
+        }
         return Wiring.of(links);
     }
 
     private boolean mayLinkTo(int peer) {
-        return !refusals.peers.get(peer)
+        return !(firstRules && refusals.peers.get(peer))
                 && !membership.dead(peer)
                 && !membership.distant(peer)
                 && config.policy().acceptsLinks(peer)

@@ -26,6 +26,7 @@ class Truth:
     def __init__(self, history: Any, kind: str, speed_up: float, deliveries: str, link_ping: float) -> None:
         self.history, self.kind, self.speed_up, self.link_ping = history, kind, speed_up, link_ping
         self.game = kind.endswith("game")
+        self.talks = False
         self.trip = 1e-5 if self.game else 1.0  # both ends of a link learn of a change within this time
         self.numbers = {peer.key: peer.number for peer in history.peers}
         self.spans: dict[tuple[int, int], list[list[Any]]] = defaultdict(list)
@@ -162,7 +163,8 @@ def partner_costs(call: Call, truth: Truth) -> None:
 
 def costs(call: Call, truth: Truth) -> None:
     told = call.values("costs")
-    assert list(told) == call.peers("candidates") and all(truth.has_cost(call.me, peer, cost, call.start, call.end) for peer, cost in told.items())
+    unmeasured = {peer for peer in call.peers("current") if truth.talks and not truth.game and told[peer] == UNKNOWN_COST}
+    assert list(told) == call.peers("candidates") and all(truth.has_cost(call.me, peer, told[peer], call.start, call.end) for peer in told.keys() - unmeasured)
 
 
 def nearest(call: Call, _: Truth) -> None:
@@ -288,6 +290,7 @@ def measure(history: Any, log: str = "", kind: str = "", speed_up: float = 1.0, 
     for told in lines:  # in a game, requests and letters belong to the turn of the last decision
         turn = told["turn"] = told["self"] if told["call"] == "choose" else turn
     origin = origin_of(lines, truth)
+    truth.talks = any("named" in told for told in lines)
     if not timed:
         truth.trip = 1e6
     calls = [Call(told, truth, origin) for told in lines if told["time"] / speed_up - origin < history.end - (0 if truth.game else 1)]

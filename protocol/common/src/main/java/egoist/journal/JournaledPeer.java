@@ -16,6 +16,7 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.Arrivals;
 import egoist.protocol.policy.internal.Decision;
+import egoist.protocol.policy.internal.Talk;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -79,6 +80,12 @@ public final class JournaledPeer implements Machine, StateMachine {
     /** The line with {@link #HEALING}. It is the third line of a journal without a header. */
     static final String HEALING_LINE = HEALING + " on";
 
+    /** Header key, only if the policy talks: the version of the rules for letters. Journals up to commit 4d590983 lack it. */
+    static final String LETTER_RULES = "letter-rules";
+
+    /** The line with {@link #LETTER_RULES}. It is the fourth line of a journal without a header. */
+    static final String LETTER_RULES_LINE = LETTER_RULES + " 2";
+
     /** Prefix of a journal line that records a peer's position on the ring, the circular order of all peers. */
     static final String PLACE = "place ";
 
@@ -92,6 +99,7 @@ public final class JournaledPeer implements Machine, StateMachine {
     private static final int HASHED_TIMERS = 7;
 
     private final Peer peer;
+    private final boolean talks;
     private final Environment world;
     private final Consumer<String> lines;
     private final JournalText text = new JournalText();
@@ -133,6 +141,7 @@ public final class JournaledPeer implements Machine, StateMachine {
     public JournaledPeer(int id, long seed, PeerConfig given, Environment world, Consumer<String> lines) {
         this.world = world;
         this.lines = lines;
+        this.talks = Talk.isUsedBy(given.policy().forPeer(id));
         RingOrder ring = given.ring();
         LinkBias.Source bias = given.bias();
         PeerConfig config = given.withRing(ring == RingOrder.BY_ID ? ring : new Places(ring))
@@ -140,7 +149,7 @@ public final class JournaledPeer implements Machine, StateMachine {
         this.peer = new Peer(id, config, new Recorder(), new SplitMix64(seed));
     }
 
-    private static void header(int id, long seed, PeerRecipe recipe, Consumer<String> lines) {
+    private void header(int id, long seed, PeerRecipe recipe, Consumer<String> lines) {
         lines.accept("egoist-journal 1");
         lines.accept("id " + id);
         lines.accept("seed " + seed);
@@ -155,6 +164,9 @@ public final class JournaledPeer implements Machine, StateMachine {
         lines.accept(NOISE + " paths");
         lines.accept(LINK_LIMITS_LINE);
         lines.accept(HEALING_LINE);
+        if (talks) {
+            lines.accept(LETTER_RULES_LINE);
+        }
         recipe.protocol().forEach((key, value) -> lines.accept("protocol." + key + " " + value));
         lines.accept("begin");
     }
@@ -170,6 +182,9 @@ public final class JournaledPeer implements Machine, StateMachine {
             lines.accept(LINK_LIMITS_LINE);
             lines.accept(RING_LINE);
             lines.accept(HEALING_LINE);
+            if (talks) {
+                lines.accept(LETTER_RULES_LINE);
+            }
         }
         input("start", peer::start);
     }

@@ -15,7 +15,9 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.Arrivals;
 import egoist.protocol.policy.internal.Decision;
+import egoist.protocol.policy.internal.FirstLetterRules;
 import egoist.protocol.policy.internal.ForwardingPolicy;
+import egoist.protocol.policy.internal.Talk;
 import egoist.protocol.policy.internal.WithoutHealing;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -106,6 +108,9 @@ public final class Replay {
         }
         if (!replay.skip(JournaledPeer.HEALING_LINE)) {
             recorded = recorded.withPolicy(new WithoutHealing(recorded.policy()), recorded.degree());
+        }
+        if (!replay.skip(JournaledPeer.LETTER_RULES_LINE) && Talk.isUsedBy(recorded.policy())) {
+            recorded = recorded.withPolicy(new FirstLetterRules(recorded.policy()), recorded.degree());
         }
         return replay.run(new JournaledPeer(id, seed, recorded, world, replay::write), world, recorded);
     }
@@ -223,7 +228,8 @@ public final class Replay {
         if (!isRecordedValue(entry)
                 && !entry.equals(JournaledPeer.LINK_LIMITS_LINE)
                 && !entry.equals(JournaledPeer.RING_LINE)
-                && !entry.equals(JournaledPeer.HEALING_LINE)) {
+                && !entry.equals(JournaledPeer.HEALING_LINE)
+                && !entry.equals(JournaledPeer.LETTER_RULES_LINE)) {
             written.add(entry);
         }
     }
@@ -272,6 +278,9 @@ public final class Replay {
         }
         if (!header.containsKey(JournaledPeer.HEALING)) {
             made = new WithoutHealing(made);
+        }
+        if (!header.containsKey(JournaledPeer.LETTER_RULES) && Talk.isUsedBy(made)) {
+            made = new FirstLetterRules(made);
         }
         return new PeerRecipe(
                 Integer.parseInt(required(header, "degree")),

@@ -149,6 +149,9 @@ final class DirectDelivery implements Delivery {
         OverlayPeer peer = population.machine(to);
         if (peer == null) {
             strays++;
+            if (message instanceof Letter) {
+                traffic.lost(Message.Kind.LETTER);
+            }
         } else {
             peer.receive(from, network.onArrival(message, from, to, queue.nowMicros()));
         }

@@ -210,7 +210,8 @@ final class MessageDelivery implements Delivery {
     private boolean trySkip(FastPathFlooding quick, int slot, int to, long nowMicros, long atMicros) {
         Flood flood = inFlight.flood(slot);
         if (flood == null) {
-            return quick.strays(to, nowMicros, atMicros);
+            // A letter to an absent peer counts as lost at its arrival.
+            return inFlight.kind(slot) != LETTER && quick.strays(to, nowMicros, atMicros);
         }
         boolean skipped = quick.trySkip(flood, to, nowMicros, atMicros);
         if (skipped) {
@@ -290,6 +291,9 @@ final class MessageDelivery implements Delivery {
             repeats++;
         } else if (!population.present(to)) {
             strays++;
+            if (inFlight.kind(slot) == LETTER) {
+                traffic.addLost(LETTER);
+            }
         } else {
             inFlight.markSeen(slot, to);
             Flood flood = inFlight.flood(slot);

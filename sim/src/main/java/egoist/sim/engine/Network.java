@@ -93,7 +93,7 @@ final class Network {
 
     /**
      * Returns the delay of a letter, which is never duplicated. As on nodes, an open peer relays it between two hidden ones. Here that
-     * is the next one after the receiver in the order of ids.
+     * is the next one after the receiver in the order of ids that both can reach.
      */
     long letterDelayMicros(int from, int to, long atMicros, int peers, IntPredicate online) {
         long delay = LOST;
@@ -101,7 +101,11 @@ final class Network {
             delay = delayMicros(from, to, atMicros);
         } else {
             int via = (to + 1) % peers;
-            while (via != to && (!online.test(via) || isHidden(via, atMicros))) {
+            while (via != to
+                    && (!online.test(via)
+                            || isHidden(via, atMicros)
+                            || isCut(from, via, atMicros)
+                            || isCut(via, to, atMicros))) {
                 via = (via + 1) % peers;
             }
             long first = delayMicros(from, via, atMicros);
@@ -112,6 +116,11 @@ final class Network {
         }
         repeatMicros = LOST;
         return delay;
+    }
+
+    private boolean isCut(int from, int to, long atMicros) {
+        return underlay.oneWayMicros(from, to, atMicros) == PathAlgebra.NO_LINK
+                || (faultActive(atMicros) && Arrays.stream(activeFaults).anyMatch(fault -> fault.blocks(from, to)));
     }
 
     private boolean isHidden(int peer, long atMicros) {

@@ -62,6 +62,9 @@ final class SimEnvironment implements Environment {
     }
 
     void end() {
+        for (int left = peer == null ? 0 : peer.unhandledLetters(); left > 0; left--) {
+            letterDropped();
+        }
         peer = null;
         simulator.records().left(id, simulator.nowMicros());
     }

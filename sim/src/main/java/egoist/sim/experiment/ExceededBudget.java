@@ -2,6 +2,7 @@ package egoist.sim.experiment;
 
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.Budgeted;
+import egoist.protocol.policy.internal.Talk;
 import egoist.sim.group.internal.Group;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.scenario.Scenario;
@@ -33,7 +34,11 @@ final class ExceededBudget {
             return Optional.empty();
         }
         return Optional.of(policy.label() + " sent over 5 % more than 'budget-kbps: " + budget
-                + "', because newcomers and peers that lose a link do not wait for credit; "
+                + "', because "
+                + (Talk.isUsedBy(policy.made())
+                        ? "the rounds, letters and links of a talking policy"
+                        : "newcomers and peers that lose a link")
+                + " do not wait for credit; "
                 + "control_bits_per_s in runs.csv has the traffic");
     }
 }

@@ -118,6 +118,10 @@ final class GameRun {
                 .with(RewiringCounter.refused(
                         game.refusedRequests(),
                         scenario.game().epochs() - scenario.game().warmupEpochs()))
+                .with(
+                        game.lostLetters() == 0
+                                ? List.of()
+                                : List.of(new Measured("lost-letters", (double) game.lostLetters())))
                 .with(coordinateError(metric))
                 .with(newcomers(result, endMicros))
                 .with(predictedTraffic())

@@ -57,6 +57,7 @@ final class GameTurns {
 
     private boolean ring;
     private long choices;
+    private long lostLetters;
     /** For each peer that has joined, the sum of its path costs to the peers that it reaches; otherwise null. */
     private @Nullable PathSums paths;
 
@@ -105,6 +106,11 @@ final class GameTurns {
                 .filter(peer -> !(problems.screens() && Attacker.is(policy.forPeer(peer))))
                 .map(peer -> withoutRoom[peer])
                 .sum();
+    }
+
+    /** Returns the number of letters so far that had no path, or whose receiver does not talk. */
+    long lostLetters() {
+        return lostLetters;
     }
 
     /** Returns the hash of all changes so far. */
@@ -193,7 +199,7 @@ final class GameTurns {
                 return false;
             }
             events.turn(epoch, turn);
-            converse(problems.receive(timer, chosen[timer.mail().peer()]), timer.micros());
+            converse(problems.receive(timer, open(timer.mail().peer())), timer.micros());
         }
         return true;
     }
@@ -230,7 +236,14 @@ final class GameTurns {
     }
 
     private TurnsAhead.Turn decide(int peer, int epoch, long nowMicros, int[] present) {
-        return problems.decide(peer, chosen[peer], epoch, nowMicros, present, paths, Set.of());
+        return problems.decide(
+                peer, problems.talks(peer) ? open(peer) : chosen[peer], epoch, nowMicros, present, paths, Set.of());
+    }
+
+    /** Returns the links that a talking policy sees. Unlike other policies, it learns which of them the ring has displaced. */
+    private Wiring open(int peer) {
+        Wiring wiring = links.wirings()[peer];
+        return wiring.hasDonated() ? Wiring.of(wiring.toArray()) : wiring;
     }
 
     /** Applies a decision. A peer whose links are refused decides again, as a real one would. */
@@ -270,10 +283,12 @@ final class GameTurns {
                 int to = mail.peer();
                 if (problems.delivers(from, to, nowMicros)) {
                     TurnsAhead.Turn next = problems.receive(
-                            to, chosen[to], new Mail(from, mail.letter()), seeds.nextLong(), allowance, nowMicros);
+                            to, open(to), new Mail(from, mail.letter()), seeds.nextLong(), allowance, nowMicros);
                     apply(next, new TreeSet<>(), nowMicros);
                     allowance -= next.result().letters().size();
                     senders.add(next);
+                } else {
+                    lostLetters++;
                 }
             }
         }
@@ -318,7 +333,7 @@ final class GameTurns {
         events.recorded(peer, decision.result().records());
         withoutRoom[peer] = decision.withoutRoom();
         Arrays.stream(decision.refused()).forEach(farEnd -> events.refused(peer, farEnd, Cause.LIMIT));
-        if (!decision.rewires()) {
+        if (!decision.rewires() && (!problems.talks(peer) || decision.choice().equals(chosen[peer]))) {
             settled.set(peer, unchanging && !policy.forPeer(peer).drawsLots() && problem.members() == members);
             return false;
         }

@@ -71,6 +71,7 @@ public final class WiringGame {
     private GamePlan plan;
     private int linksWithoutRoom;
     private long refusedRequests;
+    private long lostLetters;
 
     private CostTable seen;
     /**
@@ -320,6 +321,7 @@ public final class WiringGame {
             history.add(sample, turns.chosen(), links.wirings());
         }
         linksWithoutRoom = turns.linksWithoutRoom();
+        lostLetters = turns.lostLetters();
         boolean atRest = converged || (!canEndEarly() && history.staysQuiet());
         // A repeated set of links proves that the game cycles only if each epoch is determined by the links alone,
         // without random choices or changing costs.
@@ -330,6 +332,11 @@ public final class WiringGame {
     /** Returns the number of links that stayed unopened at the end of the game, because peers were full. */
     public int linksWithoutRoom() {
         return linksWithoutRoom;
+    }
+
+    /** Returns the number of letters in the whole game that reached no policy. */
+    public long lostLetters() {
+        return lostLetters;
     }
 
     /** Returns the number of requests for links that were refused after the warm-up. */

@@ -108,10 +108,15 @@ final class Decisions {
             self.budget.nextEpoch();
         }
         if (talker != null) {
+            if (inquiry != null) {
+                // A search that outlasts its epoch must not cost the policy a round.
+                inquiry.stopWaiting(false);
+                finish(inquiry, policySearch.choose(inquiry, self.policy(), degree()));
+            }
             talker.mailbox.nextEpoch();
         }
         decideIfDue();
-        if (needs.deliveries() && isIdle() && epochDue && !isReady()) {
+        if (talker == null && needs.deliveries() && isIdle() && epochDue && !isReady()) {
             // The decision waits for a message, but the review must not.
             Arrays.stream(problems.review()).forEach(linker::evict);
         }
@@ -145,6 +150,8 @@ final class Decisions {
                 talker.measureLater(mail);
             }
             linker.rewire(talker.receive(mail), height());
+        } else {
+            self.environment.letterDropped();
         }
     }
 
@@ -155,12 +162,11 @@ final class Decisions {
         }
     }
 
-    /** Starts the round of a talking policy, which does not wait for links that are opening. */
+    /** Starts the round of a talking policy, which waits for no link, message or credit. Without credit, its search is short. */
     private void startRound(Talker talking) {
         boolean alone = table.count(PartnerTable.OWN) == 0;
         boolean searches = needs.measures() || needs.deliveries();
-        boolean ready = searches ? isReady() : self.budget == null || !self.budget.isInDebt(self.now());
-        if (inquiry != null || (alone ? view.size() == 0 : !ready)) {
+        if (inquiry != null || (view.size() == 0 && table.wanted().size() == 0)) {
             return;
         }
         talking.mailbox.beginRound();
@@ -338,8 +344,12 @@ final class Decisions {
         Wiring next = current.awaitsReplies() ? null : search(current);
         if (next == null) {
             await(roundMicros());
-            return;
+        } else {
+            finish(current, next);
         }
+    }
+
+    private void finish(Inquiry current, Wiring next) {
         if (self.budget != null) {
             record(self.budget, current, next);
         }

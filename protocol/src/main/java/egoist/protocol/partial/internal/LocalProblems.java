@@ -55,9 +55,14 @@ final class LocalProblems {
     private Memory memory = Memory.NONE;
 
     LocalProblems(
-            Self self, PartnerTable table, NearestPeers nearest, ArrivalLog arrivals, @Nullable LocalFacts facts) {
+            Self self,
+            PartnerTable table,
+            NearestPeers nearest,
+            ArrivalLog arrivals,
+            @Nullable LocalFacts facts,
+            Workspace workspace) {
         this.facts = facts;
-        this.talker = self.talks ? new Talker(self, table, facts) : null;
+        this.talker = self.talks ? new Talker(self, table, facts, workspace.globalIds) : null;
         this.self = self;
         this.table = table;
         this.nearest = nearest;
@@ -83,6 +88,12 @@ final class LocalProblems {
         for (int peer : known) {
             int cost = cost(peer, inquiry);
             costs[ids.id(peer)] = cost < 0 && !needs.measures() ? UNMEASURED : cost;
+        }
+        if (talker != null) {
+            // Its neighbours stay candidates while their links open. An unknown cost is the worst.
+            Arrays.stream(ids.ids(current))
+                    .filter(id -> costs[id] < 0)
+                    .forEach(id -> costs[id] = PathAlgebra.MAX_LINK_COST);
         }
         int[] members = union(ids.ids(known), new int[] {0});
         int[] weights = new int[overlay.peers()];

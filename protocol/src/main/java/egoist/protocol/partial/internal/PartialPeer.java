@@ -99,7 +99,7 @@ public final class PartialPeer implements OverlayPeer {
                 : null;
         this.facts = LinkFacts.areReadBy(policy, config.degree()) ? new LocalFacts(self, table, linker) : null;
         this.screens = self.listed && policy.inLinkRule() != null;
-        this.problems = new LocalProblems(self, table, nearest, arrivals, facts);
+        this.problems = new LocalProblems(self, table, nearest, arrivals, facts, workspace);
         this.decisions =
                 new Decisions(self, view, table, nearest, linker, arrivals, problems, needs, vector, workspace);
         this.donates = vector != null || policy.connectivity() == WiringPolicy.Connectivity.RING;
@@ -202,7 +202,9 @@ public final class PartialPeer implements OverlayPeer {
                 && shuffle.listed()
                 && roots.needsLinkTo(shuffle.roots(), self.bothWays, now)
                 && mayDonateTo(from)) {
-            decisions.cancel();
+            if (!self.talks) { // a round takes the links as they are at its end
+                decisions.cancel();
+            }
             linker.donate(from, decisions.height(), decisions.hasUnusedSlot());
             donatedEpochs = 0;
         }

@@ -130,7 +130,8 @@ final class PolicySearch {
         }
     }
 
-    private Wiring choose(Inquiry inquiry, WiringPolicy policy, int degree) {
+    /** Lets the policy choose among the peers found so far. */
+    Wiring choose(Inquiry inquiry, WiringPolicy policy, int degree) {
         int[] current = Arrays.stream(table.peers(PartnerTable.OPEN))
                 .filter(peer -> table.isChosen(table.find(peer)))
                 .toArray();
@@ -152,6 +153,8 @@ final class PolicySearch {
             near = Arrays.stream(closest).filter(this::isFree).toArray();
             current = withoutDisplaced(current, held, current.length + near.length - degree);
         }
+        // A talking policy takes a missing neighbour for a link that has failed.
+        current = self.talks ? table.wanted().toArray() : current;
         int[] others = IntStream.concat(IntStream.of(near), IntStream.of(drawn)).toArray();
         hadChoice = current.length + Math.max(near.length, drawn.length) > degree;
         return others.length + current.length == 0

@@ -4,7 +4,6 @@ import static egoist.protocol.policy.internal.ProblemBuilder.union;
 
 import egoist.protocol.Timer;
 import egoist.protocol.metric.PathAlgebra;
-import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.Memory;
@@ -36,16 +35,18 @@ final class Talker {
     private final Self self;
     private final PartnerTable table;
     private final @Nullable LocalFacts facts;
+    private final GlobalIds globalIds;
     final Mailbox mailbox = new Mailbox();
     private Memory memory = Memory.NONE;
 
     /** The peers from letters that the next search will measure, newest first. */
     private int[] heard = Self.NO_PEERS;
 
-    Talker(Self self, PartnerTable table, @Nullable LocalFacts facts) {
+    Talker(Self self, PartnerTable table, @Nullable LocalFacts facts, GlobalIds globalIds) {
         this.self = self;
         this.table = table;
         this.facts = facts;
+        this.globalIds = globalIds;
     }
 
     /** Runs a round without a search, and returns the links that the peer is to have. */
@@ -65,12 +66,9 @@ final class Talker {
      */
     Wiring round(WiringProblem local, int[] peers, Discovery needs) {
         int unused = Math.max(mailbox.ids(), Arrays.stream(peers).max().orElseThrow() + 1);
-        int size = local.linkCosts().length;
-        // An overlay under global ids is large, so it stays empty unless the policy needs it.
-        WiringProblem needed =
-                needs.links() || needs.deliveries() ? local : local.withCosts(new Overlay(size, 1), local.linkCosts());
-        WiringProblem problem = ProblemBuilder.renumbered(
-                needed, id -> id < peers.length && peers[id] >= 0 ? peers[id] : unused + id, unused + size);
+        int[] ids = new int[local.linkCosts().length];
+        Arrays.setAll(ids, id -> id < peers.length && peers[id] >= 0 ? peers[id] : unused + id);
+        WiringProblem problem = globalIds.convert(local, ids, needs.links() || needs.deliveries());
         Wiring current = table.wanted();
         Observations observed =
                 problem.observations().withOwn(memory).withFacts(facts(problem.members(), current.toArray()));

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 public final class Workspace {
     private record Shape(LandmarkRule rule, int degree) {}
 
+    /** It is saved all the same, because a policy can see the length of its arrays. */
+    final GlobalIds globalIds = new GlobalIds();
+
     private transient @Nullable Map<Shape, BoundedSearch> searches;
     private transient @Nullable BoundedSearch last;
     private transient @Nullable LandmarkRule lastRule;

@@ -65,6 +65,11 @@ public final class Mailbox {
         return ids;
     }
 
+    /** Returns the number of waiting letters. */
+    public int size() {
+        return waiting.size();
+    }
+
     /** Queues a letter, and returns false if it is dropped. One sender cannot take more than half of the queue. */
     public boolean offer(Mail mail) {
         boolean crowds = waiting.size() >= Talk.BURST

@@ -102,7 +102,7 @@ public record Observations(
     }
 
     /** Returns a peer's observations under other ids. */
-    Observations renumbered(Renumbering to) {
+    public Observations renumbered(Renumbering to) {
         return new Observations(
                 own,
                 facts == null ? null : facts.renumbered(to.ids()),

@@ -14,12 +14,12 @@ import java.util.stream.IntStream;
  */
 public record Renumbering(IntUnaryOperator ids, int size) {
     /** Converts ids, and keeps their order. */
-    int[] list(int[] peers) {
+    public int[] list(int[] peers) {
         return Arrays.stream(peers).map(ids).toArray();
     }
 
     /** Converts ids, and sorts them. */
-    int[] set(int[] peers) {
+    public int[] set(int[] peers) {
         return Arrays.stream(peers).map(ids).sorted().toArray();
     }
 
@@ -35,13 +35,18 @@ public record Renumbering(IntUnaryOperator ids, int size) {
 
     public Overlay overlay(Overlay overlay) {
         Overlay converted = new Overlay(size, Math.max(1, overlay.maxRoom()));
+        addLinks(overlay, converted);
+        return converted;
+    }
+
+    /** Adds the links of an overlay to one that has the new ids. */
+    public void addLinks(Overlay overlay, Overlay converted) {
         for (int from = 0; from < overlay.peers(); from++) {
             int first = overlay.first(from);
             for (int link = first; link < first + overlay.degree(from); link++) {
                 converted.add(ids.applyAsInt(from), ids.applyAsInt(overlay.targets()[link]), overlay.costs()[link]);
             }
         }
-        return converted;
     }
 
     public static Wiring wiring(Wiring wiring, IntUnaryOperator ids) {

@@ -6,6 +6,7 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.DeclaredPolicy;
 import egoist.protocol.policy.internal.InLinkLimit;
 import egoist.protocol.policy.internal.RingSetting;
+import egoist.protocol.policy.internal.Talk;
 import egoist.sim.group.internal.Group;
 import egoist.sim.group.internal.GroupShare;
 import egoist.sim.network.internal.Stakes;
@@ -165,6 +166,7 @@ public final class PolicyNotes {
         for (int k : degrees) {
             int degree = policy.made().degree(k, peers, 1);
             addInputs(scenario, policy, degree, notes);
+            addSkippedRounds(scenario, policy, notes);
             int limit = policy.made().mostLinks(degree);
             if (!scenario.simulated()
                     && policy.made().mostInLinks(degree) < InLinkLimit.inGame(policy.made(), degree)) {
@@ -190,6 +192,17 @@ public final class PolicyNotes {
                             .ifPresent(warning -> notes.add(
                                     "k = " + k + " is too small for " + policy.label() + ". A peer that opens " + opened
                                             + (opened == 1 ? " link " : " links ") + warning + ".")));
+        }
+    }
+
+    private static void addSkippedRounds(Scenario scenario, Scenario.Chosen<WiringPolicy> policy, List<String> notes) {
+        if (scenario.simulated() && !scenario.partialViews() && Talk.isUsedBy(policy.made())) {
+            long epoch = scenario.protocol().micros("epoch");
+            if (epoch > 0 && scenario.timing().decisionMicros() >= epoch) {
+                notes.add(
+                        policy.label()
+                                + " misses rounds and letters, because each round takes the time of 'decision'; make that shorter than 'protocol.epoch'.");
+            }
         }
     }
 

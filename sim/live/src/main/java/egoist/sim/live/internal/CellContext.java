@@ -39,7 +39,7 @@ record CellContext(
         return new CellContext(
                 cell,
                 clock,
-                new CellCounters(cell.peers()),
+                new CellCounters(cell.peers(), clock::nowMicros),
                 new LiveHistory(clock, cell.scenario().timing().durationMicros()),
                 new DistortionMeter(cell.peers(), () -> clock.nowMicros() >= warmup),
                 new ConcurrentHashMap<>(),
@@ -56,10 +56,9 @@ record CellContext(
     void sent(int from, int to, Message message, boolean forwarded) {
         counters.sent(from, message, forwarded);
         long now = clock.nowMicros();
-        boolean relayed = message instanceof Letter
-                && conditions().isHidden(from, now)
-                && conditions().isHidden(to, now);
-        if (!relayed && conditions().isBlocked(from, to, now)) {
+        if (message instanceof Letter letter) {
+            counters.letters.sent(from, to, letter, now);
+        } else if (conditions().isBlocked(from, to, now)) {
             counters.lost(from, message.kind());
         }
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
 
 /** Counts what the peers of a cell do, by the simulator's definitions. Thread-safe. */
 final class CellCounters {
@@ -19,11 +20,14 @@ final class CellCounters {
     /** The traffic of the roster and then of each peer, apart so that the peers' threads do not wait for each other. */
     private final Traffic[] sent;
 
+    final LetterLedger letters = new LetterLedger();
+    private final LongSupplier clock;
     private final LongAdder arrived = new LongAdder();
     private final Map<String, Long> rejected = new TreeMap<>();
     private RewiringCounter rewirings = new RewiringCounter();
 
-    CellCounters(int peers) {
+    CellCounters(int peers, LongSupplier clock) {
+        this.clock = clock;
         this.sent = new Traffic[peers + 1];
         Arrays.setAll(sent, sender -> new Traffic());
     }
@@ -43,6 +47,9 @@ final class CellCounters {
     }
 
     Traffic traffic() {
+        for (long overdue = letters.takeLost(clock.getAsLong()); overdue > 0; overdue--) {
+            lost(0, Message.Kind.LETTER);
+        }
         Traffic sum = new Traffic();
         for (Traffic traffic : sent) {
             synchronized (traffic) {

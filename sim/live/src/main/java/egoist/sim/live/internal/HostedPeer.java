@@ -12,6 +12,7 @@ import egoist.protocol.PeerConfig;
 import egoist.protocol.StateMachine;
 import egoist.protocol.Timer;
 import egoist.protocol.message.Announcement;
+import egoist.protocol.message.Letter;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.Pong;
 import egoist.protocol.overlay.OverlayEvent;
@@ -167,6 +168,9 @@ final class HostedPeer implements Harness, StateMachine {
     private synchronized void recordLeaving(Cause cause) {
         if (joined) {
             joined = false;
+            for (int left = machine().peer().unhandledLetters(); left > 0; left--) {
+                context.counters().lost(id, Message.Kind.LETTER);
+            }
             context.history().report((log, now) -> log.left(now, id, cause));
         }
     }
@@ -213,7 +217,12 @@ final class HostedPeer implements Harness, StateMachine {
         if (message instanceof Pong pong && world != null) {
             context.distortion().measured(id, ids.toScenario(from), world.nowMicros() - pong.sentMicros());
         }
-        input(() -> machine().receive(from, message));
+        input(() -> {
+            if (message instanceof Letter letter && !machine().gone()) {
+                context.counters().letters.arrived(ids.toScenario(from), id, letter);
+            }
+            machine().receive(from, message);
+        });
     }
 
     @Override

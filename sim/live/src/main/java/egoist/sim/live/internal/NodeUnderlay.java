@@ -99,7 +99,7 @@ final class NodeUnderlay implements Underlay {
         int receiver = peerAt(to);
         long delay =
                 context.conditions().delayMicros(peer, receiver, context.clock().nowMicros());
-        if (delay == RunConditions.LOST) {
+        if (delay == RunConditions.LOST && kind != Message.Kind.LETTER) { // the ledger counts letters
             context.counters().lost(peer, kind);
         } else if (kind == Message.Kind.PING) {
             context.distortion().pingSent(peer, receiver, delay);
