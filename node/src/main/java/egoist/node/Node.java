@@ -5,7 +5,7 @@ import egoist.node.driver.internal.Harness;
 import egoist.node.identity.GlobalId;
 import egoist.node.identity.internal.RevocationList;
 import egoist.node.state.internal.DataDirectory;
-import egoist.node.stream.StreamGround;
+import egoist.node.stream.Distances;
 import egoist.node.stream.Streams;
 import egoist.node.stream.rule.StreamRules;
 import egoist.node.stream.rule.TopicRules;
@@ -31,6 +31,7 @@ import egoist.node.view.NodeStatus;
 import egoist.node.view.NodeView;
 import egoist.node.view.RouteTestPlan;
 import egoist.node.view.RouteTestResult;
+import egoist.node.view.Seed;
 import egoist.node.view.Traffic;
 import egoist.node.view.internal.Problems;
 import egoist.protocol.Environment;
@@ -116,17 +117,8 @@ public final class Node implements NodeView, AutoCloseable {
             transport.reuse(snapshots::isUnknown);
             harness.members().forEach(transport::reserve);
             harness.attach(transport.endpoint(), driver::run);
-            this.streams = new Streams(
-                    new StreamGround(
-                            settings,
-                            transport.legs(),
-                            threads,
-                            () -> transport.withSighted(members()),
-                            PeerDistances.of(settings, transport, driver, toDriver::connect),
-                            announcer,
-                            announcer::streamOpened),
-                    rules::excludes,
-                    announcer.problems()::rejection);
+            Distances distances = PeerDistances.of(settings, transport, driver, toDriver::connect);
+            this.streams = NodeStreams.open(settings, transport, threads, this::members, distances, rules, announcer);
             this.topics = new NodeTopics(
                     settings,
                     store,
@@ -412,6 +404,16 @@ public final class Node implements NodeView, AutoCloseable {
     }
 
     @Override
+    public List<LostMember> formerMembers() {
+        return transport.formerMembers();
+    }
+
+    @Override
+    public List<Seed> seeds() {
+        return transport.seeds();
+    }
+
+    @Override
     public LinkRules rules() {
         return rules.now();
     }
@@ -463,8 +465,7 @@ public final class Node implements NodeView, AutoCloseable {
 
     @Override
     public boolean forgetName(String name) throws IOException {
-        boolean wasLost = transport.losses().forget(name);
-        return streams.forgetName(name) || wasLost;
+        return NodeStreams.forget(streams, name, transport.losses().forget(name), members());
     }
 
     @Override

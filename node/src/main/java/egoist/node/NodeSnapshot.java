@@ -296,7 +296,14 @@ record NodeSnapshot(
 
     /** Returns whether a member has announced its departure or its restart. */
     boolean isLeaving(String id) {
-        return left().contains(id) || restarting().contains(id);
+        return leaving().contains(id);
+    }
+
+    /** Returns the members that have announced their departure or their restart. */
+    Set<String> leaving() {
+        Set<String> leaving = left();
+        leaving.addAll(restarting());
+        return leaving;
     }
 
     private List<String> restarting() {
@@ -306,26 +313,40 @@ record NodeSnapshot(
                 .toList();
     }
 
-    /** Returns the live members to which a path of counted links leads, or that need none because they restart. */
+    /**
+     * Returns the members that get this node's messages, which cross links in both directions, and those that need no
+     * path because they restart.
+     */
     Set<String> withPath() {
-        Map<String, List<Announced.Target>> targets = new HashMap<>();
-        database.forEach(one -> targets.put(one.origin(), one.links()));
-        // This node's own announcement is outdated while it has no partner to send a new one to. It only tells which
-        // in-links carry traffic both ways.
-        List<Announced.Target> own =
-                Objects.requireNonNullElse(targets.remove(members.get(0).id()), List.of());
-        Set<String> reached = ends(true);
-        own.stream().map(Announced.Target::peer).filter(ends(false)::contains).forEach(reached::add);
-        Deque<String> queue = new ArrayDeque<>(reached);
-        while (!queue.isEmpty()) {
-            for (Announced.Target link : targets.getOrDefault(queue.remove(), List.of())) {
-                if (link.counted() != PathAlgebra.NO_LINK && reached.add(link.peer())) {
-                    queue.add(link.peer());
+        Set<String> alive = alive();
+        Map<String, List<String>> partners = new HashMap<>();
+        // This node's own announcement is outdated while it has no partner, so only its open links count.
+        for (Announced origin : database) {
+            for (Announced.Target link :
+                    alive.contains(origin.origin()) ? origin.links() : List.<Announced.Target>of()) {
+                // A link to a member that answers no ping is not counted for paths, but would end if it carried
+                // nothing.
+                boolean silent = !alive.contains(link.peer());
+                if (silent || link.counted() != PathAlgebra.NO_LINK) {
+                    partners.computeIfAbsent(origin.origin(), id -> new ArrayList<>())
+                            .add(link.peer());
+                    if (!silent) {
+                        partners.computeIfAbsent(link.peer(), id -> new ArrayList<>())
+                                .add(origin.origin());
+                    }
                 }
             }
         }
-        reached.addAll(restarting());
-        reached.retainAll(alive());
+        Set<String> reached = ends(true);
+        reached.addAll(ends(false));
+        Deque<String> queue = new ArrayDeque<>(reached);
+        while (!queue.isEmpty()) {
+            partners.getOrDefault(queue.remove(), List.of()).stream()
+                    .filter(reached::add)
+                    .forEach(queue::add);
+        }
+        restarting().stream().filter(alive::contains).forEach(reached::add);
+        reached.remove(members.get(0).id());
         return reached;
     }
 }

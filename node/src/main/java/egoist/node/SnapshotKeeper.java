@@ -80,6 +80,7 @@ final class SnapshotKeeper {
         NodeSnapshot before = latest;
         latest = now;
         transport.forgetSighted(now.members());
+        transport.losses().leaving(now.leaving());
         machine.withPeer(peer ->
                 transport.losses().update(now.alive(), now.isLeaving() ? now.alive() : now.withPath(), now.left()));
         if (before != null) {

@@ -3,6 +3,10 @@ package egoist.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.node.identity.Credentials;
+import egoist.node.identity.DenyList;
+import egoist.node.identity.Identity;
+import egoist.node.identity.OverlayKeys;
 import egoist.node.view.Announced;
 import egoist.node.view.Link;
 import egoist.node.view.LostMember;
@@ -14,6 +18,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real nodes merge their overlays, and report whom they have lost and why their links have changed. */
 class ApartTest {
@@ -62,12 +68,42 @@ class ApartTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aStrangerAtALostMembersAddressIsNotTakenForIt(boolean sameOverlayName) throws Exception {
+        try (LocalOverlay overlay =
+                new LocalOverlay(directory, LocalOverlay.fast(1).with("ping", "1s"))) {
+            Node first =
+                    overlay.start(overlay.settings(1).withBootstraps(List.of()).withHidden(NodeSettings.Hidden.FALSE));
+            Node second = overlay.start(overlay.settings(2)
+                    .withBootstraps(List.of(first.endpoint()))
+                    .withHidden(NodeSettings.Hidden.FALSE));
+            overlay.await("joining", Await.DEADLINE, () -> first.status().ready());
+            overlay.crash(second);
+            String name = sameOverlayName ? first.settings().overlay() : "other";
+            Credentials foreign = Credentials.sharedKey(
+                    Identity.selfSigned("stranger", name),
+                    OverlayKeys.of("a key of another overlay"),
+                    DenyList.empty());
+            overlay.start(NodeSettings.of(
+                    name, second.endpoint(), directory.resolve("stranger"), foreign, LocalOverlay.fast(1)));
+
+            overlay.await(
+                    "the cause",
+                    Await.DEADLINE,
+                    () -> first.formerMembers().stream().anyMatch(one -> one.cause() == LostMember.Cause.STRANGER));
+            assertEquals(List.of(), first.status().refusals());
+            assertTrue(first.forgetName("n*"));
+            assertEquals(List.of(), first.formerMembers());
+        }
+    }
+
     @Test
     void aPathBeginsWithAnOpenLinkWhateverTheNodeHasAnnounced() {
         assertEquals(Set.of(), withPath());
         assertEquals(Set.of("b", "c"), withPath(new Link("b", true, false, 1)));
         assertEquals(Set.of("b", "c"), withPath(new Link("b", false, false, -1)));
-        assertEquals(Set.of(), withPath(new Link("c", false, false, -1)), "a one-way link");
+        assertEquals(Set.of("b", "c"), withPath(new Link("c", false, false, -1)), "messages cross one-way links");
     }
 
     /** Returns whom a reaches, if the announced links are a chain from a to d whose last link is not counted. */

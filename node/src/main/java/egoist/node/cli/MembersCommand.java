@@ -37,7 +37,8 @@ public final class MembersCommand extends Reading {
             names = "--forget",
             paramLabel = "NAME",
             description = "Unpin a name from the member that it referred to when first used for a stream, and stop"
-                    + " listing a member with that name or id as lost. Requires the API token.")
+                    + " listing a member with that name or id as lost. A pattern such as 'worker-*' forgets all"
+                    + " lost and former members that match. Requires the API token.")
     private @Nullable String forgotten;
 
     @Mixin

@@ -119,6 +119,8 @@ public final class StatusCommand extends Reading {
             wiring(status, unit, out);
         }
         ReachNotes.lost(status).forEach(member -> line(out, "lost", member));
+        ReachNotes.former(status).ifPresent(text -> line(out, "former", text));
+        ReachNotes.seeds(status).forEach(seed -> line(out, "seed", seed));
         if (!MessageNotes.topics(status).isEmpty()) {
             line(out, "topics", MessageNotes.topics(status));
         }

@@ -96,15 +96,7 @@ final class Documents {
                         .put("reason", refusal.reason())
                         .put("text", refusal.text())
                         .put("againSeconds", refusal.againSeconds()));
-        ArrayNode lost = document.putArray("lost");
-        view.lostMembers()
-                .forEach(member -> lost.addObject()
-                        .put("id", member.id())
-                        .put("name", member.name())
-                        .put("address", member.address())
-                        .put("since", member.since().toString())
-                        .put("cause", member.cause().label())
-                        .put("text", member.text()));
+        ReachDocuments.contacts(document, view);
         ArrayNode namesakes = document.putArray("namesakes");
         Namesakes.among(view.members()).forEach(namesakes::add);
         view.access().warnings().forEach(document.putArray("accessWarnings")::add);

@@ -1,6 +1,8 @@
 package egoist.node.http;
 
+import egoist.node.view.LostMember;
 import egoist.node.view.Member;
+import egoist.node.view.NodeView;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +11,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Adds to the API's documents how members are reached. */
 final class ReachDocuments {
+    private static final int MAX_FORMER = 100;
+
     private final Map<String, Member> members = new LinkedHashMap<>();
 
     ReachDocuments(List<Member> members) {
@@ -45,5 +49,30 @@ final class ReachDocuments {
     private String name(String id) {
         Member member = members.get(id);
         return member == null ? "" : member.name();
+    }
+
+    /** Adds the lost members, the latest former members and the seeds to a status. */
+    static void contacts(ObjectNode document, NodeView view) {
+        List<LostMember> former = view.formerMembers();
+        losses(document.putArray("lost"), view.lostMembers());
+        losses(document.putArray("former"), former.subList(0, Math.min(former.size(), MAX_FORMER)));
+        document.put("formerCount", former.size());
+        ArrayNode seeds = document.putArray("seeds");
+        view.seeds()
+                .forEach(seed -> seeds.addObject()
+                        .put("entry", seed.entry())
+                        .put("address", seed.address())
+                        .put("answer", seed.answer())
+                        .put("text", seed.text()));
+    }
+
+    private static void losses(ArrayNode array, List<LostMember> members) {
+        members.forEach(member -> array.addObject()
+                .put("id", member.id())
+                .put("name", member.name())
+                .put("address", member.address())
+                .put("since", member.since().toString())
+                .put("cause", member.cause().label())
+                .put("text", member.text()));
     }
 }

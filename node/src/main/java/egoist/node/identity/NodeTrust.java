@@ -26,6 +26,25 @@ public final class NodeTrust extends X509ExtendedTrustManager {
     private final InstantSource clock;
     private final boolean expiredMayShakeHands;
 
+    /**
+     * Tells the transport whose certificate has failed, which TLS does not reveal after a failed handshake.
+     *
+     * @hidden
+     */
+    @Internal
+    public static final class Untrusted extends CertificateException {
+        private final transient GlobalId id;
+
+        private Untrusted(GlobalId id, CertificateException cause) {
+            super(cause.getMessage(), cause);
+            this.id = id;
+        }
+
+        public GlobalId id() {
+            return id;
+        }
+    }
+
     NodeTrust(String overlay, List<X509Certificate> authorities, DenyList denyList, InstantSource clock) {
         this(overlay, authorities, denyList, clock, false);
     }
@@ -76,14 +95,17 @@ public final class NodeTrust extends X509ExtendedTrustManager {
         }
     }
 
-    /** Verifies a certificate, with or without its dates. */
-    GlobalId check(X509Certificate certificate, boolean dates) throws CertificateException {
-        GlobalId id;
+    private static GlobalId idOf(X509Certificate certificate) throws CertificateException {
         try {
-            id = GlobalId.ofKey(Identity.rawKey(certificate.getPublicKey()));
+            return GlobalId.ofKey(Identity.rawKey(certificate.getPublicKey()));
         } catch (IllegalArgumentException e) {
             throw new CertificateException(e.getMessage(), e);
         }
+    }
+
+    /** Verifies a certificate, with or without its dates. */
+    GlobalId check(X509Certificate certificate, boolean dates) throws CertificateException {
+        GlobalId id = idOf(certificate);
         try {
             List<String> uris = Certificates.uris(certificate);
             if (!uris.contains(Certificates.nodeUri(overlay, id))) {
@@ -151,8 +173,15 @@ public final class NodeTrust extends X509ExtendedTrustManager {
         if (chain.length == 0) {
             throw new CertificateException("no certificate");
         }
-        if (!expiredMayShakeHands || !hasOnlyExpired(chain[0])) {
+        if (!expiredMayShakeHands) {
             check(chain[0]);
+        } else if (!hasOnlyExpired(chain[0])) {
+            GlobalId id = idOf(chain[0]);
+            try {
+                check(chain[0]);
+            } catch (CertificateException e) {
+                throw new Untrusted(id, e);
+            }
         }
     }
 

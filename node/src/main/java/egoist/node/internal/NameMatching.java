@@ -4,6 +4,8 @@ import java.net.IDN;
 import java.text.Normalizer;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** Compares names of members like host names, and recognizes prefixes of ids. */
 public final class NameMatching {
@@ -38,6 +40,18 @@ public final class NameMatching {
     /** Returns whether two texts spell the same name. */
     public static boolean same(String one, String other) {
         return one.equals(other) || key(one).equals(key(other));
+    }
+
+    /** Returns the test for a pattern of names, in which {@code *} stands for any text. */
+    public static Predicate<String> pattern(String pattern) {
+        String[] parts = key(pattern).split("\\*", -1);
+        StringBuilder regex = new StringBuilder(Pattern.quote(parts[0]));
+        for (int i = 1; i < parts.length; i++) {
+            // Atomic groups prevent exponential backtracking.
+            regex.append((i < parts.length - 1 ? "(?>.*?%s)" : ".*%s").formatted(Pattern.quote(parts[i])));
+        }
+        Pattern compiled = Pattern.compile(regex.toString(), Pattern.DOTALL);
+        return name -> compiled.matcher(key(name)).matches();
     }
 
     /** Returns whether a word could be the first digits of an id. */

@@ -5,6 +5,7 @@ import egoist.node.transport.internal.call.CallRequests;
 import egoist.node.transport.internal.frame.Outbound;
 import egoist.node.transport.internal.link.Connection;
 import egoist.node.transport.internal.link.LinkContext;
+import egoist.node.transport.internal.member.Answer;
 import egoist.node.transport.internal.member.KnownNode;
 import egoist.node.transport.internal.member.LostMembers;
 import egoist.node.transport.internal.member.Pairs;
@@ -38,8 +39,10 @@ record ConnectionDispatch(
         calls.connected(node.id());
         revocations.connected(connection);
         sightings.seen(node.id());
-        lost.tried(node.id(), true);
-        messages.connected(connection);
+        lost.tried(node.id(), Answer.from(node.id()));
+        if (!connection.dialled()) {
+            messages.connected(connection);
+        }
         learned.accept(node);
         // After a failure the peer may have given the member up, or may be avoiding it for several epochs.
         boolean recovered = reach.takeFailure(node);

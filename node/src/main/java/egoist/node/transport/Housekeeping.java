@@ -34,8 +34,7 @@ final class Housekeeping {
     private final Surroundings surroundings;
     private final Outbound outbound;
     private final OwnReach reach;
-    private final Reconnector reconnector;
-    private final Redialler redialler;
+    private final DialSchedule schedule;
     private final LostMembers lost;
     private final ProbeSocket probes;
     private final StoredReach storedReach;
@@ -52,15 +51,13 @@ final class Housekeeping {
             Surroundings surroundings,
             Outbound outbound,
             OwnReach reach,
-            Reconnector reconnector,
-            Redialler redialler,
+            DialSchedule schedule,
             LostMembers lost,
             ProbeSocket probes,
             LinkTransport links) {
         this.refusedCallers = links.refusedCallers();
         this.probes = probes;
-        this.reconnector = reconnector;
-        this.redialler = redialler;
+        this.schedule = schedule;
         this.lost = lost;
         this.storedReach = new StoredReach(context.settings().dataDirectory());
         this.reach = reach;
@@ -95,11 +92,10 @@ final class Housekeeping {
                                 .map(text -> new NodeProblem(NodeProblem.Cause.SECRETS, text, closed))
                                 .toList());
         if (surroundings.poll()) {
-            reconnector.searchAgain();
+            schedule.searchAgain();
         }
         reach.poll();
-        reconnector.poll();
-        redialler.poll();
+        schedule.poll();
         outbound.retry();
         reportContacts();
     }

@@ -296,6 +296,9 @@ public final class LinkTransport implements AutoCloseable {
         }
         String reason = HandshakeFailures.reason(e);
         context.counters().handshake(reason);
+        if (HandshakeFailures.isSelf(e)) {
+            return; // a seed or a former member has the address of this node
+        }
         if (e instanceof DuplicateNodeException twice) {
             String text = "two nodes run with the same key; the second, at " + remote + ", was refused";
             context.reporter().happened(new NodeEvent(NodeEvent.Kind.WARNING, twice.id(), reason, text));
@@ -399,7 +402,7 @@ public final class LinkTransport implements AutoCloseable {
             Connection connection = null;
             boolean first = false;
             try {
-                connection = dialler.call(callee);
+                connection = dialler.call(callee, result::failed);
                 if (connection != null) {
                     with = proved(connection);
                     // Register before reporting the result, or the next frame would find no connection and dial again.

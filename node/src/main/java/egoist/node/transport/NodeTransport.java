@@ -12,6 +12,7 @@ import egoist.node.transport.internal.admission.RenewalExchange;
 import egoist.node.transport.internal.admission.RevocationExchange;
 import egoist.node.transport.internal.admission.SecretFiles;
 import egoist.node.transport.internal.call.CallRequests;
+import egoist.node.transport.internal.frame.FrameLink;
 import egoist.node.transport.internal.frame.FrameLinks;
 import egoist.node.transport.internal.frame.LinkFrames;
 import egoist.node.transport.internal.frame.Outbound;
@@ -38,11 +39,12 @@ import egoist.node.view.LinkHealth;
 import egoist.node.view.LostMember;
 import egoist.node.view.Member;
 import egoist.node.view.Refusal;
+import egoist.node.view.Seed;
 import egoist.protocol.Bootstrap;
-import egoist.protocol.PeerConfig;
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.message.Letter;
 import egoist.protocol.message.Message;
+import egoist.protocol.message.Ping;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.ByteBuffer;
@@ -79,6 +81,7 @@ public class NodeTransport implements AutoCloseable {
     private final Reach reach;
     private final Sightings sightings;
     private final LostMembers lost;
+    private final Healing healing;
 
     private final CallReceiver callReceiver;
     private final LinkRefusals linkRefusals;
@@ -137,7 +140,6 @@ public class NodeTransport implements AutoCloseable {
         ReachingLinks reaching = new ReachingLinks(direct, reach, calls, threads);
         this.outbound = new Outbound(context.directory(), reaching, clock);
         outbound.onDrop(context::frameDropped);
-        this.messages = new MessageSender(context, links.frameLinks(), outbound, gate, snapshots);
         RenewedRecords renewed = new RenewedRecords(direct, clock);
         this.own = new OwnRecord(
                 context.directory(), context.verifier(), clock, reporter, context::endpointsNow, renewed::send);
@@ -178,6 +180,11 @@ public class NodeTransport implements AutoCloseable {
                 delivery,
                 timeoutMicros,
                 settings.peer().config().probing().patience());
+        this.healing = new Healing(context, links, reach, sightings, pinger, delivery::reached, this::askForMembers);
+        this.lost = healing.lost();
+        pinger.neverDial(healing::isAbsent);
+        reaching.expectFailures(lost::isKnownToBeAway);
+        this.messages = new MessageSender(context, direct, outbound, gate, snapshots, healing.schedule()::findContact);
         this.chirper = new Chirper(context, probes, delivery);
         this.probeSender = new ProbeSender(context, reach, probes, pinger, chirper, outbound, messages);
         this.letters = new LetterTransport(
@@ -219,9 +226,7 @@ public class NodeTransport implements AutoCloseable {
             delivery.idReused();
         });
         OwnReach ownReach = new OwnReach(context, reach, reaching, links, outbound, surroundings, own, pinger, calls);
-        Reconnector reconnector = new Reconnector(context.directory(), direct, clock::nanos);
-        PeerConfig config = settings.peer().config();
-        this.lost = new LostMembers(context.directory(), settings.dataDirectory(), clock, config);
+
         links.reportTo(new ConnectionDispatch(
                 context,
                 receiver,
@@ -236,18 +241,14 @@ public class NodeTransport implements AutoCloseable {
                 delivery,
                 this::learned,
                 () -> closed));
-        Redialler redialler = new Redialler(
-                context.directory(),
-                direct,
-                lost,
-                settings.bootstraps(),
-                config,
-                clock::nanos,
-                delivery::reached,
-                messages::askForMembers);
+
         Housekeeping work = new Housekeeping(
-                context, secrets, surroundings, outbound, ownReach, reconnector, redialler, lost, probes, links);
+                context, secrets, surroundings, outbound, ownReach, healing.schedule(), lost, probes, links);
         this.housekeeper = threads.standing("housekeeping", work::round);
+    }
+
+    private void askForMembers(FrameLink link) {
+        messages.askForMembers(link);
     }
 
     private void sendDatagram(KnownNode to, ProbeRecord record) {
@@ -287,7 +288,15 @@ public class NodeTransport implements AutoCloseable {
 
     /** Returns the lost members, each with what fails. */
     public List<LostMember> lostMembers() {
-        return lost.list(refusals(), id -> pinger.answersDatagrams(local(id)));
+        return healing.listing().lost();
+    }
+
+    public List<LostMember> formerMembers() {
+        return healing.listing().former();
+    }
+
+    public List<Seed> seeds() {
+        return healing.schedule().seeds();
     }
 
     /** Stores the record of another node of this process, and derives the key for probes to it. */
@@ -321,7 +330,7 @@ public class NodeTransport implements AutoCloseable {
             context.letterDropped(to, letters.send(to, letter));
             return;
         }
-        if (reach.isCutOff(context.directory().record(to))) {
+        if (reach.isCutOff(context.directory().record(to)) || (message instanceof Ping && healing.isDisplaced(to))) {
             return;
         }
         switch (message.kind()) {

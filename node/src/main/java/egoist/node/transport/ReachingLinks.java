@@ -11,6 +11,7 @@ import egoist.node.transport.internal.member.Pairs.Approach;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Gets connections to open and hidden members alike, by dialling or by asking for a call-back. */
@@ -22,12 +23,18 @@ final class ReachingLinks implements FrameLinks {
     private final CallRequests requests;
     private final NodeThreads threads;
     private final Set<GlobalId> onTrial = ConcurrentHashMap.newKeySet();
+    private volatile Predicate<GlobalId> away = member -> false;
 
     ReachingLinks(FrameLinks direct, Reach reach, CallRequests requests, NodeThreads threads) {
         this.direct = direct;
         this.reach = reach;
         this.requests = requests;
         this.threads = threads;
+    }
+
+    /** Sets the test for members whose failed dials are not logged. */
+    void expectFailures(Predicate<GlobalId> isAway) {
+        away = isAway;
     }
 
     @Override
@@ -56,7 +63,7 @@ final class ReachingLinks implements FrameLinks {
             result.done(link);
         };
         return switch (approach) {
-            case DIAL -> direct.dial(callee, ofLink, recorded);
+            case DIAL -> direct.dial(away.test(node.id()) ? callee.quietly() : callee, ofLink, recorded);
             case CALL_BACK -> threads.begin("await call", () -> awaitCall(node, recorded));
             case NONE -> {
                 result.done(null);

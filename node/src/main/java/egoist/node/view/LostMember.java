@@ -23,7 +23,13 @@ public record LostMember(String id, String name, String address, Instant since, 
         /** The member is alive, but no path of links leads to it. */
         NO_PATH,
         /** One of the two nodes refuses the other. */
-        REFUSED;
+        REFUSED,
+        /** Another member has taken the member's address. */
+        REPLACED,
+        /** This node itself has the member's address now. */
+        OWN_ADDRESS,
+        /** A node that is no member answers at the member's address. */
+        STRANGER;
 
         /** Returns the name that users see, such as {@code no-answer}. */
         public String label() {

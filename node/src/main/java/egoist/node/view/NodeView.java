@@ -29,6 +29,16 @@ public interface NodeView {
         return List.of();
     }
 
+    /** Returns the losses that are no warning any more, because they are a day old or another node has the address. */
+    default List<LostMember> formerMembers() {
+        return List.of();
+    }
+
+    /** Returns who answers at each bootstrap address. */
+    default List<Seed> seeds() {
+        return List.of();
+    }
+
     /** Returns the operator's exclusions and biases for links. */
     LinkRules rules();
 
@@ -77,7 +87,7 @@ public interface NodeView {
     /**
      * Forgets which member a name referred to when it was first used for a stream, so that the name may refer to
      * another member from now on. Also takes a member with that name or id off the {@link #lostMembers}, unless it is
-     * alive.
+     * alive. With {@code *} for any text, it forgets all lost and former members whose names match.
      *
      * @return whether a member was remembered for the name
      * @throws IOException if the change cannot be saved

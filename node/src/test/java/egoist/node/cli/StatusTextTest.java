@@ -1,9 +1,11 @@
 package egoist.node.cli;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -31,6 +33,17 @@ class StatusTextTest {
                    "text": "n3 refused this node: another overlay key", "againSeconds": 64}]}""");
         assertTrue(text.contains("not ready: it has found nobody to join yet; n3 refused this node"), text);
         assertTrue(text.contains("n3 refused this node: another overlay key; next attempt in 64 s"), text);
+    }
+
+    @Test
+    void printsFormerMembersInOneLineAndTheSeedsThatLeadToNoMember() {
+        String text = text("""
+                {"members": 2, "formerCount": 30, "former": [{"id": "01", "name": "w1", "text": "w2 answers"}],
+                 "seeds": [{"address": "a:1", "answer": "nobody", "text": "nobody answers"},
+                           {"address": "b:1", "answer": "self"}, {"address": "c:1", "answer": "member"}]}""");
+        assertEquals(
+                List.of("former   w1: w2 answers; and 29 more", "seed     a:1: nobody answers"),
+                text.lines().filter(line -> line.matches("(former|seed) .*")).toList());
     }
 
     @Test

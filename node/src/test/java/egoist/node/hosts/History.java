@@ -1,9 +1,11 @@
 package egoist.node.hosts;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
@@ -29,6 +31,13 @@ final class History {
     /** Whether services are used all the time. That leaves stale connections, but also makes nodes dial. */
     final boolean busy;
 
+    /** Whether each member joins through a host name, which also lists its own address and a dead one. */
+    final boolean named;
+
+    final Incident incident;
+    /** The founders in a random order. The incident concerns the first, or the first two. */
+    final List<Integer> affected;
+
     final List<Integer> relays;
     final List<Event> events = new ArrayList<>();
 
@@ -43,6 +52,16 @@ final class History {
         PAUSE,
         RESUME,
         CHANGE_CUTS
+    }
+
+    /** What happens to the founders' machines after they have met, and before the events. */
+    enum Incident {
+        SWAPPED_ADDRESSES,
+        REINSTALLATION,
+        /** A member moves, and a node with another key gets its address. */
+        STRANGER,
+        /** All restart, and their files say that they lost each other months ago. */
+        MONTHS_APART
     }
 
     record Event(int second, Action action, int member) {}
@@ -102,6 +121,15 @@ final class History {
         // If some pairs stay apart, one member may need a link to every other.
         boolean allConnect = members().stream().allMatch(a -> members().stream().allMatch(b -> connects(a, b)));
         k = !allConnect ? 6 : bothWays ? 4 : 2;
+        incident = Incident.values()[Math.floorMod(seed, Incident.values().length)];
+        named = random.nextBoolean() || incident == Incident.SWAPPED_ADDRESSES || incident == Incident.STRANGER;
+        affected = shuffled(members().subList(0, founders));
+    }
+
+    <T> List<T> shuffled(List<T> items) {
+        List<T> copy = new ArrayList<>(items);
+        Collections.shuffle(copy, new Random(random.nextLong()));
+        return copy;
     }
 
     List<Integer> members() {
@@ -191,7 +219,7 @@ final class History {
                 .filter(event -> event.action != Action.CHANGE_CUTS)
                 .map(event -> event.action + " " + event.member + " at " + event.second)
                 .collect(Collectors.joining(", "));
-        return "%d members, bootstraps %s, relays %s, k %d, both ways %b, busy %b%n%s%n%s"
-                .formatted(size, bootstraps, relays, k, bothWays, busy, actions, cuts);
+        return "%d members, bootstraps %s, relays %s, k %d, both ways %b, busy %b, named %b%n%s of %s%n%s%n%s"
+                .formatted(size, bootstraps, relays, k, bothWays, busy, named, incident, affected, actions, cuts);
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,12 +24,14 @@ final class HistoryRun {
     /** The time within which a node stores the members that it has met. */
     private static final long STORE_MILLIS = 7000;
 
+    private static final String SEEDS = "seeds.test";
     private static final Path TRAFFIC = Path.of("src/test/python/traffic.py").toAbsolutePath();
 
     private final History history;
     private final Hosts hosts;
     private final Map<Integer, HostNode> nodes = new TreeMap<>();
     private final Map<Integer, String> appliedRules = new TreeMap<>();
+    private final Map<Integer, String> moved = new TreeMap<>();
     private long changedMillis;
 
     HistoryRun(History history, Hosts hosts) {
@@ -42,10 +45,14 @@ final class HistoryRun {
             create(member);
         }
         applyCuts(History.BEFORE);
+        publishNames();
         for (int member = 1; member <= history.founders; member++) {
             nodes.get(member).start();
         }
         changed("the founders have started");
+        await(() -> missingMessages(history.founders));
+        Thread.sleep(STORE_MILLIS);
+        playIncident();
         await(() -> missingMessages(history.founders));
         if (history.busy) {
             useServices();
@@ -64,8 +71,73 @@ final class HistoryRun {
         return await(this::missing) / 1000;
     }
 
-    private static String address(int member) {
-        return "10.2.0." + member;
+    private String address(int member) {
+        return moved.getOrDefault(member, "10.2.0." + member);
+    }
+
+    private void publishNames() throws IOException {
+        for (int member : history.members()) {
+            nodes.get(member)
+                    .resolve(
+                            SEEDS,
+                            history.shuffled(List.of(
+                                    address(member), address(Math.max(1, history.bootstrap(member))), "10.2.0.99")));
+        }
+    }
+
+    private void playIncident() throws Exception {
+        int first = history.affected.get(0);
+        String address = address(first);
+        List<Integer> stopped = switch (history.incident) {
+            case MONTHS_APART -> history.affected;
+            case SWAPPED_ADDRESSES -> history.affected.subList(0, 2);
+            case REINSTALLATION, STRANGER -> List.of(first);
+        };
+        for (int member : stopped) {
+            nodes.get(member).kill();
+        }
+        switch (history.incident) {
+            case SWAPPED_ADDRESSES -> {
+                move(first, address(stopped.get(1)));
+                move(stopped.get(1), address);
+            }
+            case REINSTALLATION -> reinstall(first);
+            case STRANGER -> {
+                move(first, "10.2.0.50");
+                hosts.stranger(hosts.host("stranger", address + "/24"), "stranger", "")
+                        .with("security.overlay-key-file", hosts.key("other.key"))
+                        .start();
+            }
+            case MONTHS_APART -> ageContacts();
+        }
+        hosts.flushNeighbours();
+        applyCuts(History.BEFORE);
+        publishNames();
+        for (int member : stopped) {
+            nodes.get(member).start();
+        }
+        changed(history.incident + " " + stopped);
+    }
+
+    private void move(int member, String address) throws Exception {
+        hosts.noAddress(hosts.namespace("n" + member), address(member) + "/24");
+        hosts.address(hosts.namespace("n" + member), address + "/24");
+        moved.put(member, address);
+    }
+
+    private void reinstall(int member) throws Exception {
+        Files.move(hosts.directory.resolve("n" + member), hosts.directory.resolve("old-disk"));
+        for (int other : others(member, history.founders)) {
+            nodes.get(other).post("/v1/forget?name=n" + member);
+        }
+    }
+
+    private void ageContacts() throws IOException {
+        long since = Instant.now().minus(Duration.ofDays(90)).getEpochSecond();
+        for (int member : history.affected) {
+            Path contacts = hosts.directory.resolve("n" + member + "/contacts");
+            Files.writeString(contacts, Files.readString(contacts).replaceAll("(?m)^(\\w+).*", "$1 " + since));
+        }
     }
 
     private void create(int member) throws Exception {
@@ -75,7 +147,7 @@ final class HistoryRun {
             forwards.add("700%1$d -> n%1$d:7000, 700%1$d/udp -> n%1$d:7000".formatted(other));
         }
         String bootstrap = member == 1 ? "" : address(history.bootstrap(member)) + ":61223";
-        HostNode node = hosts.node(host, "n" + member, bootstrap)
+        HostNode node = hosts.node(host, "n" + member, history.named ? SEEDS : bootstrap)
                 .with("policy", history.bothWays ? "{policy: best-response, links: both-ways}" : "best-response")
                 .with("k", Integer.toString(history.k))
                 .with("topics", "times from all")

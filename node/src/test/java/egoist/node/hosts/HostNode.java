@@ -98,6 +98,34 @@ final class HostNode implements AutoCloseable {
         return this;
     }
 
+    /** Sets the addresses of the only host name that the node can resolve. The first call must precede the start. */
+    HostNode resolve(String hostName, List<String> addresses) throws IOException {
+        Path file = directory.resolve(name + ".hosts");
+        Files.write(
+                file,
+                addresses.stream().map(address -> address + " " + hostName).toList());
+        return withVariable("JAVA_TOOL_OPTIONS", "-Djdk.net.hosts.file=" + file);
+    }
+
+    void kill() throws InterruptedException {
+        process.destroyForcibly().waitFor();
+    }
+
+    void post(String page) throws IOException, InterruptedException {
+        String token = Files.readString(directory.resolve(name + "/api.token")).strip();
+        Hosts.in(
+                host,
+                "curl",
+                "-s",
+                "-m",
+                "30",
+                "-d",
+                "",
+                "-H",
+                "Authorization: Bearer " + token,
+                "http://" + pages + page);
+    }
+
     void signal(String signal) throws IOException, InterruptedException {
         Hosts.run("kill", "-" + signal, Long.toString(process.pid()));
     }

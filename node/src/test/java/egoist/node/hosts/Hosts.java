@@ -34,12 +34,25 @@ final class Hosts implements AutoCloseable {
 
     Hosts(Path directory) throws IOException, InterruptedException {
         this.directory = directory;
-        Path key = directory.resolve("overlay.key");
-        Files.createFile(key, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Files.writeString(key, "a secret that only these machines share\n");
+        key("overlay.key");
         space(bridge);
         in(bridge, "ip", "link", "add", "br0", "type", "bridge");
         in(bridge, "ip", "link", "set", "br0", "up");
+    }
+
+    /** Writes an overlay key that depends on the file's name, and returns that name. */
+    String key(String file) throws IOException {
+        Path key = directory.resolve(file);
+        Files.createFile(key, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Files.writeString(key, "a secret that only the machines with " + file + " share\n");
+        return file;
+    }
+
+    /** Empties all ARP caches, as a platform does when it moves an address. */
+    void flushNeighbours() throws IOException, InterruptedException {
+        for (String name : names) {
+            in(name, "ip", "neigh", "flush", "all");
+        }
     }
 
     /** Creates the network, or skips the test if a prerequisite is missing. */

@@ -13,12 +13,15 @@ import egoist.node.transport.internal.frame.Outgoing;
 import egoist.node.transport.internal.member.AddressBook;
 import egoist.node.transport.internal.member.Directory;
 import egoist.node.transport.internal.member.KnownNode;
+import egoist.node.transport.internal.member.LostMembers;
 import egoist.node.transport.internal.member.Reachability;
 import egoist.node.transport.internal.member.Sightings;
 import egoist.node.transport.internal.member.StoredReach;
 import egoist.node.transport.internal.peer.RosterSender;
 import egoist.node.view.Member;
 import egoist.node.wire.SignedRecord;
+import egoist.protocol.PeerConfig;
+import egoist.protocol.PeerRecipe;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -27,10 +30,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,7 +46,11 @@ class RestartTest {
 
     private final Directory directory = new Directory(node(0, Reachability.OPEN, 1), 64);
     private final FakeLinks links = new FakeLinks();
+    private final List<String> dropped = new ArrayList<>();
     private long nanos;
+
+    @TempDir
+    private Path data;
 
     private static KnownNode node(int number, Reachability reach, int incarnation) {
         return new KnownNode(
@@ -61,12 +71,31 @@ class RestartTest {
         return node;
     }
 
+    private DialSchedule schedule(Endpoint... bootstraps) {
+        PeerConfig config = PeerRecipe.bestResponse(2).config();
+        LostMembers lost = new LostMembers(directory, data, TestClock.of(() -> 0, 0, () -> nanos), config);
+        DialTargets targets = new DialTargets(
+                directory, links, lost, List.of(bootstraps), (entry, doubtful) -> List.of(entry), config);
+        return new DialSchedule(
+                directory,
+                links,
+                lost,
+                targets,
+                () -> nanos,
+                new Random(1),
+                new DialSchedule.Actions(local -> {}, link -> {}, node -> {}));
+    }
+
+    private RosterSender roster(DialSchedule schedule) {
+        return new RosterSender(directory, schedule::findContact, (frame, reason) -> dropped.add(frame.kind()));
+    }
+
     /** Lets seconds pass in which every dial fails, and returns the names of the dialled nodes. */
-    private List<String> dialled(Reconnector reconnector, int seconds) {
+    private List<String> dialled(DialSchedule schedule, int seconds) {
         List<String> names = new ArrayList<>();
         for (int second = 0; second < seconds; second++) {
             nanos += TimeUnit.SECONDS.toNanos(1);
-            reconnector.poll();
+            schedule.poll();
             while (!links.dials.isEmpty()) {
                 FakeLinks.Dial dial = links.dials.remove();
                 names.add(dial.callee().node().name());
@@ -79,13 +108,37 @@ class RestartTest {
     @Test
     void aKnownMemberIsDialledAtAllItsAddresses() throws InterruptedException {
         KnownNode member = store(1, Reachability.OPEN);
-        new RosterSender(List.of(member.endpoint()), directory, links).send(Outgoing.of(new byte[1], "join"));
+        DialSchedule schedule = schedule(member.endpoint());
+        roster(schedule).send(Outgoing.of(new byte[1], "join"));
         links.dials.remove().result().done(null);
+        assertEquals(List.of("join"), dropped);
+        schedule.poll();
         try (AddressBook book = new AddressBook(new Names(InetAddress::getAllByName), null)) {
             assertEquals(
                     member.endpoints().stream().map(Endpoint::resolve).toList(),
                     links.dials.remove().callee().addresses(book, directory.self()));
         }
+    }
+
+    @Test
+    void whenOneSeedFailsTheOthersAreDialledAtOnceAndTheFramesWaitInOrder() {
+        DialSchedule schedule = schedule(IntStream.rangeClosed(1, 8)
+                .mapToObj(port -> new Endpoint("lost.example", port))
+                .toArray(Endpoint[]::new));
+        RosterSender roster = roster(schedule);
+        List.of("1", "2").forEach(kind -> roster.send(Outgoing.of(new byte[1], kind)));
+        assertEquals(1, links.dials.size());
+        links.dials.remove().result().done(null);
+        assertEquals(
+                7, links.dials.stream().map(FakeLinks.Dial::callee).distinct().count());
+
+        links.dials.remove().result().done(null);
+        FakeLinks.Link link = links.connect(1, store(1, Reachability.OPEN));
+        links.dials.removeLast().result().done(link);
+        assertEquals(List.of("1", "2"), link.sent(), "without waiting for the silent addresses");
+        links.dials.forEach(dial -> dial.result().done(null));
+        roster.send(Outgoing.of(new byte[1], "3"));
+        assertEquals(List.of("1", "2", "3"), link.sent());
     }
 
     @Test
@@ -125,7 +178,7 @@ class RestartTest {
     @Test
     void aRestartedFounderAsksTheFirstMemberThatConnectsForTheOthers() {
         KnownNode laptop = store(1, HIDDEN);
-        RosterSender roster = new RosterSender(List.of(), directory, links);
+        RosterSender roster = roster(schedule());
         roster.send(Outgoing.of(new byte[1], "join"));
         FakeLinks.Link link = links.connect(1, laptop);
         roster.connected(link);
@@ -138,22 +191,24 @@ class RestartTest {
         directory.renew(node(0, HIDDEN, 1));
         links.connect(1, store(1, Reachability.OPEN));
         store(2, Reachability.OPEN);
-        Reconnector reconnector = new Reconnector(directory, links, () -> nanos);
-        assertEquals(List.of(), dialled(reconnector, 10));
+        DialSchedule schedule = schedule();
+        assertEquals(List.of(), dialled(schedule, 10));
         links.open.clear();
-        assertEquals(Set.of("n1", "n2"), new HashSet<>(dialled(reconnector, 3600)));
-        assertEquals(List.of("n1", "n1", "n1"), dialled(reconnector, 6));
+        assertEquals(Set.of("n1", "n2"), new HashSet<>(dialled(schedule, 3600)));
+        List<String> minute = dialled(schedule, 60);
+        assertEquals(30, Collections.frequency(minute, "n1"));
+        assertEquals(2, Collections.frequency(minute, "n2"));
     }
 
     @Test
-    void aRestartedOpenNodeTriesAllStoredOpenMembersAndThenStops() {
+    void aRestartedOpenNodeTriesAllStoredOpenMembersAndThenSlowsDown() {
         for (int number = 1; number <= 20; number++) {
             store(number, number <= 16 ? Reachability.OPEN : HIDDEN);
         }
-        Reconnector reconnector = new Reconnector(directory, links, () -> nanos);
-        assertEquals(16, new HashSet<>(dialled(reconnector, 4)).size());
-        assertEquals(16, new HashSet<>(dialled(reconnector, 30)).size());
-        assertEquals(List.of(), dialled(reconnector, 60));
+        DialSchedule schedule = schedule();
+        assertEquals(16, new HashSet<>(dialled(schedule, 4)).size());
+        assertEquals(16, new HashSet<>(dialled(schedule, 30)).size());
+        assertTrue(dialled(schedule, 60).size() <= 10);
     }
 
     private static List<Member> listing(KnownNode node, Member.State state) {
@@ -198,7 +253,7 @@ class RestartTest {
     }
 
     @Test
-    void aHiddenNodeRemembersItsLastVias(@TempDir Path data) throws IOException {
+    void aHiddenNodeRemembersItsLastVias() throws IOException {
         Reachability hidden = Reachability.hidden(List.of(new GlobalId(1, 1)));
         StoredReach stored = new StoredReach(data);
         stored.save(hidden);

@@ -20,6 +20,7 @@ import egoist.node.view.NodeStatus;
 import egoist.node.view.NodeView;
 import egoist.node.view.RouteTestPlan;
 import egoist.node.view.RouteTestResult;
+import egoist.node.view.Seed;
 import egoist.node.view.Traffic;
 import java.io.IOException;
 import java.util.List;
@@ -71,6 +72,16 @@ public final class LeavingView implements NodeView {
     @Override
     public List<LostMember> lostMembers() {
         return node.lostMembers();
+    }
+
+    @Override
+    public List<LostMember> formerMembers() {
+        return node.formerMembers();
+    }
+
+    @Override
+    public List<Seed> seeds() {
+        return node.seeds();
     }
 
     @Override

@@ -3,6 +3,7 @@ package egoist.node.doctor.internal;
 import egoist.node.client.internal.Texts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /** Describes for {@code status} and {@code doctor} how a running node is reached, from its status document. */
@@ -71,6 +72,30 @@ public final class ReachNotes {
         }
         int more = members.size() - names.size();
         return String.join(", ", names) + (more > 0 ? " and " + more + " more" : "");
+    }
+
+    /** Summarizes the former members in one line; empty if there are none. */
+    public static Optional<String> former(JsonNode status) {
+        int more = status.path("formerCount").asInt(0) - 1;
+        return status.path("former")
+                .valueStream()
+                .findFirst()
+                .map(latest -> Texts.label(latest) + ": " + latest.path("text").asString()
+                        + (more > 0 ? "; and " + more + " more" : ""));
+    }
+
+    /** Describes the seeds that lead to no member. This node's own address matters only while it is alone. */
+    public static List<String> seeds(JsonNode status) {
+        List<String> usual = status.path("members").asInt(0) > 1
+                ? List.of("member", "untried", "self")
+                : List.of("member", "untried");
+        return status.path("seeds")
+                .valueStream()
+                .filter(seed -> !usual.contains(seed.path("answer").asString()))
+                .limit(MAX_NAMES)
+                .map(seed -> seed.path("address").asString() + ": "
+                        + seed.path("text").asString())
+                .toList();
     }
 
     /** Describes the members that the node has lost most recently. */

@@ -99,7 +99,7 @@ public final class EventLog implements NodeListener {
         if (suppressed < 0) {
             return;
         }
-        LoggingEventBuilder line = logger.atLevel(level(event.kind()));
+        LoggingEventBuilder line = logger.atLevel(isOrderly(event) ? Level.INFO : level(event.kind()));
         String name = event.peer().isEmpty() ? "" : names.apply(event.peer());
         if (!name.isEmpty()) {
             line = line.addKeyValue("name", name);
@@ -115,6 +115,16 @@ public final class EventLog implements NodeListener {
         }
         String detail = event.detail().replaceAll("\\p{Cntrl}", " ");
         line.log(event.kind().label() + (detail.isEmpty() ? "" : ": " + detail));
+    }
+
+    /** Returns whether an event belongs to a departure or restart that an operator has asked for. */
+    private static boolean isOrderly(NodeEvent event) {
+        return switch (event.kind()) {
+            case LINK_LOST -> event.reason().equals("departure");
+            case NOT_READY ->
+                event.detail().startsWith("it is leaving") || event.detail().startsWith("it has left");
+            default -> false;
+        };
     }
 
     private static Level level(NodeEvent.Kind kind) {

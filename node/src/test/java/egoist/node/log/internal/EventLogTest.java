@@ -66,6 +66,16 @@ class EventLogTest {
     }
 
     @Test
+    void anOrderlyDepartureIsNoWarning() {
+        log.happened(new NodeEvent(NodeEvent.Kind.NOT_READY, "", "", "it is leaving"));
+        log.happened(new NodeEvent(NodeEvent.Kind.LINK_LOST, "ab", "departure", ""));
+        log.happened(new NodeEvent(NodeEvent.Kind.LINK_LOST, "ab", "timeout", ""));
+        assertEquals(
+                List.of("INFO", "INFO", "WARN"),
+                told().stream().map(line -> line.substring(0, 4)).toList());
+    }
+
+    @Test
     void flappingLinksDoNotFloodTheLog() {
         for (int i = 0; i < 10; i++) {
             log.happened(new NodeEvent(NodeEvent.Kind.LINK_OPENED, "ab", "", ""));

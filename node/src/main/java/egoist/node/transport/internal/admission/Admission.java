@@ -60,6 +60,11 @@ public final class Admission {
         return millis(wait);
     }
 
+    /** Returns whether the limit on the requests of all nodes is reached. */
+    public boolean isExhausted() {
+        return !tokens.has(1);
+    }
+
     @GuardedBy("this")
     private void remember(int node, long at, long now) {
         if (due.size() >= MAX_WAITING) {

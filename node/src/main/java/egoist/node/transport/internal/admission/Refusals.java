@@ -1,6 +1,7 @@
 package egoist.node.transport.internal.admission;
 
 import egoist.node.Endpoint;
+import egoist.node.transport.internal.member.Answer;
 import egoist.node.view.Refusal;
 import java.util.Comparator;
 import java.util.List;
@@ -33,7 +34,7 @@ public final class Refusals {
     private final LongSupplier nanoClock;
     private final Map<Endpoint, Pause> pauses = new ConcurrentHashMap<>();
 
-    private record Pause(long nanos, long untilNanos, boolean accepted, String reason, String text) {}
+    private record Pause(long nanos, long untilNanos, boolean accepted, String reason, String text, Answer answer) {}
 
     public Refusals(LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
@@ -45,13 +46,19 @@ public final class Refusals {
         return pause != null && !pause.accepted && pause.untilNanos - nanoClock.getAsLong() > 0;
     }
 
+    /** Returns who has refused last at an endpoint. */
+    public Answer answer(Endpoint endpoint) {
+        Pause pause = pauses.get(endpoint);
+        return pause == null ? Answer.NOBODY : pause.answer;
+    }
+
     /**
      * Records a refusal and starts the next back-off.
      *
      * @param reason the counter key
      * @param text the human-readable explanation
      */
-    public void refused(Endpoint endpoint, String reason, String text) {
+    public void refused(Endpoint endpoint, String reason, String text, Answer answer) {
         if (pauses.size() >= MAX_ADDRESSES) {
             pauses.clear();
         }
@@ -60,7 +67,7 @@ public final class Refusals {
             boolean first = before == null || (before.accepted && now - before.untilNanos > PROVEN_NANOS);
             long max = PASSING.matcher(reason).matches() ? MAX_PASSING_NANOS : MAX_NANOS;
             long nanos = first ? FIRST_NANOS : Math.min(max, 2 * before.nanos);
-            return new Pause(nanos, now + nanos, false, reason, text);
+            return new Pause(nanos, now + nanos, false, reason, text, answer);
         });
     }
 
@@ -72,7 +79,7 @@ public final class Refusals {
     /** Records that the node at the endpoint admitted this node. */
     public void accepted(Endpoint endpoint) {
         long now = nanoClock.getAsLong();
-        pauses.computeIfPresent(endpoint, (at, before) -> new Pause(before.nanos, now, true, "", ""));
+        pauses.computeIfPresent(endpoint, (at, before) -> new Pause(before.nanos, now, true, "", "", Answer.NOBODY));
     }
 
     /**
@@ -82,8 +89,6 @@ public final class Refusals {
         long now = nanoClock.getAsLong();
         return pauses.entrySet().stream()
                 .filter(entry -> !entry.getValue().accepted && now - entry.getValue().untilNanos < MAX_NANOS)
-                // A node reaches itself at the former address of a member, which has refused nothing.
-                .filter(entry -> !entry.getValue().reason.matches("(refused-)?self"))
                 .map(entry -> {
                     Pause pause = entry.getValue();
                     long seconds = Math.max(0, (pause.untilNanos - now) / FIRST_NANOS);

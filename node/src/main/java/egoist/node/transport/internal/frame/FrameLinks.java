@@ -1,6 +1,7 @@
 package egoist.node.transport.internal.frame;
 
 import egoist.node.Endpoint;
+import egoist.node.transport.internal.member.Answer;
 import egoist.node.transport.internal.member.Callee;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,9 @@ public interface FrameLinks {
          * @param link the new connection, already available from {@link FrameLinks#link}; null after a failure
          */
         void done(@Nullable FrameLink link);
+
+        /** Called before {@link #done} with who has answered a dial that failed. */
+        default void failed(Answer answer) {}
     }
 
     /** Returns the open connection to that node, or null. */

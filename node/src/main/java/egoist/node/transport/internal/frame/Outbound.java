@@ -229,7 +229,7 @@ public final class Outbound {
             result.done(open);
             return;
         }
-        if (!links.dial(Callee.of(node), true, link -> result.done(isTo(link, local) ? link : null))) {
+        if (!links.dial(Callee.of(node).quietly(), true, link -> result.done(isTo(link, local) ? link : null))) {
             result.done(null);
         }
     }

@@ -5,6 +5,7 @@ import egoist.node.Underlay;
 import egoist.node.identity.GlobalId;
 import egoist.node.transport.internal.admission.ConnectionQuota;
 import egoist.node.transport.internal.admission.Refusals;
+import egoist.node.transport.internal.member.Answer;
 import egoist.node.transport.internal.member.Callee;
 import egoist.node.transport.internal.member.KnownNode;
 import egoist.node.transport.internal.socket.ProxyTunnel;
@@ -17,6 +18,7 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,14 +59,17 @@ public final class Dialler {
 
     /**
      * Dials a node and reserves a slot in the quota of its IP address. Returns null without dialling during the
-     * back-off after a refusal, and also if a speculative dial to a hidden node fails.
+     * back-off after a refusal. Also returns null if a speculative dial to a hidden node fails, if this node has dialled
+     * itself, or if a stranger has the member's address: none of that is a refusal by the callee.
      *
+     * @param failure receives who has answered, if there is no connection
      * @throws IOException if no node answers, or the node refuses this one
      */
     @Nullable
-    public Connection call(Callee callee) throws IOException, InterruptedException {
+    public Connection call(Callee callee, Consumer<Answer> failure) throws IOException, InterruptedException {
         if (refusals.tooEarly(callee.endpoint())) {
             context.counters().handshake("left-alone");
+            failure.accept(refusals.answer(callee.endpoint()));
             return null;
         }
         try {
@@ -77,9 +82,18 @@ public final class Dialler {
                 context.counters().handshake(context.directory().self().isHidden() ? "both-hidden" : "hidden");
                 return null;
             }
+            Answer answer = HandshakeFailures.answer(e, context.directory());
+            failure.accept(answer);
+            if (answer.kind() == Answer.Kind.SELF || (answer.kind() == Answer.Kind.STRANGER && callee.node() != null)) {
+                context.counters().handshake(HandshakeFailures.reason(e));
+                return null;
+            }
             if (HandshakeFailures.willRepeat(e)) {
                 refusals.refused(
-                        callee.endpoint(), HandshakeFailures.reason(e), HandshakeFailures.text(e, name(callee)));
+                        callee.endpoint(),
+                        HandshakeFailures.reason(e),
+                        HandshakeFailures.text(e, name(callee)),
+                        answer);
             }
             throw e;
         }
@@ -101,8 +115,8 @@ public final class Dialler {
             try {
                 return callNext(callee, addresses);
             } catch (IOException e) {
-                why = why == null || why instanceof Handshake.AnotherNode ? e : why;
-                if (e instanceof Handshake.Refused) {
+                why = why == null || why instanceof Handshake.AnotherNode || HandshakeFailures.isSelf(why) ? e : why;
+                if (e instanceof Handshake.Refused && callee.node() != null) {
                     break; // the node would refuse at its other addresses too
                 }
             }
@@ -155,7 +169,11 @@ public final class Dialler {
     public void refusedLate(Connection connection, String reason, String why) {
         Endpoint at = connection.calledAt();
         String text = connection.node().name() + " refused this node: " + why;
-        refusals.refused(at == null ? connection.node().endpoint() : at, reason, text);
+        refusals.refused(
+                at == null ? connection.node().endpoint() : at,
+                reason,
+                text,
+                new Answer(Answer.Kind.REFUSED, connection.node().id()));
     }
 
     /** Returns the recent refusals by other nodes that make this node wait before it dials those nodes again. */

@@ -98,6 +98,7 @@ public final class Handshake {
         private final Reject.Reason reason;
         private final boolean byOther;
         private String name = "";
+        private transient @Nullable GlobalId id;
 
         Refused(Reject.Reason reason, String text, boolean byOther) {
             super(text);
@@ -115,6 +116,12 @@ public final class Handshake {
 
         public boolean byOther() {
             return byOther;
+        }
+
+        /** Returns the other end's id, or null if it sent no hello. */
+        @Nullable
+        GlobalId id() {
+            return id;
         }
 
         /** Returns the other end's name, or an empty string if it sent none. */
@@ -190,6 +197,7 @@ public final class Handshake {
             }
         } catch (Refused e) {
             e.name = name(hello);
+            e.id = id;
             if (!e.byOther()) {
                 send(out, LinkEnvelope.newBuilder().setReject(reject(e)).build());
                 awaitClose(in, e);

@@ -1,7 +1,11 @@
 package egoist.node.transport.internal.link;
 
+import egoist.node.identity.GlobalId;
+import egoist.node.identity.NodeTrust;
 import egoist.node.transport.internal.admission.ConnectionQuota;
 import egoist.node.transport.internal.frame.Frames;
+import egoist.node.transport.internal.member.Answer;
+import egoist.node.transport.internal.member.Directory;
 import egoist.node.transport.internal.socket.ProxyException;
 import egoist.node.transport.internal.socket.Sockets;
 import java.net.ConnectException;
@@ -25,6 +29,30 @@ public final class HandshakeFailures {
         return e instanceof Handshake.Refused
                 || (e instanceof ProxyException proxy && proxy.kind() == ProxyException.Kind.FORBIDDEN)
                 || List.of("certificate", "tls-alert", "duplicate-id").contains(reason);
+    }
+
+    /** Returns whether this node has dialled itself. */
+    public static boolean isSelf(Exception e) {
+        return List.of("self", "refused-self").contains(reason(e));
+    }
+
+    /** Returns who has answered a dial that failed. */
+    static Answer answer(Exception e, Directory directory) {
+        if (isSelf(e)) {
+            return new Answer(Answer.Kind.SELF, directory.self().id());
+        }
+        if (!willRepeat(e) || e instanceof ProxyException) {
+            return Answer.NOBODY;
+        }
+        GlobalId id = e instanceof Handshake.Refused refused ? refused.id() : null;
+        for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+            if (cause instanceof NodeTrust.Untrusted untrusted) {
+                id = untrusted.id();
+            }
+        }
+        boolean unknown = id != null && directory.record(id) == null && !directory.wasDropped(id);
+        boolean foreign = List.of("overlay", "admission", "certificate").contains(reason(e));
+        return new Answer(unknown && foreign ? Answer.Kind.STRANGER : Answer.Kind.REFUSED, id);
     }
 
     /** Describes a refusal in one sentence. */

@@ -167,6 +167,25 @@ public final class AddressBook implements AutoCloseable {
         return known.isEmpty() ? withPort(names.await(endpoint.host(), LOOKUP_TIMEOUT), endpoint) : known;
     }
 
+    /**
+     * Returns an endpoint for each cached address of a host name. Returns the endpoint itself if there is none, or if the
+     * HTTP proxy would carry the name or an address, because its rules tell them apart.
+     *
+     * @param doubtful whether to look the name up again soon
+     */
+    public List<Endpoint> expand(Endpoint endpoint, boolean doubtful) {
+        if (Endpoint.isNumeric(endpoint.host()) || isProxied(endpoint)) {
+            return List.of(endpoint);
+        }
+        if (doubtful) {
+            names.doubt(endpoint.host());
+        }
+        List<Endpoint> all = cached(endpoint).stream()
+                .map(one -> Endpoint.of(one.getAddress(), one.getPort()))
+                .toList();
+        return all.isEmpty() || all.stream().anyMatch(this::isProxied) ? List.of(endpoint) : all;
+    }
+
     private boolean isProxied(Endpoint endpoint) {
         return proxy != null && proxy.carries(endpoint);
     }

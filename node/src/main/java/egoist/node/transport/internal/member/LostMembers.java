@@ -1,5 +1,6 @@
 package egoist.node.transport.internal.member;
 
+import egoist.node.Endpoint;
 import egoist.node.files.DurableFiles;
 import egoist.node.identity.GlobalId;
 import egoist.node.internal.NameMatching;
@@ -20,21 +21,29 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers the members that this node has seen alive and has not seen leave. Such a member is <em>lost</em> while no
  * path of links leads to it. The peer cannot tell, because it forgets dead members, and all members in a restart.
+ * It becomes a <em>former</em> member, which is no warning, after a day or when another node has its address.
  * Thread-safe.
  */
 public final class LostMembers {
     /** The file in the data directory. A line holds a member's id and, if it is lost, since when in seconds. */
     private static final String FILE = "contacts";
+
+    private static final long FORMER_NANOS = TimeUnit.DAYS.toNanos(1);
+    private static final Set<Cause> TAKEN = Set.of(Cause.REPLACED, Cause.OWN_ADDRESS, Cause.STRANGER);
 
     private final Directory directory;
     private final Path file;
@@ -51,8 +60,14 @@ public final class LostMembers {
 
     private String saved = "";
     private Set<String> alive = Set.of();
+    private Set<String> linked = Set.of();
+    private Set<String> leaving = Set.of();
 
-    private record Loss(long sinceSeconds, long noticedNanos, boolean dialFailed) {}
+    private record Loss(
+            long sinceSeconds, long noticedNanos, @Nullable Answer answer) {}
+
+    /** The members without a path, each list with the latest loss first. */
+    public record Listing(List<LostMember> lost, List<LostMember> former) {}
 
     /** Loads the members of the previous run, which are lost until they are found again. */
     public LostMembers(Directory directory, Path dataDirectory, TransportClock clock, PeerConfig config) {
@@ -73,7 +88,7 @@ public final class LostMembers {
         long since = words.length > 1 ? Long.parseLong(words[1]) : nowSeconds();
         expected.add(words[0]);
         unreported.add(words[0]);
-        losses.put(words[0], new Loss(since, clock.nanos(), false));
+        losses.put(words[0], new Loss(since, clock.nanos(), null));
     }
 
     private long nowSeconds() {
@@ -88,15 +103,32 @@ public final class LostMembers {
      */
     public synchronized void update(Set<String> nowAlive, Set<String> withPath, Set<String> left) {
         alive = nowAlive;
+        linked = withPath;
         expected.addAll(nowAlive);
         unreported.removeAll(nowAlive);
         expected.removeAll(left);
         losses.keySet().removeIf(id -> withPath.contains(id) || left.contains(id));
         for (String id : expected) {
             if (!withPath.contains(id)) {
-                losses.computeIfAbsent(id, same -> new Loss(nowSeconds(), clock.nanos(), false));
+                losses.computeIfAbsent(id, same -> new Loss(nowSeconds(), clock.nanos(), null));
             }
         }
+    }
+
+    /** Takes over the members that have announced their departure or their restart. */
+    public synchronized void leaving(Set<String> members) {
+        leaving = members;
+    }
+
+    /** Returns whether a failed dial to a member would be no news. */
+    public synchronized boolean isKnownToBeAway(GlobalId id) {
+        return leaving.contains(id.toString()) || (losses.containsKey(id.toString()) && !isAlive(id));
+    }
+
+    /** Returns whether another node has answered the latest dial to a lost member. */
+    public synchronized boolean isDisplaced(GlobalId id) {
+        Loss loss = losses.get(id.toString());
+        return loss != null && loss.answer != null && loss.answer.isFromOtherThan(id);
     }
 
     /** Returns whether the peer counts a member as alive. */
@@ -104,9 +136,14 @@ public final class LostMembers {
         return alive.contains(id.toString());
     }
 
-    /** Returns whether a member is alive, and a path of links leads to it. */
+    /** Returns whether a path of links leads to a member. */
     public synchronized boolean hasPath(GlobalId id) {
-        return isAlive(id) && since(id).isEmpty();
+        return linked.contains(id.toString());
+    }
+
+    /** Returns whether no path leads to any member. */
+    public synchronized boolean isAlone() {
+        return linked.isEmpty();
     }
 
     /** Returns, once each, the ids of the lost members that this run has never seen alive. */
@@ -114,81 +151,125 @@ public final class LostMembers {
         if (unreported.isEmpty()) {
             return List.of();
         }
-        List<String> missing = list(List.of(), id -> false).stream()
+        long now = clock.nanos();
+        List<String> missing = list(List.of(), node -> false).lost().stream()
                 .map(LostMember::id)
                 .filter(unreported::contains)
                 .toList();
-        missing.forEach(unreported::remove);
+        unreported.removeIf(id ->
+                !losses.containsKey(id) || missing.contains(id) || now - losses.get(id).noticedNanos >= graceNanos);
         return missing;
     }
 
-    /** Returns since when a member is lost, in seconds since 1970; empty if it is not lost. */
-    public synchronized OptionalLong since(GlobalId id) {
+    /** Returns for how long a member has been without a path, also in earlier runs; empty if it is not missed. */
+    public synchronized OptionalLong ageNanos(GlobalId id) {
         Loss loss = losses.get(id.toString());
-        return loss == null ? OptionalLong.empty() : OptionalLong.of(loss.sinceSeconds);
+        return loss == null ? OptionalLong.empty() : OptionalLong.of(ageNanos(loss));
     }
 
-    /** Records the result of an attempt to connect to a member. */
-    public synchronized void tried(GlobalId id, boolean connected) {
-        losses.computeIfPresent(
-                id.toString(), (same, loss) -> new Loss(loss.sinceSeconds, loss.noticedNanos, !connected));
+    /** The stored time is in the future if the clock has been set back. */
+    private long ageNanos(Loss loss) {
+        return Math.max(TimeUnit.SECONDS.toNanos(nowSeconds() - loss.sinceSeconds), clock.nanos() - loss.noticedNanos);
     }
 
-    /** Returns the lost members, the latest loss first. A removed member has no record, and is left out. */
-    public synchronized List<LostMember> list(List<Refusal> refusals, Predicate<GlobalId> answersDatagrams) {
-        List<LostMember> all = new ArrayList<>();
-        losses.forEach((id, loss) -> {
-            KnownNode node = directory.record(GlobalId.parse(id));
-            if (node != null && !node.roster() && clock.nanos() - loss.noticedNanos >= graceNanos) {
-                all.add(describe(node, loss, refusals, answersDatagrams.test(node.id())));
-            }
-        });
-        all.sort(Comparator.comparing(LostMember::since).reversed().thenComparing(LostMember::name));
-        return all;
-    }
-
-    private LostMember describe(KnownNode node, Loss loss, List<Refusal> refusals, boolean answersDatagrams) {
-        String address = node.endpoint().toString();
-        Refusal refusal = refusals.stream()
-                .filter(one -> one.address().equals(address))
-                .findAny()
-                .orElse(null);
-        Cause cause;
-        String text;
-        if (refusal != null) {
-            cause = Cause.REFUSED;
-            text = refusal.text();
-        } else if (answersDatagrams && loss.dialFailed) {
-            cause = Cause.NO_TCP;
-            text = "it answers pings over UDP, but TCP to " + address + " fails";
-        } else if (isAlive(node.id())) {
-            cause = Cause.NO_PATH;
-            text = "it is alive, but no path of links leads to it";
-        } else {
-            cause = Cause.NO_ANSWER;
-            text = node.isHidden() ? "it is hidden, and does not answer" : "it does not answer at " + address;
-        }
-        Instant since = Instant.ofEpochSecond(Math.min(loss.sinceSeconds, nowSeconds()));
-        return new LostMember(node.id().toString(), node.name(), address, since, cause, text);
+    /** Records who has answered at a member's address. */
+    public synchronized void tried(GlobalId id, Answer answer) {
+        losses.computeIfPresent(id.toString(), (same, loss) -> new Loss(loss.sinceSeconds, loss.noticedNanos, answer));
     }
 
     /**
-     * Stops expecting the lost members with that name or prefix of an id, unless they are alive. Returns whether there
-     * were any.
+     * Describes the members without a path. A removed member has no record, and is left out.
+     *
+     * @param onlyDatagrams whether a member answers datagrams, and a connection with it should be possible too
      */
-    public boolean forget(String name) throws IOException {
-        boolean found = false;
-        for (KnownNode node : directory.others()) {
-            String id = node.id().toString();
-            boolean byId = name.length() >= NameMatching.SAFE_DIGITS && NameMatching.isPrefix(name, id);
-            if ((byId || NameMatching.same(name, node.name())) && !isAlive(node.id())) {
-                found |= remove(id::equals);
+    public synchronized Listing list(List<Refusal> refusals, Predicate<KnownNode> onlyDatagrams) {
+        Listing listing = new Listing(new ArrayList<>(), new ArrayList<>());
+        Map<List<Endpoint>, KnownNode> newest = new HashMap<>();
+        BinaryOperator<KnownNode> later = BinaryOperator.maxBy(Comparator.comparingLong(KnownNode::issuedMicros));
+        directory.others().stream()
+                .filter(node -> !node.isHidden())
+                .forEach(node -> newest.merge(node.endpoints(), node, later));
+        losses.forEach((id, loss) -> {
+            KnownNode node = directory.record(GlobalId.parse(id));
+            if (node != null && !node.roster() && clock.nanos() - loss.noticedNanos >= graceNanos) {
+                LostMember member = describeTaken(node, loss, newest.getOrDefault(node.endpoints(), node))
+                        .orElseGet(() -> describe(node, loss, refusals, onlyDatagrams.test(node)));
+                boolean old = member.cause() == Cause.NO_ANSWER && ageNanos(loss) >= FORMER_NANOS;
+                (old || TAKEN.contains(member.cause()) ? listing.former : listing.lost).add(member);
+            }
+        });
+        Comparator<LostMember> order =
+                Comparator.comparing(LostMember::since).reversed().thenComparing(LostMember::name);
+        listing.lost.sort(order);
+        listing.former.sort(order);
+        return listing;
+    }
+
+    /** Describes a member whose address another node has, as a dial or the newest record with that address shows. */
+    private Optional<LostMember> describeTaken(KnownNode node, Loss loss, KnownNode newest) {
+        Answer answer = Objects.requireNonNullElse(loss.answer, Answer.NOBODY);
+        if (node.isHidden() || isAlive(node.id())) {
+            return Optional.empty(); // the same private address may exist in several networks
+        }
+        if (answer.isFromOtherThan(node.id())) {
+            Cause cause = switch (answer.kind()) {
+                case SELF -> Cause.OWN_ADDRESS;
+                case STRANGER -> Cause.STRANGER;
+                default -> Cause.REPLACED;
+            };
+            return Optional.of(member(node, loss, cause, answer.who(directory) + " answers at " + node.endpoint()));
+        }
+        if (answer.id() == null && newest.issuedMicros() > node.issuedMicros()) {
+            String text = "its address " + node.endpoint() + " has passed to "
+                    + Answer.from(newest.id()).who(directory);
+            return Optional.of(member(node, loss, Cause.REPLACED, text));
+        }
+        return Optional.empty();
+    }
+
+    private LostMember describe(KnownNode node, Loss loss, List<Refusal> refusals, boolean onlyDatagrams) {
+        String address = node.endpoint().toString();
+        boolean silent = Answer.NOBODY.equals(loss.answer);
+        for (Refusal refusal : refusals) {
+            if (refusal.address().equals(address)
+                    && (!silent || refusal.reason().equals("proxy"))) {
+                return member(node, loss, Cause.REFUSED, refusal.text());
             }
         }
-        if (found) {
+        if (onlyDatagrams && silent) {
+            String port = node.isHidden() ? "this node at " + directory.self().endpoint() : address;
+            return member(node, loss, Cause.NO_TCP, "it answers pings over UDP, but TCP to " + port + " fails");
+        }
+        if (isAlive(node.id())) {
+            return member(node, loss, Cause.NO_PATH, "it is alive, but no path of links leads to it");
+        }
+        String text = node.isHidden() ? "it is hidden, and does not answer" : "it does not answer at " + address;
+        return member(node, loss, Cause.NO_ANSWER, text);
+    }
+
+    private LostMember member(KnownNode node, Loss loss, Cause cause, String text) {
+        Instant since = Instant.ofEpochSecond(Math.min(loss.sinceSeconds, nowSeconds()));
+        return new LostMember(node.id().toString(), node.name(), node.endpoint().toString(), since, cause, text);
+    }
+
+    /**
+     * Stops expecting the members whose name matches a pattern, or whose id begins with it, unless they are alive. Returns
+     * their names.
+     */
+    public List<String> forget(String pattern) throws IOException {
+        List<String> names = new ArrayList<>();
+        Predicate<String> matches = NameMatching.pattern(pattern);
+        for (KnownNode node : directory.others()) {
+            String id = node.id().toString();
+            boolean byId = pattern.length() >= NameMatching.SAFE_DIGITS && NameMatching.isPrefix(pattern, id);
+            if ((byId || matches.test(node.name())) && !isAlive(node.id()) && remove(id::equals)) {
+                names.add(node.name());
+            }
+        }
+        if (!names.isEmpty()) {
             save();
         }
-        return found;
+        return names;
     }
 
     private synchronized boolean remove(Predicate<String> ids) {

@@ -26,6 +26,10 @@ public final class Sightings {
     private final LongSupplier nanoClock;
     private final long startNanos;
     private final Map<GlobalId, Sighting> sightings = new ConcurrentHashMap<>();
+
+    /** Unlike the sightings, these times stay when the peer lists the member as dead. */
+    private final Map<GlobalId, Long> seenNanos = new ConcurrentHashMap<>();
+
     private volatile boolean expectsList;
 
     /**
@@ -67,11 +71,18 @@ public final class Sightings {
 
     private void add(GlobalId member, boolean restarted) {
         if (directory.record(member) != null) {
+            seenNanos.put(member, nanoClock.getAsLong());
             sightings.merge(
                     member,
                     new Sighting(nanoClock.getAsLong(), restarted),
                     (old, fresh) -> new Sighting(fresh.atNanos, old.restarted || restarted));
         }
+    }
+
+    /** Returns whether a member has lately shown that it runs, or another node has said so. */
+    public boolean isRecent(GlobalId member) {
+        Long at = seenNanos.get(member);
+        return at != null && nanoClock.getAsLong() - at < VALID_NANOS;
     }
 
     /** Returns whether this node has just started, and has not learned yet which members are running. */
@@ -86,6 +97,7 @@ public final class Sightings {
 
     /** Forgets the sightings that have expired, or that the peer's list of members has made unnecessary. */
     public void forgetListed(List<Member> listed) {
+        seenNanos.keySet().removeIf(member -> !isRecent(member));
         if (!sightings.isEmpty()) {
             Map<String, Member> byId = byId(listed);
             sightings

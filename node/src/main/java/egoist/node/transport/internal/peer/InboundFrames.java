@@ -253,7 +253,11 @@ public final class InboundFrames implements Connection.FrameReceiver {
             delivery.message(from.node().roster() ? Bootstrap.ID : from.local(), join);
             return;
         }
-        refuse(from, "join-rate", "join request deferred: the rate limit is reached");
+        if (joins.isExhausted()) {
+            refuse(from, "join-rate", "join request deferred: the rate limit is reached");
+        } else {
+            context.counters().rejected("join-rate"); // a restarted node may ask twice at once
+        }
         later(from, session, "too many join requests", waitMillis);
     }
 

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes the peer's messages as frames and sends them. Only the peer's thread may call it, because the codec is not shared. */
@@ -30,11 +31,16 @@ public final class MessageSender {
     private final byte[] joinRequest;
 
     public MessageSender(
-            LinkContext context, FrameLinks links, Outbound outbound, AnnouncementGate gate, Snapshots snapshots) {
+            LinkContext context,
+            FrameLinks links,
+            Outbound outbound,
+            AnnouncementGate gate,
+            Snapshots snapshots,
+            Consumer<FrameLinks.DialResult> findRoster) {
         this.context = context;
         this.links = links;
         this.outbound = outbound;
-        this.roster = new RosterSender(context.settings().bootstraps(), context.directory(), links);
+        this.roster = new RosterSender(context.directory(), findRoster, context::frameDropped);
         this.snapshots = snapshots;
         this.codec = new MessageCodec(context.directory(), gate.signer());
         this.joinRequest = codec.encode(new JoinRequest(true));
@@ -45,7 +51,7 @@ public final class MessageSender {
         link.send(Outgoing.of(joinRequest, "join_request"));
     }
 
-    /** Called when the first connection to a node has opened. Any thread may call it. */
+    /** Called when a node without a connection has dialled this one. Any thread may call it. */
     public void connected(FrameLink link) {
         roster.connected(link);
     }

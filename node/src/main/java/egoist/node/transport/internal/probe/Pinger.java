@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,7 @@ public final class Pinger {
     private final Map<Question, Asked> asked = new ConcurrentHashMap<>();
     private final Map<Integer, Path> paths = new ConcurrentHashMap<>();
     private volatile long sweptNanos;
+    private volatile IntPredicate absent = local -> false;
 
     /**
      * A ping that awaits its reply.
@@ -109,6 +111,20 @@ public final class Pinger {
         this.lateNanos = patience * timeoutNanos;
     }
 
+    /** Sets the test for members that show no sign of running. Only the node's schedule dials them, and no ping does. */
+    public void neverDial(IntPredicate isAbsent) {
+        absent = isAbsent;
+    }
+
+    private boolean mayConnect(int to) {
+        return outbound.isConnected(to) || !absent.test(to);
+    }
+
+    /** Pings a node by datagram, and sends this node's record along, without which it could not answer after a restart. */
+    public void introduce(int to, KnownNode node) {
+        datagram(to, node, context.clock().micros(), true);
+    }
+
     private Path path(int local) {
         return paths.computeIfAbsent(local, id -> new Path());
     }
@@ -149,6 +165,7 @@ public final class Pinger {
         sweep();
         Path path = path(to);
         boolean stream = path.misses.get() >= MISSES_BEFORE_STREAM
+                && mayConnect(to)
                 && path.streamed.incrementAndGet() % DATAGRAM_TRIED_AGAIN != 0;
         if (stream) {
             pingOnConnection(to, ping);
@@ -162,6 +179,9 @@ public final class Pinger {
 
     /** Sends a ping over the connection to a node, which is opened if necessary. */
     public void pingOnConnection(int to, Ping ping) {
+        if (!mayConnect(to)) {
+            return;
+        }
         long nonce = nonces.next();
         flights.put(nonce, new Flight(to, null, context.clock().nanos(), !outbound.isConnected(to)));
         outbound.sendFrame(to, LinkFrames.ping(nonce, ping.sentMicros()));

@@ -63,7 +63,11 @@ public final class ProbeSocket implements AutoCloseable {
     /** The kind of the datagrams of UDP forwards, which do not count as control traffic. */
     private static final String FLOW = "flow";
 
+    /** For so long after a start, members may still ping the node that had this address, or its previous key. */
+    private static final long INTRODUCED_NANOS = TimeUnit.MINUTES.toNanos(2);
+
     private final LinkContext context;
+    private final long startNanos;
     private final ProbeKeys keys;
     private volatile @Nullable Receiver receiver;
     private final UdpPort socket;
@@ -103,6 +107,7 @@ public final class ProbeSocket implements AutoCloseable {
     public ProbeSocket(LinkContext context, ProbeKeys keys, DatagramChannel socket, FlowReceiver flows)
             throws IOException {
         this.context = context;
+        this.startNanos = context.clock().nanos();
         this.keys = keys;
         this.socket = new UdpPort(socket, this::register);
         this.tag = ProbeRecord.tag(context.settings().overlay());
@@ -289,10 +294,19 @@ public final class ProbeSocket implements AutoCloseable {
             String refusal = take(from, bytes, packet.position(), now);
             if (refusal != null) {
                 socket.arrived(from, before);
-                // Source addresses can be forged, so report the rejection without the address. The log then applies
-                // one rate limit to all such lines.
-                context.refuse("", refusal, "a datagram was dropped");
+                reject(refusal, now);
             }
+        }
+    }
+
+    private void reject(String reason, long nowNanos) {
+        boolean forPredecessor = reason.equals("udp-mac") || reason.equals("udp-unknown-sender");
+        if (forPredecessor && nowNanos - startNanos < INTRODUCED_NANOS) {
+            context.counters().rejected(reason);
+        } else {
+            // Source addresses can be forged, so report the rejection without the address. The log then applies
+            // one rate limit to all such lines.
+            context.refuse("", reason, "a datagram was dropped");
         }
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.node.Endpoint;
+import egoist.node.transport.internal.member.Answer;
 import java.util.HashSet;
 import java.util.PriorityQueue;
 import java.util.Set;
@@ -85,7 +86,7 @@ class AdmissionTest {
         for (int second = 0; second < 3600; second++) {
             if (!refusals.tooEarly(there)) {
                 tries++;
-                refusals.refused(there, "overlay", "n2 refused this node");
+                refusals.refused(there, "overlay", "n2 refused this node", Answer.NOBODY);
             }
             nanos += SECOND;
         }
@@ -94,13 +95,13 @@ class AdmissionTest {
         assertFalse(refusals.tooEarly(there), "five minutes at most");
         refusals.accepted(there);
         assertTrue(refusals.all().isEmpty());
-        refusals.refused(there, "duplicate-id", "n2 refused this node");
+        refusals.refused(there, "duplicate-id", "n2 refused this node", Answer.NOBODY);
         nanos += 290 * SECOND;
         assertTrue(refusals.tooEarly(there), "let in for a moment only");
         assertEquals(10, refusals.all().get(0).againSeconds());
         refusals.accepted(there);
         nanos += 61 * SECOND;
-        refusals.refused(there, "overlay", "n2 refused this node");
+        refusals.refused(there, "overlay", "n2 refused this node", Answer.NOBODY);
         nanos += 2 * SECOND;
         assertFalse(refusals.tooEarly(there), "from the beginning");
     }

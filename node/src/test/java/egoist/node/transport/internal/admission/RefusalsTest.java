@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.node.Endpoint;
+import egoist.node.transport.internal.member.Answer;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ class RefusalsTest {
     private List<Long> pauses(int times) {
         List<Long> pauses = new ArrayList<>();
         for (int i = 0; i < times; i++) {
-            refusals.refused(THERE, "refused-overlay-key", "n3 refused this node: another overlay key");
+            refusals.refused(THERE, "refused-overlay-key", "n3 refused this node: another overlay key", Answer.NOBODY);
             long began = seconds;
             while (refusals.tooEarly(THERE)) {
                 seconds++;
@@ -42,7 +43,7 @@ class RefusalsTest {
     @Test
     void aMemberWithAWrongClockIsTriedTwiceAMinute() {
         for (int i = 0; i < 10; i++) {
-            refusals.refused(THERE, "clock-skew", "clocks differ by 3600 s");
+            refusals.refused(THERE, "clock-skew", "clocks differ by 3600 s", Answer.NOBODY);
         }
         seconds += 30;
         assertFalse(refusals.tooEarly(THERE));
@@ -75,17 +76,8 @@ class RefusalsTest {
         assertTrue(refusals.all().isEmpty());
         seconds += 61;
         assertEquals(List.of(1L, 2L), pauses(2));
-        refusals.refused(THERE, "refused-certificate", "n3 refused this node's certificate");
+        refusals.refused(THERE, "refused-certificate", "n3 refused this node's certificate", Answer.NOBODY);
         refusals.forget();
         assertFalse(refusals.tooEarly(THERE));
-    }
-
-    @Test
-    void aNodeThatReachesItselfBacksOffButIsNotRefused() {
-        for (String reason : List.of("self", "refused-self")) {
-            refusals.refused(THERE, reason, "has this node's own key");
-            assertTrue(refusals.tooEarly(THERE));
-            assertEquals(List.of(), refusals.all());
-        }
     }
 }

@@ -8,7 +8,6 @@ import egoist.node.identity.GlobalId;
 import egoist.node.transport.TestClock;
 import egoist.node.transport.internal.member.Directory;
 import egoist.node.transport.internal.member.KnownNode;
-import egoist.node.transport.internal.peer.RosterSender;
 import egoist.node.wire.SignedRecord;
 import egoist.protocol.random.SplitMix64;
 import java.util.ArrayList;
@@ -237,44 +236,6 @@ public class OutboundTest {
         links.dials.remove().result().done(stranger);
         assertEquals(List.of("record_request"), stranger.sent());
         assertEquals(ALL_FOUR.stream().map(kind -> kind + " queue-unreachable").toList(), dropped);
-    }
-
-    @Test
-    void framesForTheRosterWaitInOrderWhileCandidatesFail() {
-        directory.accept(FIRST);
-        RosterSender roster = new RosterSender(List.of(SECOND.endpoint()), directory, links);
-        IntStream.rangeClosed(1, 3).forEach(number -> roster.send(frame(number)));
-        assertEquals(SECOND.endpoint(), links.dials.element().callee().endpoint());
-        failDial();
-        List<String> sent = answer();
-        roster.send(frame(4));
-        assertEquals(ALL_FOUR, sent);
-    }
-
-    @Test
-    void afterOneBootstrapAddressHasFailedTheOthersAreDialledAtOnce() {
-        List<Endpoint> token = IntStream.rangeClosed(1, 8)
-                .mapToObj(port -> new Endpoint("lost.example", port))
-                .toList();
-        RosterSender roster = new RosterSender(token, directory, links);
-        IntStream.rangeClosed(1, 4).forEach(number -> roster.send(frame(number)));
-        assertEquals(1, links.dials.size());
-        failDial();
-        assertEquals(
-                7,
-                links.dials.stream()
-                        .map(dial -> dial.callee().endpoint())
-                        .distinct()
-                        .count());
-        failDial();
-        FakeLinks.Link link = links.connect(first, FIRST);
-        links.dials.removeLast().result().done(link);
-        assertEquals(ALL_FOUR, link.sent(), "without waiting for the silent addresses");
-        while (!links.dials.isEmpty()) {
-            failDial();
-        }
-        roster.send(frame(5));
-        assertEquals(5, link.sent().size());
     }
 
     @Test

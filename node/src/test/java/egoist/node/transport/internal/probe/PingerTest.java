@@ -73,6 +73,14 @@ class PingerTest implements Delivery {
     }
 
     @Test
+    void aPingDialsNoAbsentMember() {
+        directory.accept(OTHER);
+        pinger.neverDial(local -> true);
+        pinger.pingOnConnection(other, new Ping(0));
+        assertEquals(0, links.dials.size());
+    }
+
+    @Test
     void aPingOnAnOpenConnectionIsSentOnce() throws Exception {
         FakeLinks.Link link = links.connect(other, OTHER);
         pinger.pingOnConnection(other, new Ping(0));

@@ -1,0 +1,50 @@
+package egoist.node;
+
+import egoist.node.internal.NameMatching;
+import egoist.node.stream.Distances;
+import egoist.node.stream.StreamGround;
+import egoist.node.stream.Streams;
+import egoist.node.transport.NodeTransport;
+import egoist.node.view.Member;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Connects a node's streams, and the names that they have pinned, to its other parts. */
+final class NodeStreams {
+    private NodeStreams() {}
+
+    static Streams open(
+            NodeSettings settings,
+            NodeTransport transport,
+            NodeThreads threads,
+            Supplier<List<Member>> members,
+            Distances distances,
+            RuleBook rules,
+            Announcer announcer) {
+        return new Streams(
+                new StreamGround(
+                        settings,
+                        transport.legs(),
+                        threads,
+                        () -> transport.withSighted(members.get()),
+                        distances,
+                        announcer,
+                        announcer::streamOpened),
+                rules::excludes,
+                announcer.problems()::rejection);
+    }
+
+    /** Releases a name or the names that a pattern has matched, and returns whether anything was forgotten. */
+    static boolean forget(Streams streams, String name, List<String> forgotten, List<Member> members)
+            throws IOException {
+        for (String match : name.contains("*") ? forgotten : List.<String>of()) {
+            // A pattern must not give the rights of a name to a namesake that the operator has overlooked.
+            if (members.stream()
+                    .noneMatch(one -> one.state() == Member.State.ALIVE && NameMatching.same(one.name(), match))) {
+                streams.forgetName(match);
+            }
+        }
+        return streams.forgetName(name) || !forgotten.isEmpty();
+    }
+}

@@ -1,0 +1,89 @@
+package egoist.node.transport;
+
+import egoist.node.NodeSettings;
+import egoist.node.identity.GlobalId;
+import egoist.node.transport.internal.frame.FrameLink;
+import egoist.node.transport.internal.frame.FrameLinks;
+import egoist.node.transport.internal.link.LinkContext;
+import egoist.node.transport.internal.member.Directory;
+import egoist.node.transport.internal.member.KnownNode;
+import egoist.node.transport.internal.member.LostMembers;
+import egoist.node.transport.internal.member.Sightings;
+import egoist.node.transport.internal.probe.Pinger;
+import egoist.protocol.PeerConfig;
+import java.security.SecureRandom;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+
+/** Connects the {@link DialSchedule} and the lost members to the rest of the transport. Thread-safe. */
+final class Healing {
+    private final Directory directory;
+    private final LinkTransport links;
+    private final Reach reach;
+    private final Sightings sightings;
+    private final Pinger pinger;
+    private final LostMembers lost;
+    private final DialSchedule schedule;
+
+    Healing(
+            LinkContext context,
+            LinkTransport links,
+            Reach reach,
+            Sightings sightings,
+            Pinger pinger,
+            IntConsumer reached,
+            Consumer<FrameLink> askForMembers) {
+        this.directory = context.directory();
+        this.links = links;
+        this.reach = reach;
+        this.sightings = sightings;
+        this.pinger = pinger;
+        NodeSettings settings = context.settings();
+        PeerConfig config = settings.peer().config();
+        FrameLinks direct = links.frameLinks();
+        this.lost = new LostMembers(directory, settings.dataDirectory(), context.clock(), config);
+        this.schedule = new DialSchedule(
+                directory,
+                direct,
+                lost,
+                new DialTargets(directory, direct, lost, settings.bootstraps(), context.addresses()::expand, config),
+                context.clock()::nanos,
+                new SecureRandom(),
+                new DialSchedule.Actions(reached, askForMembers, this::introduceTo));
+    }
+
+    DialSchedule schedule() {
+        return schedule;
+    }
+
+    LostMembers lost() {
+        return lost;
+    }
+
+    /** Returns whether a member shows no sign of running. */
+    boolean isAbsent(int local) {
+        GlobalId member = directory.global(local);
+        return !lost.isAlive(member) && !lost.hasPath(member) && !sightings.isRecent(member);
+    }
+
+    /** Returns whether a ping to a member would reach another node, which would report it as forged. */
+    boolean isDisplaced(int local) {
+        return lost.isDisplaced(directory.global(local)) && isAbsent(local);
+    }
+
+    private void introduceTo(KnownNode node) {
+        if (!reach.isUnproven(node)) {
+            pinger.introduce(directory.local(node.id()), node);
+        }
+    }
+
+    LostMembers.Listing listing() {
+        return lost.list(links.refusals(), this::answersOnlyDatagrams);
+    }
+
+    /** A hidden member's closed port is no fault, but it must be able to call an open node back. */
+    private boolean answersOnlyDatagrams(KnownNode node) {
+        return pinger.answersDatagrams(directory.local(node.id()))
+                && (!node.isHidden() || (!directory.self().isHidden() && reach.isApart(node.id())));
+    }
+}
