@@ -3,6 +3,7 @@ package egoist.node.cli;
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.cli.Version;
+import egoist.cli.internal.Terminal;
 import egoist.node.Endpoint;
 import egoist.node.FileTrouble;
 import egoist.node.Node;
@@ -177,11 +178,16 @@ public final class DevCommand implements Callable<Integer> {
                 DevMessages messages = new DevMessages(running.subList(1, running.size()), out, api::showSpread)) {
             out.println("a bootstrap node and " + nodes + " nodes run on 127.0.0.1, k " + degree + ", epoch " + epoch);
             out.println("  live map  http://127.0.0.1:" + api.port() + "/");
-            out.println("  a page    " + streams.address()
-                    + " is served by n2 and forwarded by n1: directly at first, then through n3 once that"
-                    + " proves faster");
-            out.println("  messages  " + messages.sourceName() + " publishes on the topic " + DevMessages.TOPIC
-                    + " every few seconds");
+            Terminal.say(
+                    out,
+                    "  a page    ",
+                    streams.address()
+                            + " is served by n2 and forwarded by n1: directly at first, then through n3 once that"
+                            + " proves faster");
+            Terminal.say(
+                    out,
+                    "  messages  ",
+                    messages.sourceName() + " publishes on the topic " + DevMessages.TOPIC + " every few seconds");
             out.println("  try       egoist node why n2 --api 127.0.0.1:" + api.port());
             out.println("            egoist node streams --api 127.0.0.1:" + api.port());
             out.println("            egoist node subscribe " + DevMessages.TOPIC + " --api 127.0.0.1:" + api.port()

@@ -65,7 +65,7 @@ public final class DoctorCommand implements Callable<Integer> {
         } else {
             Columns columns = new Columns("result", "what", "finding");
             findings.forEach(finding -> columns.row(finding.verdict().label(), finding.what(), finding.text()));
-            columns.print(out);
+            columns.print(out, 2);
         }
         out.flush();
         boolean failed = findings.stream().anyMatch(finding -> finding.verdict() == Examination.Verdict.FAILED);

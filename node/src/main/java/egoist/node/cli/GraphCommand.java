@@ -85,7 +85,7 @@ public final class GraphCommand implements Callable<Integer> {
         Comparator<String[]> byFrom = Comparator.comparing(row -> row[0]);
         rows.sort(byFrom.thenComparing(row -> row[1]));
         rows.forEach(columns::row);
-        columns.print(out);
+        columns.print(out, 2);
     }
 
     private static void dot(JsonNode graph, PrintWriter out) {

@@ -36,6 +36,6 @@ public final class NeighborsCommand extends Reading {
                     link.path("rule").asString(""),
                     link.path("id").asString());
         }
-        columns.print(out);
+        columns.print(out, 2);
     }
 }

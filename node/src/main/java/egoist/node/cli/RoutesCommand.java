@@ -77,7 +77,7 @@ public final class RoutesCommand extends Reading {
                     list(route.path("bytesPerSecond"), RouteTexts::rate),
                     list(route.path("chosen"), reason -> "(" + reason.asString() + ")"));
         }
-        columns.print(out);
+        columns.print(out, 2);
     }
 
     /** Lists each kind of traffic with its value. */

@@ -2,6 +2,7 @@ package egoist.node.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.node.client.internal.NodeExitCodes;
 import egoist.node.client.internal.Texts;
 import egoist.node.doctor.internal.MessageNotes;
@@ -208,6 +209,6 @@ public final class StatusCommand extends Reading {
     }
 
     private static void line(PrintWriter out, String title, String text) {
-        out.printf("%-9s%s%n", title, text);
+        Terminal.say(out, String.format("%-9s", title), text);
     }
 }

@@ -1,6 +1,7 @@
 package egoist.node.cli;
 
 import egoist.cli.ExitCodes;
+import egoist.cli.internal.Terminal;
 import egoist.node.client.internal.Texts;
 import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
@@ -56,7 +57,8 @@ public final class WhyCommand extends Reading {
     private static void printPaths(JsonNode document, String name, String unit, PrintWriter out) {
         JsonNode paths = document.path("ways");
         if (paths.isEmpty()) {
-            out.println(
+            Terminal.say(
+                    out,
                     "no path leads to " + name + (document.path("alive").asBoolean() ? "" : ", which does not answer"));
             return;
         }
@@ -64,15 +66,18 @@ public final class WhyCommand extends Reading {
         if (document.has("since")) {
             since = ", unchanged for " + since(document.path("since").asString());
         }
-        out.println("to " + name + ": " + describe(paths.get(0), unit) + since);
+        Terminal.say(out, "to " + name + ": " + describe(paths.get(0), unit) + since);
         for (int i = 1; i < paths.size(); i++) {
-            out.println("  instead of: " + describe(paths.get(i), unit));
+            Terminal.say(out, "  instead of: " + describe(paths.get(i), unit));
         }
         if (document.has("directCost") && !isLinked(paths)) {
-            out.println("  the direct connection is not a link of the overlay; it would cost "
-                    + Texts.cost(document.path("directCost"), unit));
+            Terminal.say(
+                    out,
+                    "  the direct connection is not a link of the overlay; it would cost "
+                            + Texts.cost(document.path("directCost"), unit));
         }
-        out.println(
+        Terminal.say(
+                out,
                 paths.size() == 1
                         ? "it changes when that path ends: there is no path over another link of this node"
                         : "it changes when the first path costs more than the second, which costs "
@@ -85,9 +90,12 @@ public final class WhyCommand extends Reading {
         String since = streams.has("since")
                 ? "; unchanged for " + since(streams.path("since").asString())
                 : "";
-        out.println("streams go " + (relayed ? "by " + Texts.label(streams.path("relay")) : "directly") + ": "
-                + Texts.micros(streams.path("rttMicros")) + " round trip, measured on this route"
-                + (relayed ? "; the direct route takes " + Texts.micros(streams.path("directMicros")) : "") + since);
+        Terminal.say(
+                out,
+                "streams go " + (relayed ? "by " + Texts.label(streams.path("relay")) : "directly") + ": "
+                        + Texts.micros(streams.path("rttMicros")) + " round trip, measured on this route"
+                        + (relayed ? "; the direct route takes " + Texts.micros(streams.path("directMicros")) : "")
+                        + since);
         StringJoiner beside = new StringJoiner(", ");
         for (JsonNode relay : streams.path("beside")) {
             beside.add(Texts.label(relay) + " (" + Texts.micros(relay.path("rttMicros")) + ")");
@@ -96,9 +104,9 @@ public final class WhyCommand extends Reading {
             beside.add("direct");
         }
         if (beside.length() > 0) {
-            out.println("  standby routes: " + beside);
+            Terminal.say(out, "  standby routes: " + beside);
         }
-        out.println("  it changes when another route is better by a tenth and 5 ms, or this one fails");
+        Terminal.say(out, "  it changes when another route is better by a tenth and 5 ms, or this one fails");
     }
 
     private static String since(String instant) {

@@ -1,5 +1,6 @@
 package egoist.cli;
 
+import egoist.cli.internal.Terminal;
 import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -26,12 +27,17 @@ public final class Columns {
         rows.add(cells.clone());
     }
 
-    /** Prints the titles and then one line for each row. */
+    /** Prints the titles and then the rows, which their first cells identify. Outside a terminal, each row is one line. */
     public void print(PrintWriter out) {
+        print(out, 1);
+    }
+
+    /** Like {@link #print(PrintWriter)}, for rows that are identified by a number of columns. */
+    public void print(PrintWriter out, int keys) {
         String[] head = new String[titles.length];
         Arrays.setAll(head, this::title);
         rows.add(0, head);
-        lines().forEach(out::println);
+        lines(Terminal.columns(out), keys).forEach(out::println);
         rows.remove(0);
     }
 
@@ -44,6 +50,14 @@ public final class Columns {
             }
         }
         return rows.stream().map(row -> line(row, widths)).toList();
+    }
+
+    /** Returns the rows for a terminal of some width, or for a pipe. The first {@code keys} columns identify a row. */
+    public List<String> lines(int columns, int keys) {
+        List<String> lines = lines();
+        return columns == Terminal.NONE || lines.stream().allMatch(line -> line.length() <= columns)
+                ? lines
+                : new NarrowColumns(titles, rows, columns).lines(keys);
     }
 
     private String title(int column) {

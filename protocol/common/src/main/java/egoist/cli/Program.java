@@ -1,5 +1,6 @@
 package egoist.cli;
 
+import egoist.cli.internal.Terminal;
 import egoist.protocol.annotation.Internal;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -49,7 +50,20 @@ public final class Program {
                 .setExecutionExceptionHandler((exception, failed, parsed) -> report(exception, failed));
         program.getCommandSpec().version(version);
         WholeExamples.in(program);
+        fitTerminal(program);
         return program;
+    }
+
+    /** Java cannot tell the width of a terminal, so the launcher passes that of standard output and of standard error. */
+    private static void fitTerminal(CommandLine program) {
+        int out = Integer.getInteger("egoist.columns", Terminal.NONE);
+        int err = Integer.getInteger("egoist.terminal", Terminal.NONE);
+        if (out > 0) {
+            program.setOut(new Terminal(program.getOut(), out));
+        }
+        if (err > 0) {
+            program.setErr(new Terminal(program.getErr(), err));
+        }
     }
 
     private static int report(Exception exception, CommandLine failed) {

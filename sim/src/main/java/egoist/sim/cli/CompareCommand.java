@@ -2,6 +2,7 @@ package egoist.sim.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.sim.report.ResultTable;
 import egoist.sim.report.compare.ComparisonTable;
 import egoist.sim.report.compare.internal.Answer;
@@ -200,15 +201,16 @@ final class CompareCommand implements Callable<Integer> {
         AnswerTable table = new AnswerTable(answer);
         PrintWriter out = spec.commandLine().getOut();
         if (forPeople && (ranking || !differences)) {
-            out.print(table.print(format == ResultTable.Format.MARKDOWN, true, details));
+            out.print(table.print(format == ResultTable.Format.MARKDOWN, true, details, Terminal.columns(out)));
         } else if (ranking && format == ResultTable.Format.CSV) {
             out.print(table.data().csv());
         } else {
-            out.print(ComparisonTable.of(answer, names(answer.question()), format, !differences, details));
+            out.print(ComparisonTable.of(
+                    answer, names(answer.question()), format, !differences, details, Terminal.columns(out)));
         }
         out.flush();
         PrintWriter err = spec.commandLine().getErr();
-        err.print(forPeople ? "" : table.notes(false));
+        err.print(forPeople ? "" : table.notes(false, Terminal.columns(err)));
         int alone = answer.changes().onlyA().size() + answer.changes().onlyB().size();
         if (after != null && alone > 0 && (ranking || format == ResultTable.Format.CSV)) {
             err.println("note: " + alone + " rows were not tested, because only one of the runs has their values");

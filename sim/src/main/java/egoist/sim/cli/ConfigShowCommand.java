@@ -1,6 +1,7 @@
 package egoist.sim.cli;
 
 import egoist.cli.ExitCodes;
+import egoist.cli.internal.Terminal;
 import egoist.config.Origin;
 import egoist.config.Setting;
 import egoist.config.Source;
@@ -56,7 +57,7 @@ final class ConfigShowCommand implements Callable<Integer> {
                 .toList();
         PrintWriter out = spec.commandLine().getOut();
         Listing shown = listing(settings, ConfigShowCommand::value, origin);
-        out.print(listing(settings, Setting::value, true).as(output.format(), shown.aligned()));
+        out.print(listing(settings, Setting::value, true).as(output.format(), shown.aligned(Terminal.columns(out))));
         out.flush();
         return ExitCodes.OK;
     }

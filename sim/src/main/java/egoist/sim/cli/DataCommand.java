@@ -2,6 +2,7 @@ package egoist.sim.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.sim.data.DataException;
 import egoist.sim.data.DataFile;
 import egoist.sim.data.FileSummary;
@@ -107,7 +108,7 @@ final class DataCommand implements Callable<Integer> {
             DataFile data = DataFile.of(file);
             if (holds != null || (settings.isEmpty() && OtherTable.of(data) == OtherTable.SESSIONS && out == null)) {
                 FileSummary summary = records(holds == null ? Holds.sessions : holds);
-                print.println(summary.line());
+                Terminal.say(print, summary.line());
                 summary.understood().warnings().forEach(warning -> print.println("warning: " + warning));
                 print.flush();
                 return ExitCodes.OK;
@@ -121,7 +122,7 @@ final class DataCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw new UserError("--set: " + e.getMessage(), e);
         }
-        print.println(new FileSummary(file, network.understood()).line());
+        Terminal.say(print, new FileSummary(file, network.understood()).line());
         network.understood().warnings().forEach(warning -> print.println("warning: " + warning));
         odd(network, print);
         if (out != null) {
@@ -149,8 +150,10 @@ final class DataCommand implements Callable<Integer> {
     private static void odd(Measurements network, PrintWriter print) {
         List<OddRows.Odd> rows = OddRows.of(network);
         for (OddRows.Odd odd : rows.subList(0, Math.min(rows.size(), MAX_ROWS))) {
-            print.println("row " + (odd.row() + 1) + (odd.name().isEmpty() ? "" : " (" + odd.name() + ")") + ": "
-                    + odd.what());
+            Terminal.say(
+                    print,
+                    "row " + (odd.row() + 1) + (odd.name().isEmpty() ? "" : " (" + odd.name() + ")") + ": "
+                            + odd.what());
         }
         if (rows.size() > MAX_ROWS) {
             print.println("and " + (rows.size() - MAX_ROWS) + " more rows");

@@ -2,6 +2,7 @@ package egoist.sim.cli;
 
 import egoist.cli.Columns;
 import egoist.cli.ExitCodes;
+import egoist.cli.internal.Terminal;
 import egoist.sim.dataset.DataSet;
 import egoist.sim.dataset.DataSets;
 import java.io.PrintWriter;
@@ -57,10 +58,11 @@ final class DataListCommand implements Callable<Integer> {
             table.row("", size(set.bytes()) + ", " + state(cached, files) + "; licence " + set.licence());
             table.row("", "credit: " + set.credit());
         }
-        String text = String.join("\n", table.lines())
+        PrintWriter out = spec.commandLine().getOut();
+        String text = String.join("\n", table.lines(Terminal.columns(out), 1))
                 + "\n\nIn a scenario: network: {latency: {model: matrix, data: NAME}}\n" + "Cache: " + sets.folder()
                 + "\n";
-        PrintWriter out = spec.commandLine().getOut();
+
         out.print(new Listing("data_sets", COLUMNS, rows).as(output.format(), text));
         out.flush();
         return ExitCodes.OK;

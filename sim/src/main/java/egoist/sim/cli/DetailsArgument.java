@@ -1,5 +1,6 @@
 package egoist.sim.cli;
 
+import egoist.cli.internal.Terminal;
 import egoist.sim.report.MeasureSummary;
 import egoist.sim.report.MeasureTable;
 import egoist.sim.report.ResultTable;
@@ -47,7 +48,7 @@ final class DetailsArgument {
             RunMessages messages) {
         ResultFolder folder = new ResultFolder(run.directory());
         List<Summary.Row> rows = run.summary(reference);
-        Optional<Answer> asked = Answer.stored(folder, note -> messages.always("note: " + note + "\n"));
+        Optional<Answer> asked = Answer.stored(folder, note -> messages.caveats(List.of(note)));
         Optional<Answer> answer = asked.or(() -> Answer.byCost(folder));
         Optional<AnswerTable> table = answer.map(AnswerTable::new);
         List<String> limits =
@@ -55,16 +56,21 @@ final class DetailsArgument {
         List<Answer.Setting> ranked = answer.map(Answer::rankingOfCosts).orElse(List.of());
         List<String> hint = AnswerText.hint(folder).stream().toList();
         messages.shown(limits);
+        int columns = Terminal.columns(out);
         if (isBrief(format) && asked.isPresent()) {
-            out.print(table.orElseThrow().print(false, false, false));
-        } else if (isBrief(format)) {
-            out.print(ResultTable.bare(rows, ranked) + furtherTables(run, reference, folder));
-            out.print(table.map(each -> each.closing(hint)).orElseGet(() -> BriefNotes.of(limits)));
+            out.print(table.orElseThrow().print(false, false, false, columns));
+        } else if (isBrief(format) && table.isPresent() && columns != Terminal.NONE) {
+            out.print(table.get().brief(false, columns)
+                    + furtherTables(run, reference, folder, columns)
+                    + table.get().closing(hint, columns));
+        } else if (isBrief(format) && columns == Terminal.NONE) {
+            out.print(ResultTable.bare(rows, ranked) + furtherTables(run, reference, folder, columns));
+            out.print(table.map(each -> each.closing(hint, columns)).orElseGet(() -> BriefNotes.of(limits, columns)));
         } else if (format == ResultTable.Format.TABLE) {
             List<String> notes = new ArrayList<>(policyNotes);
             notes.removeAll(limits);
             if (asked.isPresent()) {
-                out.print(table.orElseThrow().print(false, true, true) + "\n");
+                out.print(table.orElseThrow().print(false, true, true, columns) + "\n");
             } else {
                 notes.addAll(
                         0,
@@ -72,22 +78,23 @@ final class DetailsArgument {
                                 .map(note -> "note: " + note)
                                 .toList());
             }
-            out.print(ResultTable.of(rows, format, notes, ranked) + furtherTables(run, reference, folder));
+            out.print(ResultTable.of(rows, format, notes, ranked, columns)
+                    + furtherTables(run, reference, folder, columns));
             answer.filter(each -> asked.isEmpty())
-                    .ifPresent(each -> out.print(Paragraphs.wrapped(new AnswerSummary(each).sentences())));
+                    .ifPresent(each -> out.print(Paragraphs.fitted(new AnswerSummary(each).sentences(), columns)));
         } else if (format == ResultTable.Format.MARKDOWN && asked.isPresent() && !details) {
-            out.print(table.orElseThrow().print(true, true, true));
+            out.print(table.orElseThrow().print(true, true, true, columns));
         } else {
             if (format != ResultTable.Format.MARKDOWN) {
-                messages.always(AnswerTable.notes(limits, false));
+                messages.caveats(limits);
             } else if (asked.isPresent()) {
-                out.print(table.orElseThrow().print(true, true, true) + "\n");
+                out.print(table.orElseThrow().print(true, true, true, columns) + "\n");
             }
             out.print(
                     format == ResultTable.Format.JSON && asked.isPresent()
                             ? ResultTable.json(rows, table.orElseThrow().json())
                             : ResultTable.of(rows, format, asked.isPresent() ? List.of() : limits, ranked));
-            out.print(ModeTables.of(run.modes(), format));
+            out.print(ModeTables.of(run.modes(), format, columns));
             if (format == ResultTable.Format.MARKDOWN && asked.isEmpty()) {
                 table.ifPresent(each -> out.print("\n" + each.markdownAnswer()));
             }
@@ -97,15 +104,15 @@ final class DetailsArgument {
     }
 
     /** Returns the tables of the groups, of the measures and of the modes. */
-    private String furtherTables(RunFolder run, String reference, ResultFolder folder) {
+    private String furtherTables(RunFolder run, String reference, ResultFolder folder, int columns) {
         List<MeasureSummary.Row> measures = run.measures(reference).stream()
                 .filter(row -> details
                         || !Outcomes.find(row.measure())
                                 .map(each -> ROUTINE.contains(each.source()))
                                 .orElse(false))
                 .toList();
-        return GroupTable.of(GroupSummary.shown(folder), details)
-                + MeasureTable.of(measures)
-                + ModeTables.of(run.modes(), ResultTable.Format.TABLE);
+        return GroupTable.of(GroupSummary.shown(folder), details, columns)
+                + MeasureTable.of(measures, columns)
+                + ModeTables.of(run.modes(), ResultTable.Format.TABLE, columns);
     }
 }

@@ -2,6 +2,7 @@ package egoist.sim.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.config.Checked;
 import egoist.config.InvalidProgramException;
 import egoist.config.Shape;
@@ -86,13 +87,13 @@ final class ListCommand implements Callable<Integer> {
                         .map(line -> List.of(line.kind, line.name, line.description))
                         .toList());
         PrintWriter out = spec.commandLine().getOut();
-        out.print(listing.as(output.format(), table(lines)));
+        out.print(listing.as(output.format(), table(lines, Terminal.columns(out))));
         out.flush();
         return ExitCodes.OK;
     }
 
     /** Formats one entry per line, with a heading for each kind if there are several kinds. */
-    private static String table(List<Line> lines) {
+    private static String table(List<Line> lines, int columns) {
         StringBuilder text = new StringBuilder();
         int width = lines.stream().mapToInt(line -> line.name.length()).max().orElse(0);
         boolean several = lines.stream().map(Line::kind).distinct().count() > 1;
@@ -102,9 +103,8 @@ final class ListCommand implements Callable<Integer> {
                 text.append(heading.isEmpty() ? "" : "\n").append(line.kind).append('\n');
                 heading = line.kind;
             }
-            text.append(several ? "  " : "").append(line.name);
-            text.append(" ".repeat(width - line.name.length() + 2))
-                    .append(line.description)
+            String label = (several ? "  " : "") + line.name + " ".repeat(width - line.name.length() + 2);
+            text.append(Terminal.fitted(label + line.description, columns, Math.min(label.length(), columns / 2)))
                     .append('\n');
         }
         return text.toString();

@@ -41,10 +41,10 @@ record Listing(String title, List<String> columns, List<List<String>> rows) {
     }
 
     /** Formats the rows in aligned columns, without a header. */
-    String aligned() {
+    String aligned(int width) {
         Columns text = new Columns(columns.toArray(String[]::new));
         rows.forEach(row -> text.row(row.toArray(String[]::new)));
-        return text.lines().stream().map(line -> line + "\n").collect(Collectors.joining());
+        return text.lines(width, 1).stream().map(line -> line + "\n").collect(Collectors.joining());
     }
 
     private String csv() {

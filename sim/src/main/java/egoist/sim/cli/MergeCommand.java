@@ -254,6 +254,7 @@ final class MergeCommand implements Callable<Integer> {
             messages.printNotes(folder, details.isBrief(output.format()));
             messages.failedMeasures(folder.failedMeasures());
             messages.check(Assertions.check(sweep.base(), new ResultFolder(out)));
+            messages.report(folder);
             if (!folder.failedMeasures().isEmpty()) {
                 messages.always(
                         "egoist sim: the merged results lack these measures; run their parts again with --force, and merge again\n");

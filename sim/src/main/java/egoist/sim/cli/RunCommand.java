@@ -2,6 +2,7 @@ package egoist.sim.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.program.internal.ScriptProgram;
 import egoist.protocol.parameter.Durations;
 import egoist.sim.experiment.Cell;
@@ -220,7 +221,10 @@ final class RunCommand implements Callable<Integer> {
                 .ifPresent(line -> spec.commandLine().getErr().println("warning: " + line));
         spec.commandLine().getErr().flush();
         if (dryRun) {
-            spec.commandLine().getOut().print(before.text(job.directory));
+            int columns = Terminal.columns(spec.commandLine().getOut());
+            spec.commandLine()
+                    .getOut()
+                    .print(Terminal.fitted(before.text(job.directory), columns, "cells     ".length()));
             before.advice(job.asked, job.grid).ifPresent(spec.commandLine().getOut()::println);
             spec.commandLine().getOut().flush();
             return ExitCodes.OK;
@@ -282,6 +286,7 @@ final class RunCommand implements Callable<Integer> {
             details.print(folder, run.reference(), job.asked.policyNotes(job.sweep), output.format(), out, messages);
             messages.printNotes(folder, details.isBrief(output.format()));
             boolean holds = messages.check(Assertions.check(job.sweep.base(), new ResultFolder(job.directory)));
+            messages.report(folder);
             int outcome = interrupted ? ExitCodes.INTERRUPTED : outcome(folder, run.complete(), messages);
             return outcome == ExitCodes.OK && !holds ? SimExitCodes.FAILED : outcome;
         } finally {

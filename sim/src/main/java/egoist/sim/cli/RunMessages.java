@@ -1,11 +1,14 @@
 package egoist.sim.cli;
 
 import egoist.cli.Version;
+import egoist.cli.internal.Terminal;
 import egoist.config.InvalidProgramException;
 import egoist.sim.check.Assertion;
 import egoist.sim.data.FileSummary;
+import egoist.sim.report.compare.internal.AnswerTable;
 import egoist.sim.report.figure.Figures;
 import egoist.sim.report.internal.CommaNotes;
+import egoist.sim.report.html.HtmlReport;
 import egoist.sim.report.internal.GroupNotes;
 import egoist.sim.run.RunFolder;
 import egoist.sim.run.Stopwatch;
@@ -49,7 +52,7 @@ final class RunMessages {
     /** Prints a line unless {@code --quiet} was given. */
     void info(String line) {
         if (!quiet) {
-            err.println(line);
+            Terminal.say(err, line);
             err.flush();
         }
     }
@@ -63,6 +66,18 @@ final class RunMessages {
     void note(String note) {
         if (!shown.contains(note)) {
             info("note: " + note);
+        }
+    }
+
+    /** Prints notes that limit the answer, even with {@code --quiet}. */
+    void caveats(List<String> notes) {
+        always(AnswerTable.notes(notes, false, Terminal.columns(err)));
+    }
+
+    /** Prints the path of the report, which a run has if any cell has finished. */
+    void report(RunFolder folder) {
+        if (!quiet && folder.finished() > 0) {
+            always("report: " + folder.directory().resolve(HtmlReport.FILE) + "\n");
         }
     }
 
@@ -173,7 +188,7 @@ final class RunMessages {
     boolean check(List<Assertion.Outcome> outcomes) {
         boolean all = true;
         for (Assertion.Outcome outcome : outcomes) {
-            err.println(outcome);
+            Terminal.say(err, outcome.toString());
             all &= outcome.holds();
         }
         err.flush();

@@ -25,7 +25,8 @@ record SparkLaunch(String master, List<String> settings) {
     private static final String MAIN = "egoist.sim.spark.SparkMain";
 
     /** System properties that are passed on to the child process. */
-    private static final List<String> PROPERTIES = List.of("egoist.home", "egoist.commit", "egoist.terminal");
+    private static final List<String> PROPERTIES =
+            List.of("egoist.home", "egoist.commit", "egoist.terminal", "egoist.columns");
 
     /**
      * The marker that Spark's launcher prints before the Java command. Each argument of that command then ends with a

@@ -2,6 +2,7 @@ package egoist.sim.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.protocol.parameter.Durations;
 import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.report.results.InvalidResultsException;
@@ -97,7 +98,7 @@ final class TraceCommand implements Callable<Integer> {
             out.println(folder.name() + ": " + treatment.policy() + ", " + treatment.setting());
             for (String paragraph : PeerStory.of(folder, treatment, peer, start, end)) {
                 out.println();
-                out.println(paragraph);
+                Terminal.say(out, paragraph);
             }
             out.flush();
             return ExitCodes.OK;

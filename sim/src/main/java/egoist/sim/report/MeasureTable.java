@@ -1,5 +1,6 @@
 package egoist.sim.report;
 
+import egoist.cli.internal.Terminal;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.messages.internal.DeliveryLog;
 import egoist.sim.report.internal.Table;
@@ -31,6 +32,11 @@ public final class MeasureTable {
 
     /** Returns the table, ending in a newline, or an empty string if there is nothing to show. */
     public static String of(List<MeasureSummary.Row> rows) {
+        return of(rows, Terminal.NONE);
+    }
+
+    /** Returns the table for a terminal of the given width. */
+    public static String of(List<MeasureSummary.Row> rows, int columns) {
         List<MeasureSummary.Row> shown = rows.stream()
                 .filter(row -> (row.at().isEmpty() || WITH_VARIANTS.stream().anyMatch(row.measure()::endsWith))
                         && row.value().count() > 0)
@@ -43,6 +49,7 @@ public final class MeasureTable {
         table.add("n", MeasureSummary.Row::peers);
         table.add("k", MeasureSummary.Row::degree);
         table.addLeft("policy", MeasureTable::policy);
+        table.endKeys();
         Set<Map.Entry<Treatment, String>> cutOff = rows.stream()
                 .filter(row -> row.measure().endsWith(DeliveryLog.CUT_OFF))
                 .map(row ->
@@ -55,7 +62,9 @@ public final class MeasureTable {
         table.add("+-95 %", row -> Numbers.fixed(row.value().halfWidth(), decimals.apply(row)));
         table.add("ratio to BR", row -> Numbers.fixed(row.ratio().mean(), 3));
         table.add("+-95 %", row -> Numbers.fixed(row.ratio().halfWidth(), 3));
-        return shown.isEmpty() ? "" : table.terminal();
+        return shown.isEmpty()
+                ? ""
+                : Terminal.fitted("Further measures (BR: best response)\n", columns, 2) + table.terminal(columns);
     }
 
     /** Returns the number of decimals that gives the largest mean of a measure four significant digits. */

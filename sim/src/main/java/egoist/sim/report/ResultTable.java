@@ -1,5 +1,6 @@
 package egoist.sim.report;
 
+import egoist.cli.internal.Terminal;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.AnswerTable;
@@ -54,6 +55,12 @@ public final class ResultTable {
 
     /** Formats the rows below an answer, whose verdicts on costs they repeat. */
     public static String of(List<Summary.Row> rows, Format format, List<String> notes, List<Answer.Setting> answered) {
+        return of(rows, format, notes, answered, Terminal.NONE);
+    }
+
+    /** Formats the rows below an answer, for a terminal of the given width. */
+    public static String of(
+            List<Summary.Row> rows, Format format, List<String> notes, List<Answer.Setting> answered, int columns) {
         return switch (format) {
             case TABLE ->
                 TerminalTable.of(
@@ -61,16 +68,17 @@ public final class ResultTable {
                         Stream.concat(ResultNotes.of(rows).stream(), notes.stream())
                                 .distinct()
                                 .toList(),
-                        Answer.verdicts(rows, answered));
+                        Answer.verdicts(rows, answered),
+                        columns);
             case CSV -> ResultFiles.summary(axes(rows), rows);
             case JSON -> json(rows, notes.isEmpty() ? Map.of() : Map.of("notes", notes));
             case MARKDOWN -> markdown(rows, Answer.verdicts(rows, answered)) + AnswerTable.belowMarkdown(notes);
         };
     }
 
-    /** Formats the rows for a terminal, without a legend or notes. */
+    /** Formats the rows for a pipe, without notes. */
     public static String bare(List<Summary.Row> rows, List<Answer.Setting> answered) {
-        return TerminalTable.of(rows, Answer.verdicts(rows, answered)).text();
+        return TerminalTable.of(rows, Answer.verdicts(rows, answered)).text(Terminal.NONE);
     }
 
     static List<String> axes(List<Summary.Row> rows) {

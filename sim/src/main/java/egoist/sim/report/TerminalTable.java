@@ -31,11 +31,12 @@ final class TerminalTable {
     }
 
     /** Returns the table, its legend and the notes, ending in a newline. */
-    static String of(List<Summary.Row> rows, List<String> notes, Map<Treatment, Verdict> verdicts) {
+    static String of(List<Summary.Row> rows, List<String> notes, Map<Treatment, Verdict> verdicts, int columns) {
         TerminalTable table = of(rows, verdicts);
-        return table.text()
-                + Paragraphs.wrapped(table.legend)
-                + (notes.isEmpty() ? "" : "\n" + Paragraphs.wrapped(notes));
+        return Paragraphs.fitted(List.of(table.caption()), columns)
+                + table.table.terminal(columns)
+                + Paragraphs.fitted(table.legend, columns)
+                + (notes.isEmpty() ? "" : "\n" + Paragraphs.fitted(notes, columns));
     }
 
     static TerminalTable of(List<Summary.Row> rows, Map<Treatment, Verdict> verdicts) {
@@ -54,6 +55,7 @@ final class TerminalTable {
         addOrCaption("n", " peers", row -> Integer.toString(row.peers()));
         table.add("k", row -> Integer.toString(row.degree()));
         table.addLeft("policy", row -> row.policy() + (Verdict.in(verdicts, row) == Verdict.BEST ? " *" : ""));
+        table.endKeys();
         boolean one = rows.stream().allMatch(row -> row.cost().count() == 1);
         addOrCaption(
                 "seeds",
@@ -120,8 +122,16 @@ final class TerminalTable {
         }
     }
 
-    /** Returns the caption and the table. */
-    String text() {
+    /** Returns the caption, the terms that do not explain themselves, and the table. */
+    String text(int columns) {
+        List<String> lines = new ArrayList<>(List.of(caption()));
+        legend.stream()
+                .filter(line -> line.matches("(ratio to BR|rewired|at rest|bound|reference): .*"))
+                .forEach(lines::add);
+        return Paragraphs.fitted(lines, columns) + table.terminal(columns);
+    }
+
+    private String caption() {
 
         long wide = rows.stream()
                 .filter(row -> Treatment.widerIsBetter(row.metric()))
@@ -132,6 +142,6 @@ final class TerminalTable {
         if (rows.stream().anyMatch(row -> row.cost().count() > 1)) {
             caption.add("+- gives the 95 % confidence interval");
         }
-        return Paragraphs.wrapped(List.of(String.join(", ", caption))) + table.terminal();
+        return String.join(", ", caption);
     }
 }

@@ -70,7 +70,7 @@ public final class AccessTable {
             columns.row(row.rule, String.join(", ", row.who), row.what, at);
         }
         out.println();
-        columns.print(out);
+        columns.print(out, 2);
         out.println();
     }
 

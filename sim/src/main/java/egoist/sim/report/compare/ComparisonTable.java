@@ -1,5 +1,6 @@
 package egoist.sim.report.compare;
 
+import egoist.cli.internal.Terminal;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.ResultTable.Format;
@@ -55,7 +56,7 @@ public final class ComparisonTable {
     /** Formats a comparison, using the given names for A and B in terminal and Markdown tables. */
     public static String of(Comparison comparison, Names names, Format format) {
         return switch (format) {
-            case TABLE, MARKDOWN -> text(comparison, names, format, (row, isA) -> false);
+            case TABLE, MARKDOWN -> text(comparison, names, format, (row, isA) -> false, Terminal.NONE);
             case CSV -> csv(comparison).csv();
             case JSON -> json(comparison, comparison.regressed(), Map.of());
         };
@@ -72,6 +73,12 @@ public final class ComparisonTable {
 
     /** @param details whether a terminal gets the whole notes, instead of one line of each */
     public static String of(Answer answer, Names names, Format format, boolean explained, boolean details) {
+        return of(answer, names, format, explained, details, Terminal.NONE);
+    }
+
+    /** Formats the tests of an answer for a terminal of the given width. */
+    public static String of(
+            Answer answer, Names names, Format format, boolean explained, boolean details, int columns) {
         Comparison tests = Comparison.of(answer.outcome(), answer.differences());
         AnswerTable whole = new AnswerTable(answer);
         Table<Comparison.Row> csv = csv(tests);
@@ -88,10 +95,12 @@ public final class ComparisonTable {
         }
         return switch (format) {
             case TABLE ->
-                text(tests, names, format, answer.cutOffSides())
-                        + (details ? whole.notes(false) : BriefNotes.of(new AnswerText(answer).notes()));
+                text(tests, names, format, answer.cutOffSides(), columns)
+                        + (details
+                                ? whole.notes(false, columns)
+                                : BriefNotes.of(new AnswerText(answer).notes(), columns));
             case MARKDOWN ->
-                text(tests, names, format, answer.cutOffSides())
+                text(tests, names, format, answer.cutOffSides(), columns)
                         + AnswerTable.belowMarkdown(new AnswerText(answer).notes());
             case CSV -> csv.csv();
             case JSON -> json(tests, answer.hasWorse(), whole.json());
@@ -104,7 +113,7 @@ public final class ComparisonTable {
      * @param cutOff tells whether side A of a row, or else side B, is only a lower bound
      */
     private static String text(
-            Comparison comparison, Names names, Format format, BiPredicate<Treatment, Boolean> cutOff) {
+            Comparison comparison, Names names, Format format, BiPredicate<Treatment, Boolean> cutOff, int columns) {
         List<String> units = comparison.rows().stream()
                 .map(row -> unit(comparison, row.treatment()))
                 .distinct()
@@ -117,6 +126,7 @@ public final class ComparisonTable {
         table.add("n", row -> row.treatment().peers());
         table.add("k", row -> row.treatment().degree());
         table.addLeft("policy", row -> row.treatment().policy() + place(row.treatment()));
+        table.endKeys();
         table.add(names.a + unit, row -> (cutOff.test(row.treatment(), true) ? "over " : "") + decimals(row.meanA()));
         table.add(names.b + unit, row -> (cutOff.test(row.treatment(), false) ? "over " : "") + decimals(row.meanB()));
         table.add("difference" + unit, row -> decimals(row.difference().mean()));
@@ -124,7 +134,10 @@ public final class ComparisonTable {
         table.add("change %", row -> Numbers.fixed(row.relative() * 100, 2));
         table.add("p", row -> row.pValue() < 0.0005 ? "<0.001" : Numbers.fixed(row.pValue(), 3));
         table.addLeft(names.b + " is", ComparisonTable::verdict);
-        return (format == Format.MARKDOWN ? table.markdown() + "\n" : table.terminal()) + footer(comparison, names);
+        String footer = footer(comparison, names);
+        return format == Format.MARKDOWN
+                ? table.markdown() + "\n" + footer
+                : table.terminal(columns) + Terminal.fitted(footer, columns, 2);
     }
 
     private static Table<Comparison.Row> csv(Comparison comparison) {

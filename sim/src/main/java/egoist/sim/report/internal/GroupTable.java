@@ -1,5 +1,6 @@
 package egoist.sim.report.internal;
 
+import egoist.cli.internal.Terminal;
 import egoist.sim.report.Interval;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.results.internal.GroupSummary;
@@ -18,7 +19,7 @@ public final class GroupTable {
     private GroupTable() {}
 
     /** Returns the table, ending in a newline; empty if the run has no groups. */
-    public static String of(List<GroupSummary> all, boolean legend) {
+    public static String of(List<GroupSummary> all, boolean legend, int columns) {
         List<GroupSummary> rows = all.stream().filter(GroupSummary::hasPeers).toList();
         if (rows.isEmpty()) {
             return "";
@@ -27,6 +28,7 @@ public final class GroupTable {
         table.varyingSettings(GroupSummary::treatment).forEach(table::add);
         table.addLeft("policy", row -> row.treatment().policy());
         table.addLeft("group", GroupSummary::group);
+        table.endKeys();
         table.add("peers", row -> Numbers.fixed(row.figure(GroupColumns.PEERS).mean(), 0));
         table.add("path cost", row -> withInterval(row, ResultColumn.PATH_COST, 2));
         if (rows.stream()
@@ -39,7 +41,8 @@ public final class GroupTable {
         table.add("out", row -> Numbers.fixed(row.figure(GroupColumns.LINKS_OUT).mean(), 1));
         table.add("in", row -> Numbers.fixed(row.figure(GroupColumns.LINKS_IN).mean(), 1));
         table.add("90 % (ms)", row -> withInterval(row, GroupColumns.PROPAGATION_P90, 0));
-        return table.terminal() + (legend ? LEGEND : "");
+        return table.terminal(columns)
+                + (legend || columns != Terminal.NONE ? Terminal.fitted(LEGEND, columns, 2) : "");
     }
 
     private static String withInterval(GroupSummary row, ResultColumn column, int decimals) {

@@ -1,5 +1,6 @@
 package egoist.sim.report.internal;
 
+import egoist.cli.internal.Terminal;
 import egoist.sim.report.Decimals;
 import egoist.sim.report.Interval;
 import egoist.sim.report.ResultTable;
@@ -25,7 +26,7 @@ public final class ModeTables {
     private ModeTables() {}
 
     /** Returns the table in a format for people, ending in a newline; empty for other formats and for one mode. */
-    public static String of(ModeSummary summary, ResultTable.Format format) {
+    public static String of(ModeSummary summary, ResultTable.Format format, int columns) {
         List<Row> rows = summary.main();
         if (rows.isEmpty()) {
             return "";
@@ -34,6 +35,7 @@ public final class ModeTables {
         table.addLeft("figure", ModeTables::title);
         table.varyingSettings(Row::treatment).forEach(table::addLeft);
         table.addLeft("policy", row -> row.treatment().policy());
+        table.endKeys();
         Map<String, Integer> decimals = decimals(rows);
         summary.modes()
                 .forEach(mode ->
@@ -42,8 +44,12 @@ public final class ModeTables {
         table.add(ratio, row -> Table.text(row.ratio(), RATIO_DECIMALS));
         return switch (format) {
             case TABLE ->
-                "\n" + table.terminal() + ratio + ": the ratio in the same network, seed by seed; " + FILE
-                        + " has every figure and measure\n";
+                "\n" + table.terminal(columns)
+                        + Terminal.fitted(
+                                ratio + ": the ratio in the same network, seed by seed; " + FILE
+                                        + " has every figure and measure\n",
+                                columns,
+                                2);
             case MARKDOWN -> "\n" + table.markdown();
             case CSV, JSON -> "";
         };

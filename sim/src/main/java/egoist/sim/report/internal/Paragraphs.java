@@ -1,5 +1,6 @@
 package egoist.sim.report.internal;
 
+import egoist.cli.internal.Terminal;
 import java.util.Collection;
 
 /** Fits text to the width of a terminal. */
@@ -8,24 +9,17 @@ public final class Paragraphs {
 
     private Paragraphs() {}
 
-    /** Wraps each paragraph at {@value #WIDTH} characters, with a hanging indent. */
-    public static String wrapped(Collection<String> paragraphs) {
-        return wrapped(paragraphs, WIDTH);
+    /** Wraps each paragraph at {@value #WIDTH} characters, or at the width of a narrower terminal. */
+    public static String fitted(Collection<String> paragraphs, int columns) {
+        return wrapped(paragraphs, columns == Terminal.NONE ? WIDTH : Math.min(WIDTH, columns));
     }
 
     /** Wraps each paragraph at a number of characters, with a hanging indent. */
     public static String wrapped(Collection<String> paragraphs, int width) {
         StringBuilder text = new StringBuilder();
         for (String line : paragraphs.stream().flatMap(String::lines).toList()) {
-            String indent = line.startsWith(" ") ? "    " : "  ";
-            String rest = line;
-            int space = rest.lastIndexOf(' ', width);
-            while (rest.length() > width && space > indent.length()) {
-                text.append(rest, 0, space).append('\n');
-                rest = indent + rest.substring(space + 1);
-                space = rest.lastIndexOf(' ', width);
-            }
-            text.append(rest).append('\n');
+            text.append(Terminal.fitted(line, width, line.startsWith(" ") ? 4 : 2))
+                    .append('\n');
         }
         return text.toString();
     }

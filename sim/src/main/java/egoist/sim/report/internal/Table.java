@@ -5,6 +5,8 @@ import com.github.freva.asciitable.Column;
 import com.github.freva.asciitable.HorizontalAlign;
 import de.siegmar.fastcsv.writer.CsvWriter;
 import de.siegmar.fastcsv.writer.LineDelimiter;
+import egoist.cli.Columns;
+import egoist.cli.internal.Terminal;
 import egoist.sim.data.SpreadsheetText;
 import egoist.sim.report.Interval;
 import egoist.sim.report.MarkdownText;
@@ -34,6 +36,8 @@ public final class Table<T> {
 
     private final List<T> rows;
     private final List<Field<T>> fields = new ArrayList<>();
+
+    private int keys = 1;
 
     public Table(List<T> rows) {
         this.rows = rows;
@@ -97,8 +101,26 @@ public final class Table<T> {
                 .toList();
     }
 
-    /** Returns the table with borders. Like the other forms, it ends in a newline. */
-    public String terminal() {
+    /** Declares that the columns so far identify a row. */
+    public void endKeys() {
+        keys = fields.size();
+    }
+
+    /** Returns the table for a terminal of some width, or for a pipe. It has borders if they fit, and ends in a newline like the other forms. */
+    public String terminal(int columns) {
+        String bordered = bordered();
+        if (columns == Terminal.NONE || bordered.lines().allMatch(line -> line.length() <= columns)) {
+            return bordered;
+        }
+        Columns plain = new Columns(fields.stream()
+                .map(field -> field.align == HorizontalAlign.RIGHT ? ">" : "")
+                .toArray(String[]::new));
+        plain.row(headings().toArray(String[]::new));
+        rows.forEach(row -> plain.row(cells(row).toArray(String[]::new)));
+        return String.join("\n", plain.lines(columns, keys)) + "\n\n";
+    }
+
+    private String bordered() {
         Column[] columns = fields.stream()
                 .map(field -> new Column()
                         .header(field.heading)

@@ -1,5 +1,6 @@
 package egoist.sim.report.compare.internal;
 
+import egoist.cli.internal.Terminal;
 import egoist.sim.report.internal.Paragraphs;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -20,12 +21,16 @@ public final class AnswerSummary {
         this.single = new AnswerText(answer);
     }
 
-    /** Returns the lines with which a run ends: the summary if it fits into the given number, or else the count of winners. */
-    String closing(int room) {
-        String summary = Paragraphs.wrapped(sentences());
-        return answer.settings().size() == 1 || summary.lines().count() <= room
+    /**
+     * Returns the lines with which a run ends: the summary if it fits into the given number, or else the count of winners. A terminal
+     * gets that count for every sweep, and not the smallest lead.
+     */
+    String closing(int room, int columns) {
+        String summary = Paragraphs.fitted(sentences(), columns);
+        boolean piped = columns == Terminal.NONE;
+        return answer.settings().size() == 1 || (piped && summary.lines().count() <= room)
                 ? summary
-                : Paragraphs.wrapped(List.of(winners()));
+                : Paragraphs.fitted(List.of(piped ? winners() : leaders() + firstDoubts()), columns);
     }
 
     /** Returns the sentences of a few settings, or the count of winners if there are many. */
@@ -40,6 +45,10 @@ public final class AnswerSummary {
 
     /** Returns a sentence that counts the settings in which each value leads. */
     public String winners() {
+        return leaders() + smallestLead() + firstDoubts();
+    }
+
+    private String leaders() {
         Map<String, List<Answer.Setting>> leaders = answer.settings().stream()
                 .filter(AnswerSummary::hasOneLeader)
                 .collect(Collectors.groupingBy(
@@ -51,8 +60,7 @@ public final class AnswerSummary {
         boolean clear = answer.entries().anyMatch(entry -> entry.verdict() == Verdict.BEST);
         return (clear ? "" : "There is no clear winner. ") + "Of "
                 + answer.settings().size() + " settings, "
-                + (parts.isEmpty() ? "none has a single leader" : String.join("; ", parts)) + "." + smallestLead()
-                + firstDoubts();
+                + (parts.isEmpty() ? "none has a single leader" : String.join("; ", parts)) + ".";
     }
 
     /** States each doubt that no note states, for the first setting that has it. */

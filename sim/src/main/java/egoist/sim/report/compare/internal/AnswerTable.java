@@ -1,5 +1,6 @@
 package egoist.sim.report.compare.internal;
 
+import egoist.cli.internal.Terminal;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.internal.Paragraphs;
 import egoist.sim.report.internal.Table;
@@ -44,7 +45,7 @@ public final class AnswerTable {
                     "seeds",
                     entry -> Integer.toString(entry.candidate().values().seeds().size()));
         }
-        addMeans();
+        columns.put(commonUnit().isEmpty() ? "mean" : "mean (" + commonUnit() + ")", means());
         add("verdict", entry -> entry.verdict().word());
         beside.forEach(column ->
                 add(column.heading, entry -> Numbers.fixed(entry.candidate().mean(column), column.decimals)));
@@ -56,7 +57,15 @@ public final class AnswerTable {
         return Outcomes.unit(answer.outcome(), entry.treatment().metric());
     }
 
-    private void addMeans() {
+    /** Returns the unit of all entries; empty if they have none, or differ. */
+    private String commonUnit() {
+        return answer.entries()
+                .map(this::unit)
+                .reduce((one, other) -> one.equals(other) ? one : "")
+                .orElse("");
+    }
+
+    private Function<Answer.Entry, String> means() {
         List<String> units = answer.entries().map(this::unit).distinct().toList();
         double[] means = answer.entries()
                 .mapToDouble(entry -> entry.mean().mean())
@@ -64,12 +73,10 @@ public final class AnswerTable {
                 .sorted()
                 .toArray();
         int decimals = means.length == 0 ? 0 : Margin.decimals(means[means.length / 4], units.contains("") ? 4 : 3);
-        columns.put(
-                units.size() > 1 || units.contains("") ? "mean" : "mean (" + units.get(0) + ")",
-                entry -> (entry.candidate().cutOff() && entry.mean().count() > 0
-                                ? "over " + Numbers.fixed(entry.mean().mean(), decimals)
-                                : Table.text(entry.mean(), decimals))
-                        + (units.size() > 1 ? " " + unit(entry) : ""));
+        return entry -> (entry.candidate().cutOff() && entry.mean().count() > 0
+                        ? "over " + Numbers.fixed(entry.mean().mean(), decimals)
+                        : Table.text(entry.mean(), decimals))
+                + (units.size() > 1 ? " " + unit(entry) : "");
     }
 
     private void addTest(String heading, Function<Difference, String> cell) {
@@ -99,6 +106,7 @@ public final class AnswerTable {
         Table<Answer.Entry> table = new Table<>(rows);
         axes.forEach(axis -> table.addLeft(axis, entry -> new ComparedAxis(axis).value(entry.treatment())));
         table.addLeft(answer.question().among(), entry -> entry.name() + (entry.verdict() == Verdict.BEST ? " *" : ""));
+        table.endKeys();
         columns.forEach((heading, cell) -> {
             if (heading.equals("verdict")) {
                 table.addLeft(heading, cell);
@@ -194,34 +202,61 @@ public final class AnswerTable {
      *
      * @param whole whether to print all rows, however many they are
      * @param details whether to print the legend and the whole notes
+     * @param width that of the terminal, if there is one
      */
-    public String print(boolean markdown, boolean whole, boolean details) {
+    public String print(boolean markdown, boolean whole, boolean details, int width) {
+        if (markdown) {
+            return paragraphs(summary.sentences()) + paragraphs(List.of(caption("")))
+                    + table(answer.entries().toList(), varied()).markdown() + "\n" + notes(true, width)
+                    + paragraphs(List.of(String.join("; ", legend()))).stripTrailing() + "\n";
+        }
+        return details
+                ? rows(whole, List.of(), width)
+                        + notes(false, width)
+                        + Paragraphs.fitted(legend(), width)
+                        + Paragraphs.fitted(summary.sentences(), width)
+                : brief(whole, width) + closing(List.of(), width);
+    }
+
+    /** Returns the caption and the table. A terminal gets a sweep over one axis as a grid, unless all tests against a reference are wanted. */
+    public String brief(boolean whole, int width) {
+        if (width == Terminal.NONE
+                || varied().size() != 1
+                || (whole && !answer.question().against().isEmpty())) {
+            List<Verdict> meshes = answer.entries()
+                    .map(Answer.Entry::verdict)
+                    .filter(Verdict::isOfMesh)
+                    .toList();
+            return rows(whole, Verdict.legend(meshes, Question.POLICY, answer.level()), width);
+        }
+        return Paragraphs.fitted(List.of(caption(commonUnit().isEmpty() ? "" : "in " + commonUnit() + ", ")), width)
+                + new SweepGrid(answer, varied().get(0), means()).text(width);
+    }
+
+    private String caption(String first) {
+        return text.heading() + " (" + first + text.caption() + ")";
+    }
+
+    private String rows(boolean whole, List<String> terms, int width) {
         List<Answer.Entry> all = answer.entries().toList();
         List<Answer.Entry> rows = whole || all.size() <= MAX_ROWS ? all : leadingRows();
 
         Table<Answer.Entry> table = table(rows, varied());
-        List<String> caption = List.of(text.heading() + " (" + text.caption() + ")"
+        List<String> caption = List.of(caption("")
                 + (rows.size() < all.size()
                         ? "; " + rows.size() + " of " + all.size()
                                 + " rows are shown: the leading ones of a setting, and its last"
                         : ""));
-        return markdown
-                ? paragraphs(summary.sentences()) + paragraphs(caption) + table.markdown() + "\n" + notes(true)
-                        + paragraphs(List.of(String.join("; ", legend()))).stripTrailing() + "\n"
-                : Paragraphs.wrapped(caption)
-                        + table.terminal()
-                        + (details
-                                ? notes(false) + Paragraphs.wrapped(legend()) + Paragraphs.wrapped(summary.sentences())
-                                : closing(List.of()));
+        return Paragraphs.fitted(caption, width) + Paragraphs.fitted(terms, width) + table.terminal(width);
     }
 
     /** Returns the few lines below a table: a sentence for each note, including the given ones, and then the answer. */
-    public String closing(List<String> more) {
+    public String closing(List<String> more, int width) {
         List<String> notes = Stream.of(text.notesOnValues(), answer.limits(), more)
                 .flatMap(List::stream)
                 .toList();
-        return BriefNotes.of(notes)
-                + summary.closing(BriefNotes.MAX_NOTES - BriefNotes.lines(notes).size());
+        return BriefNotes.of(notes, width)
+                + summary.closing(BriefNotes.MAX_NOTES - BriefNotes.lines(notes).size(), width);
     }
 
     /** Returns the sentences of the answer as the last paragraphs of a Markdown text. */
@@ -230,19 +265,19 @@ public final class AnswerTable {
     }
 
     /** Returns the notes as lines of text. */
-    public String notes(boolean markdown) {
-        return notes(text.notes(), markdown);
+    public String notes(boolean markdown, int width) {
+        return notes(text.notes(), markdown, width);
     }
 
     /** Returns any notes as lines of text. */
-    public static String notes(List<String> sentences, boolean markdown) {
+    public static String notes(List<String> sentences, boolean markdown, int width) {
         List<String> notes = sentences.stream().map(note -> "note: " + note).toList();
-        return markdown ? paragraphs(notes) : Paragraphs.wrapped(notes);
+        return markdown ? paragraphs(notes) : Paragraphs.fitted(notes, width);
     }
 
     /** Returns notes as the last paragraphs of a Markdown text. */
     public static String belowMarkdown(List<String> notes) {
-        return notes.isEmpty() ? "" : "\n" + notes(notes, true).stripTrailing() + "\n";
+        return notes.isEmpty() ? "" : "\n" + notes(notes, true, Terminal.NONE).stripTrailing() + "\n";
     }
 
     private List<Answer.Entry> leadingRows() {

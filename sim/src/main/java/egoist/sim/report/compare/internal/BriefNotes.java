@@ -20,12 +20,12 @@ public final class BriefNotes {
     private BriefNotes() {}
 
     /** Returns as many notes as fit below a table. If they are more, the last line counts the rest. */
-    public static String of(List<String> notes) {
+    public static String of(List<String> notes, int columns) {
         List<String> lines = lines(notes);
         int shown = lines.size() <= MAX_NOTES ? lines.size() : MAX_NOTES - 1;
         String rest =
                 shown == lines.size() ? "" : PREFIX + "--details prints " + (lines.size() - shown) + " more notes\n";
-        return Paragraphs.wrapped(lines.subList(0, shown)) + rest;
+        return Paragraphs.fitted(lines.subList(0, shown), columns) + rest;
     }
 
     /** Returns a line for the first sentence of each note, which must therefore stand alone. Warnings that differ only in k share one. */
