@@ -6,6 +6,7 @@ import egoist.sim.report.MeasureTable;
 import egoist.sim.report.ResultTable;
 import egoist.sim.report.Summary;
 import egoist.sim.report.compare.internal.Answer;
+import egoist.sim.report.compare.internal.AnswerNotes;
 import egoist.sim.report.compare.internal.AnswerSummary;
 import egoist.sim.report.compare.internal.AnswerTable;
 import egoist.sim.report.compare.internal.AnswerText;
@@ -52,7 +53,7 @@ final class DetailsArgument {
         Optional<Answer> answer = asked.or(() -> Answer.byCost(folder));
         Optional<AnswerTable> table = answer.map(AnswerTable::new);
         List<String> limits =
-                answer.map(each -> new AnswerText(each).notes()).orElseGet(() -> Answer.limitsWithoutAnswer(folder));
+                answer.map(each -> new AnswerNotes(each).all()).orElseGet(() -> Answer.limitsWithoutAnswer(folder));
         List<Answer.Setting> ranked = answer.map(Answer::rankingOfCosts).orElse(List.of());
         List<String> hint = AnswerText.hint(folder).stream().toList();
         messages.shown(limits);

@@ -2,6 +2,7 @@ package egoist.sim.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.AnswerTable;
 import egoist.sim.report.plot.LatexTable;
@@ -124,7 +125,8 @@ final class PlotCommand implements Callable<Integer> {
             Optional<Answer> answer = asked.answer(folder, spec.commandLine().getErr());
             answer.ifPresent(given -> spec.commandLine()
                     .getErr()
-                    .append(new AnswerTable(given).notes(false))
+                    .append(new AnswerTable(given)
+                            .notes(false, Terminal.columns(spec.commandLine().getErr())))
                     .flush());
             RunMessages messages = new RunMessages(spec.commandLine().getErr(), false);
             for (Path file : PlotFiles.write(folder, target, format, choice(condition), answer, messages::note)) {

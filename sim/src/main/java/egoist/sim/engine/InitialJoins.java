@@ -1,6 +1,7 @@
 package egoist.sim.engine;
 
 import egoist.sim.churn.ChurnEvent;
+import egoist.sim.engine.internal.JoinTimes;
 import egoist.sim.random.SeedStreams;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +36,7 @@ final class InitialJoins {
         }
         for (int id = 0; id < peers; id++) {
             if (!late[id]) {
-                long at = seeds.random("arrival", id).nextLong(options.joinOverMicros() + 1);
+                long at = new JoinTimes(seeds, options.joinOverMicros()).micros(id);
                 joins.add(new ChurnEvent(at, id, ChurnEvent.Kind.JOIN));
             }
         }

@@ -30,7 +30,7 @@ final class ExceededLimits {
             int limit = policy.mostLinks(policy.degree(group.degree(run.cell().degree()), wirings.length, peer));
             if (limit != TwoWayLinks.ANY_LINKS && run.overlay().degree(peer) > limit) {
                 return List.of(
-                        "some peers of " + run.cell().label() + " ended with more links than their limit. Among equal"
+                        "some peers of " + run.cell().label() + " ended with more links than their limit; among equal"
                                 + " peers, the ring, a link that both ends opened and a greater k can exceed it");
             }
         }

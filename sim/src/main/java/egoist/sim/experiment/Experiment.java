@@ -240,6 +240,7 @@ public final class Experiment implements CellRun {
         Scenario scenario = grid.scenario(run.cell());
         List<String> notes = new ArrayList<>(ExceededLimits.notes(scenario, groups(run.cell()), run));
         ExceededBudget.note(scenario, run).ifPresent(notes::add);
+        notes.addAll(LinkNotes.of(scenario, run, () -> worlds.of(run.cell())));
         return notes;
     }
 

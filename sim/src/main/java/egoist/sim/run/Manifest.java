@@ -16,6 +16,7 @@ import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.FolderModes;
 import egoist.sim.report.results.internal.ManifestPaths;
 import egoist.sim.report.results.internal.ObservationTable;
+import egoist.sim.report.results.internal.RunPeriod;
 import egoist.sim.result.internal.Limit;
 import egoist.sim.result.internal.OwnOutcome;
 import egoist.sim.result.internal.Question;
@@ -177,6 +178,7 @@ public final class Manifest {
         document.put("speed_up", scenario.speedUp().factor());
         document.put("protocol_defaults", scenario.setting("protocol.defaults"));
         document.put("warmup_seconds", warmups());
+        document.put(RunPeriod.FIELD, timings());
         document.put(ObservationTable.DEADLINES, deadlines());
         document.put("fault_seconds", faults());
         document.put("own_policies", ownPolicies());
@@ -262,6 +264,21 @@ public final class Manifest {
             }
         });
         return faults;
+    }
+
+    private Map<String, Map<String, Number>> timings() {
+        Map<String, Map<String, Number>> timings = new LinkedHashMap<>();
+        sweep.scenarios()
+                .forEach((point, scenario) -> timings.put(
+                        point.toString(),
+                        new TreeMap<>(Map.of(
+                                "epochs",
+                                scenario.game().epochs(),
+                                "measure_epochs",
+                                scenario.game().measureEpochs(),
+                                "speed_up",
+                                scenario.speedUp().factor()))));
+        return timings;
     }
 
     private Map<String, Double> deadlines() {

@@ -66,7 +66,7 @@ final class MeasureNotes {
                         .thenComparing(MeasureSummary.Row::policy))
                 .map(row -> "an uplink cannot keep up in " + overloaded.size()
                         + (overloaded.size() == 1 ? " case" : " cases")
-                        + ", so times may grow with 'duration'. It is asked for "
+                        + ", so times may grow with 'duration'; lower 'messages.rate'. It is asked for "
                         + Math.round(100 * row.value().mean()) + " % of its rate under " + row.policy()
                         + (row.point().values().isEmpty() ? "" : ", " + row.point()) + " (" + row.measure()
                         + " in measures.csv)");
@@ -83,7 +83,7 @@ final class MeasureNotes {
         return counts.isEmpty()
                 ? List.of()
                 : List.of(
-                        "some links found no room, because peers were at their link limit or refused them. Their number is "
+                        "some links found no room, because peers were at their link limit or refused them; lower 'k' or raise the limit. Their number is "
                                 + String.join(", ", counts) + " (mean of the affected seeds in the worst setting; "
                                 + Measured.WITHOUT_ROOM + " in measures.csv)");
     }
@@ -108,8 +108,8 @@ final class MeasureNotes {
                 .sorted()
                 .map(
                         policy -> "in runs of " + policy
-                                + ", your policy never replaced a link, so it is judged by a random start that it did not choose."
-                                + " Declare its inputs, as with 'reads = [\"costs\"]' or reads() in Java, and it chooses its first links")
+                                + ", your policy never replaced a link, so it is judged by a random start that it did not choose;"
+                                + " declare its inputs, as with 'reads = [\"costs\"]' or reads() in Java, and it chooses its first links")
                 .toList();
     }
 }

@@ -452,7 +452,7 @@ public final class RunFolder implements AutoCloseable {
         files.writeMeasures(measures);
         cellNotes.limits().forEach(manifest::limitAndNote);
         MeasureNotes.limits(measures).forEach(this::note);
-        ResultNotes.unequalTerms(rows).forEach(manifest::limitPolicies);
+        ResultNotes.unequalTerms(rows, policy -> false).forEach(manifest::limitPolicies);
         manifest.note(MeasureNotes.of(measures));
         MeasureNotes.overload(measures).ifPresent(manifest::limit);
         manifest.note(LiveNotes.of(finished));

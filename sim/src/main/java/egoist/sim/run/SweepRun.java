@@ -189,7 +189,7 @@ public final class SweepRun {
                 .count();
         if (wide > 0) {
             folder.note(wide + " of " + answer.entries().count() + " means have a wider interval than requested after "
-                    + spec.mostSeeds() + " seeds (--max-seeds)");
+                    + spec.mostSeeds() + " seeds; raise --max-seeds");
         }
         long incomplete =
                 answer.entries().filter(entry -> entry.mean().count() == 0).count();

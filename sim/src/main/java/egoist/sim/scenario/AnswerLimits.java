@@ -167,7 +167,7 @@ final class AnswerLimits {
                             + ", at no cost in traffic"
                             + (departures && sender.isApplication
                                     ? "; it also knows at once who has left, whereas other rules still send to those peers"
-                                    : ""));
+                                    : "; real peers would have to learn that"));
         });
     }
 }

@@ -116,9 +116,13 @@ final class UnusedRules {
                     is("network.latency.choose", "virtual"),
                     "this run",
                     "network.latency.(access|counts-name|counts-value)",
-                    "it needs 'choose: virtual'");
+                    "it needs 'network.latency.choose: virtual'");
         }
-        unless(!is("network.latency.choose", "first"), "'choose: first'", "network.latency.(coverage|apart)", "");
+        unless(
+                !is("network.latency.choose", "first"),
+                "'network.latency.choose: first'",
+                "network.latency.(coverage|apart)",
+                "");
     }
 
     private void messages() {
@@ -241,7 +245,7 @@ final class UnusedRules {
     private void view() {
         unless(
                 scenario.partialViews(),
-                "'view: full'",
+                "'protocol.view: full'",
                 "protocol.(view-size|shuffle|real-sizes)",
                 "set 'protocol.view: partial'");
         unless(
@@ -250,17 +254,20 @@ final class UnusedRules {
                 "protocol.(shuffle|ping-timeout|smoothing|keep-alive|keep-alive-misses|max-in-links)",
                 "");
         if (scenario.partialViews()) {
-            partly("the choice of links with 'view: partial'", "preferences", "it gives all targets the same weight");
+            partly(
+                    "the choice of links with 'protocol.view: partial'",
+                    "preferences",
+                    "it gives all targets the same weight");
         }
     }
 
     private void protocol() {
-        unless(!is("protocol.indirect-probes", "0"), "'indirect-probes: 0'", "protocol.distant-members", "");
+        unless(!is("protocol.indirect-probes", "0"), "'protocol.indirect-probes: 0'", "protocol.distant-members", "");
         boolean periodic = is("protocol.announce", "periodic");
-        unless(periodic, "'announce: on-change'", "protocol.announce-period", "");
+        unless(periodic, "'protocol.announce: on-change'", "protocol.announce-period", "");
         unless(
                 !periodic,
-                "'announce: periodic'",
+                "'protocol.announce: periodic'",
                 "protocol.(announce-interval|announce-burst|announce-change|refresh)",
                 "");
         unless(

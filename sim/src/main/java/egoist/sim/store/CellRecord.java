@@ -90,7 +90,7 @@ public record CellRecord(Replication figures, CellRows rows, List<List<String>> 
         if (replication.measures().stream().anyMatch(each -> each.name().equals(Measured.SAMPLED_SOURCES))) {
             boolean game = replication.traffic().isEmpty();
             notes.add((game ? "games" : "simulations")
-                    + " of more than 'game.exact-up-to' peers are measured from sampled sources. They log no rewirings; "
+                    + " of more than 'game.exact-up-to' peers are measured from sampled sources; raise 'game.sources' for more precision. They log no rewirings; "
                     + Measured.SAMPLING_ERROR + " in measures.csv is the standard error of their "
                     + (game ? "cost" : "last sample's cost"));
         }

@@ -8,8 +8,8 @@ import egoist.protocol.random.SplitMix64;
 import egoist.sim.Effort;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.compare.internal.Answer;
+import egoist.sim.report.compare.internal.AnswerNotes;
 import egoist.sim.report.compare.internal.AnswerSummary;
-import egoist.sim.report.compare.internal.AnswerText;
 import egoist.sim.report.compare.internal.Difference;
 import egoist.sim.report.compare.internal.Verdict;
 import egoist.sim.report.html.HtmlReport;
@@ -119,7 +119,7 @@ class AnswerPropertiesTest {
             Answer given = answer(results.asAxis(folder));
             Answer reversed = answer(results.reversed(folder));
             given.entries().forEach(entry -> assertEquals(entry, entry(reversed, entry.name())));
-            assertEquals(new AnswerText(given).notes(), new AnswerText(reversed).notes(), "seed " + seed);
+            assertEquals(new AnswerNotes(given).all(), new AnswerNotes(reversed).all(), "seed " + seed);
             assertEquals(new AnswerSummary(given).sentences(), new AnswerSummary(reversed).sentences(), "seed " + seed);
         }
     }

@@ -3,6 +3,7 @@ package egoist.sim.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.cli.internal.Terminal;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.AnswerTable;
 import egoist.sim.report.results.ResultFolder;
@@ -85,7 +86,7 @@ class AnswersTest {
 
         assertTrue(
                 out.endsWith(
-                        "tree is significantly best: the time until 90 % have a message is 349 ms, 216 +-24 ms (38 %) less than with gossip (565 ms). "),
+                        "tree is significantly best: the time until 90 % have a message is 349 ms, and 216 +-24 ms (61.8 %) more with gossip (565 ms). "),
                 out);
         assertTrue(out.contains("| tree * | 349 +-56 | best | 100.00 | 10.5 |"), out);
     }
@@ -148,7 +149,7 @@ class AnswersTest {
         }
         Answer answer = Answer.of(
                 new ResultFolder(folder), new Question("messages-p90-ms", RULE, "gossip", "", "", false), 0.05, 0);
-        String out = new AnswerTable(answer).print(false, false, false);
+        String out = new AnswerTable(answer).print(false, false, false, Terminal.NONE);
 
         assertTrue(out.lines().count() <= 60, out);
         assertTrue(Stream.of("| tree", "| gossip", "| flood", "37 of 53 rows").allMatch(out::contains), out);

@@ -79,7 +79,7 @@ class FairComparisonsTest {
             assertTrue(row.degree() == 2 || row.ratio().mean() < 2, row.toString());
         }
         result.assertSays("| links |");
-        result.assertSays("The policies differ in direction");
+        result.assertSays("links carry traffic both ways only with");
         result.assertSays("close-random: its own link costs to all peers");
     }
 
@@ -124,8 +124,8 @@ class FairComparisonsTest {
                 .expect(ExitCodes.OK);
         String notes = ResultFolder.open(folder).manifest().path("policy_notes").toString();
         for (String text : List.of(run.out(), notes)) {
-            assertTrue(text.contains("A peer knows mo"), text);
-            assertFalse(text.contains("close-random") || text.contains("differ in direction"), text);
+            assertTrue(text.contains("a peer knows mo"), text);
+            assertFalse(text.contains("close-random") || text.contains("both ways only with"), text);
         }
     }
 
@@ -143,7 +143,8 @@ class FairComparisonsTest {
     @Test
     void rulesThatCannotActWithTwoLinksAreNamed() throws IOException {
         Result result = run("two-links-leave-no-rule", "k=[4, 8]", "game.epochs=1", "seeds=1");
-        result.assertSays("k = 4 is too small for scramble-1-block. A peer that opens 2 links keeps no scored link");
+        result.assertSays(
+                "k = 4 is too small for scramble-1-block to work as designed; raise 'k'. A peer that opens 2 links keeps no scored link");
         result.assertSays("k = 4 is too small for perigee-subset");
         assertFalse(result.text.contains("k = 8 is too small"), result.text);
         assertTrue(Files.readString(result.files.directory().resolve("report.html"))

@@ -2,6 +2,7 @@ package egoist.sim.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import egoist.cli.internal.Terminal;
 import egoist.sim.run.Engine;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -32,6 +33,16 @@ public record Run(int code, String out, String err) {
         commandLine.setErr(new PrintWriter(err));
         int code = commandLine.execute(arguments);
         return new Run(code, out.toString(), err.toString());
+    }
+
+    /** Runs a command in a terminal, whose whole screen becomes {@link #out}. */
+    static Run inTerminal(int columns, String... arguments) {
+        StringWriter screen = new StringWriter();
+        int code = parserFor(arguments)
+                .setOut(new Terminal(screen, columns))
+                .setErr(new Terminal(screen, columns))
+                .execute(arguments);
+        return new Run(code, screen.toString(), "");
     }
 
     Run expect(int expected) {

@@ -191,7 +191,8 @@ class SettingsInRunsTest {
                 .count();
         assertEquals(30, donated);
         assertContains(said, "% of the links of python-links-never-chosen.py");
-        assertContains(results.manifest().path("notes").toString(), "'ring: false'");
+        assertContains(
+                results.manifest().path("notes").toString(), "'{policy: python-links-never-chosen.py, ring: false}'");
         assertTrue(PolicyStyle.all(results).get("python-links-never-chosen.py").prominent());
         own.write("python-links-never-chosen.py", "ring = False\n" + script);
         assertFalse(run("python-links-never-chosen", "game.epochs=4").out().contains("a ring"));

@@ -3,6 +3,7 @@ package egoist.sim.cli;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.sim.report.Numbers;
 import egoist.sim.report.compare.Standing;
 import egoist.sim.report.plot.LatexTable;
 import egoist.sim.report.results.ResultFolder;
@@ -72,7 +73,9 @@ class ShortAnswerTest {
                 .expect(0)
                 .out());
         assertTrue(
-                lines.contains("note: games of more than 'game.exact-up-to' peers are measured from sampled sources."),
+                flat(String.join(" ", lines))
+                        .contains(
+                                "note: games of more than 'game.exact-up-to' peers are measured from sampled sources; raise 'game.sources' for more precision "),
                 lines::toString);
     }
 
@@ -83,13 +86,13 @@ class ShortAnswerTest {
                 .expect(0)
                 .out());
         JsonNode row = JsonMapper.shared()
-                .readTree(Run.egoist("compare", folder + "/r", "--against=k-regular", "--format=json")
+                .readTree(Run.egoist("compare", folder + "/r", "--against=best-response", "--format=json")
                         .out())
                 .path("rows")
                 .path(0);
-        String lead = Math.round(-row.path("difference").asDouble()) + " +-"
+        String lead = Math.round(row.path("difference").asDouble()) + " +-"
                 + Math.round(row.path("difference_ci95").asDouble()) + " ms ("
-                + Math.round(-100 * row.path("relative").asDouble()) + " %) less than with k-regular";
+                + Numbers.fixed(100 * row.path("relative").asDouble(), 1) + " %) more with k-regular";
         assertTrue(out.contains("best-response is significantly best: ") && out.contains(lead), lead + " in " + out);
     }
 
@@ -102,9 +105,9 @@ class ShortAnswerTest {
                         .expect(0)
                         .out()));
         for (String note : List.of(
-                "differ in links",
+                "% of its links, because two peers",
                 "a ring that keeps all peers connected takes up to",
-                "k = 2, 3, 4 is too small for perigee-subset.")) {
+                "k = 2, 3, 4 is too small for perigee-subset to")) {
             assertTrue(notes.contains(note), note + " in " + notes);
         }
         assertTrue(notes.indexOf("a ring that keeps all peers connected takes") < notes.indexOf("is too small"), notes);
@@ -120,7 +123,7 @@ class ShortAnswerTest {
                         + ", policies: [k-regular, {policy: sampled-best-response, sample: 3, epsilon: 0, as: slow}]}")
                 .expect(0)
                 .out());
-        assertTrue(out.matches(".*the cost has not settled \\(raise '" + key + "[^)]*\\) with slow .*"), out);
+        assertTrue(out.matches(".*the cost has not settled with slow[^;]*; set '" + key + ": .*"), out);
     }
 
     @Test
@@ -178,7 +181,7 @@ class ShortAnswerTest {
                 some.contains("a ring that keeps all peers connected takes up to") || some.contains("k = 2 "), some);
         String others = Run.egoist("compare", folder + "/r", "--where", "policy!=perigee-subset", "--details")
                 .out();
-        assertFalse(others.contains("too small") || others.contains("differ in direction"), others);
+        assertFalse(others.contains("too small") || others.contains("both ways only with"), others);
     }
 
     @Test

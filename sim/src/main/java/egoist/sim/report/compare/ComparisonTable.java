@@ -5,8 +5,8 @@ import egoist.protocol.annotation.Internal;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.ResultTable.Format;
 import egoist.sim.report.compare.internal.Answer;
+import egoist.sim.report.compare.internal.AnswerNotes;
 import egoist.sim.report.compare.internal.AnswerTable;
-import egoist.sim.report.compare.internal.AnswerText;
 import egoist.sim.report.compare.internal.BriefNotes;
 import egoist.sim.report.internal.Table;
 import egoist.sim.report.results.Treatment;
@@ -89,7 +89,7 @@ public final class ComparisonTable {
                             .forEach(entry -> leaders.put(
                                     entry.treatment(), setting.entries().get(0).name())));
             String against = answer.question().against();
-            String notes = String.join("; ", new AnswerText(answer).notes());
+            String notes = String.join("; ", new AnswerNotes(answer).all());
             csv.add("compare.against", row -> against.isEmpty() ? leaders.getOrDefault(row.treatment(), "") : against);
             csv.add("compare.notes", row -> notes);
         }
@@ -98,10 +98,10 @@ public final class ComparisonTable {
                 text(tests, names, format, answer.cutOffSides(), columns)
                         + (details
                                 ? whole.notes(false, columns)
-                                : BriefNotes.of(new AnswerText(answer).notes(), columns));
+                                : BriefNotes.of(new AnswerNotes(answer).brief(), columns));
             case MARKDOWN ->
                 text(tests, names, format, answer.cutOffSides(), columns)
-                        + AnswerTable.belowMarkdown(new AnswerText(answer).notes());
+                        + AnswerTable.belowMarkdown(new AnswerNotes(answer).all());
             case CSV -> csv.csv();
             case JSON -> json(tests, answer.hasWorse(), whole.json());
         };

@@ -8,7 +8,7 @@ import egoist.sim.report.Numbers;
 import egoist.sim.report.Summary;
 import egoist.sim.report.compare.Standing;
 import egoist.sim.report.compare.internal.Answer;
-import egoist.sim.report.compare.internal.AnswerText;
+import egoist.sim.report.compare.internal.AnswerNotes;
 import egoist.sim.report.compare.internal.Verdict;
 import egoist.sim.report.figure.Figure;
 import egoist.sim.report.figure.Figures;
@@ -59,9 +59,7 @@ final class ReportData {
         Map<String, Object> data = new LinkedHashMap<>();
         data.put(
                 "meta",
-                meta(
-                        folder,
-                        byCost.map(answer -> new AnswerText(answer).notes()).orElse(List.of())));
+                meta(folder, byCost.map(answer -> new AnswerNotes(answer).all()).orElse(List.of())));
         data.put("runs", folder.runs().size());
         data.put(
                 "policies",

@@ -65,11 +65,11 @@ final class KnowledgeNotes {
             notes.add(labels.entrySet().stream()
                     .sorted(Comparator.comparing(group -> group.getValue().first()))
                     .map(group -> " " + String.join(", ", group.getValue()) + ": " + group.getKey())
-                    .collect(Collectors.joining(";", whoKnowsMore(byExtent), ".")));
+                    .collect(Collectors.joining(";", whoKnowsMore(byExtent) + "; that is part of their design.", ".")));
         }
         undeclared.forEach(label -> notes.add(
                 label + " does not declare what it reads, so its candidates and its control traffic include a search"
-                        + " for the nearest peers and their links. Declare 'reads' to select the search."));
+                        + " for the nearest peers and their links; declare 'reads' to select the search."));
         return notes;
     }
 
@@ -77,9 +77,11 @@ final class KnowledgeNotes {
         String most = String.join(", ", byExtent.lastEntry().getValue());
         String least = String.join(", ", byExtent.firstEntry().getValue());
         return switch (byExtent.size()) {
-            case 1 -> "A peer knows about as much, but not the same, with " + most + ".";
-            case 2 -> "A peer knows more with " + most + " than with " + least + ".";
-            default -> "A peer knows most with " + most + ", and least with " + least + ".";
+            case 1 ->
+                "a peer knows different things with "
+                        + String.join(" and with ", byExtent.lastEntry().getValue());
+            case 2 -> "a peer knows more with " + most + " than with " + least;
+            default -> "a peer knows most with " + most + ", and least with " + least;
         };
     }
 
@@ -88,8 +90,8 @@ final class KnowledgeNotes {
         return switch (knows) {
             case MEMBERS, FILE -> 0;
             case SAMPLED_COSTS, DELIVERIES -> 1;
-            case OWN_COSTS, COORDINATES -> 2;
-            case DELIVERIES_AND_OWN_COSTS, LANDMARKS -> 3;
+            case OWN_COSTS, COORDINATES, LANDMARKS -> 2;
+            case DELIVERIES_AND_OWN_COSTS -> 3;
             case LINK_STATE -> 4;
             case ALL_COSTS, MESH -> 5;
         };

@@ -49,16 +49,17 @@ public final class PolicyNotes {
         if (!bothWays.isEmpty()
                 && !labels(scenario, PolicyNotes::competesOneWay).isEmpty()) {
             notes.add(
-                    "The policies differ in direction: both ways with " + bothWays
-                            + ". Such a link counts twice, so a peer opens half as many. The others open k links and use them one way.");
+                    "links carry traffic both ways only with " + bothWays
+                            + "; to keep that fair, such a peer opens half as many. The others open k links and use them one way.");
         }
         String choosing = labels(
                 scenario, policy -> knowledge(policy) != Knowledge.MESH && choosesStart(scenario, policy.made()));
         String given = labels(
                 scenario, policy -> knowledge(policy) != Knowledge.MESH && !choosesStart(scenario, policy.made()));
         if (!choosing.isEmpty() && !given.isEmpty()) {
-            notes.add("The policies differ in their start: peers choose their first links only with " + choosing
-                    + ". The others are given theirs, and a measure that includes the warm-up counts those links too.");
+            notes.add(
+                    "peers choose their first links only with " + choosing
+                            + "; let your measures skip the warm-up. The others are given theirs, and a measure that includes the warm-up counts those links too.");
         }
         notes.addAll(KnowledgeNotes.of(scenario));
         return notes;
@@ -157,7 +158,8 @@ public final class PolicyNotes {
                 .collect(Collectors.joining(", "));
         return limited.isEmpty() || ignoring.isEmpty()
                 ? List.of()
-                : List.of("The limit on relays of " + limited + " applies to the costs, but not to " + ignoring + ".");
+                : List.of("the limit on relays of " + limited + " applies to the costs, but not to " + ignoring
+                        + "; set 'compare.by: cost' to respect it");
     }
 
     private static void addWarnings(
@@ -170,12 +172,12 @@ public final class PolicyNotes {
             int limit = policy.made().mostLinks(degree);
             if (!scenario.simulated()
                     && policy.made().mostInLinks(degree) < InLinkLimit.inGame(policy.made(), degree)) {
-                notes.add("Mode game does not use mostInLinks of " + policy.label()
+                notes.add("mode game does not use mostInLinks of " + policy.label()
                         + "; mostLinks limits links in every mode.");
             }
             if (limit != TwoWayLinks.ANY_LINKS && limit <= k) {
                 notes.add("at k = " + k + " the limit of " + limit + " links fills every peer of " + policy.label()
-                        + ", so links can hardly move from their random start.");
+                        + ", so links can hardly move from their random start; lower 'k' or raise the limit.");
             }
             if (limit != TwoWayLinks.ANY_LINKS
                     && scenario.simulated()
@@ -189,9 +191,9 @@ public final class PolicyNotes {
                     .distinct()
                     .forEach(opened -> policy.made()
                             .degreeWarning(opened)
-                            .ifPresent(warning -> notes.add(
-                                    "k = " + k + " is too small for " + policy.label() + ". A peer that opens " + opened
-                                            + (opened == 1 ? " link " : " links ") + warning + ".")));
+                            .ifPresent(warning -> notes.add("k = " + k + " is too small for " + policy.label()
+                                    + " to work as designed; raise 'k'. A peer that opens " + opened
+                                    + (opened == 1 ? " link " : " links ") + warning + ".")));
         }
     }
 
@@ -220,7 +222,7 @@ public final class PolicyNotes {
                 && policy.made().inLinkRule() != null) {
             notes.add(
                     policy.label()
-                            + " finds no cost for a new requester in partner_costs. With partial views, a peer measures a link only after it has accepted it.");
+                            + " finds no cost for a new requester in partner_costs; with partial views, a peer measures a link only after it has accepted it.");
         }
     }
 
@@ -241,7 +243,7 @@ public final class PolicyNotes {
         int most = opened + InLinkLimit.withFullView(made, opened);
         if (most > made.mostLinks(opened)) {
             notes.add("in mode protocol, peers of " + policy.label() + " can have " + most
-                    + " links, which exceeds their limit. With fewer, no" + " newcomer would find room.");
+                    + " links, which exceeds their limit; with fewer, no newcomer would find room.");
         }
     }
 

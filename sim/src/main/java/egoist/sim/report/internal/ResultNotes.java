@@ -1,6 +1,7 @@
 package egoist.sim.report.internal;
 
 import egoist.sim.measure.Measured;
+import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.report.Interval;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.Summary;
@@ -11,12 +12,14 @@ import egoist.sim.result.ResultColumn;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,15 +39,15 @@ public final class ResultNotes {
     public static List<String> of(List<Summary.Row> rows) {
         List<String> notes = new ArrayList<>();
         addPenalty(rows, notes);
-        notes.addAll(unequalTerms(rows));
+        notes.addAll(unequalTerms(rows, policy -> false));
         addSettling(rows, notes);
         return notes;
     }
 
-    /** Returns the notes on how the policies' results differ in their terms. They stand beside every comparison of policies. */
-    public static List<String> unequalTerms(List<Summary.Row> rows) {
+    /** Returns the notes on how the policies' results differ in their terms. They leave out a policy whose missing links another note explains. */
+    public static List<String> unequalTerms(List<Summary.Row> rows, Predicate<String> explained) {
         List<String> notes = new ArrayList<>();
-        addUnequalLinks(rows, notes);
+        addUnequalLinks(rows, explained, notes);
         return notes;
     }
 
@@ -58,14 +61,25 @@ public final class ResultNotes {
                         shares.merge(mean.treatment().policy(), mean.value().mean(), Math::max));
         String taken = shares.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
-                .map(share ->
-                        Numbers.text(Math.ceil(1000 * share.getValue()) / 10) + " % of the links of " + share.getKey())
+                .map(share -> percent(share.getValue()) + " of the links of " + share.getKey())
                 .collect(Collectors.joining(", "));
+        // A label cannot stand for its policy in an entry.
+        String entry = shares.keySet().stream()
+                .filter(label -> PolicyProfile.of(label).isPresent() || label.matches(".+\\.(py|java)"))
+                .findFirst()
+                .map(name -> "an entry like '{policy: " + name + ", ring: false}'")
+                .orElse("'ring: false' in a policy's entry");
         return taken.isEmpty()
                 ? List.of()
-                : List.of("a ring that keeps all peers connected takes up to " + taken
-                        + ". Some peers were unreachable without it. These are the shares in the worst setting; see "
-                        + Measured.RING_LINKS + " in measures.csv. 'ring: false' in a policy's entry turns it off");
+                : List.of(
+                        "a ring that keeps all peers connected takes up to " + percent(Collections.max(shares.values()))
+                                + " of the links of " + String.join(", ", shares.keySet()) + "; " + entry
+                                + " turns it off. Some peers were unreachable without it. In the worst setting, it takes "
+                                + taken + "; see " + Measured.RING_LINKS + " in measures.csv");
+    }
+
+    private static String percent(double share) {
+        return Numbers.text(Math.ceil(1000 * share) / 10) + " %";
     }
 
     /**
@@ -102,7 +116,7 @@ public final class ResultNotes {
                 + " % of the cost in the rows that have such pairs; 'paths only' is the mean without them.";
     }
 
-    private static void addUnequalLinks(List<Summary.Row> rows, List<String> notes) {
+    private static void addUnequalLinks(List<Summary.Row> rows, Predicate<String> explained, List<String> notes) {
         List<Summary.Row> competitors = rows.stream()
                 .filter(row -> !Treatment.isMesh(row.policy()) && row.value(ResultColumn.DIRECTED_LINKS) >= 0)
                 .toList();
@@ -116,12 +130,14 @@ public final class ResultNotes {
                         < EQUAL_LINKS
                                 * maxLinks.getOrDefault(Verdict.treatment(row).setting(), 0.0))
                 .map(Summary.Row::policy)
+                .filter(explained.negate())
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining(", "));
         if (!fewer.isEmpty()) {
-            notes.add("The policies differ in links: over 5 % fewer with " + fewer
-                    + ". Each is compared with the most at its k.");
+            notes.add(
+                    "there are over 5 % fewer links with " + fewer
+                            + " than with another policy, because peers open or accept fewer; try several values of 'k', and compare rows with equal links.");
         }
     }
 

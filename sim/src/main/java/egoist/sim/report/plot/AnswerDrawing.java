@@ -4,6 +4,7 @@ import egoist.sim.report.Interval;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.compare.Comparison;
 import egoist.sim.report.compare.internal.Answer;
+import egoist.sim.report.compare.internal.AnswerNotes;
 import egoist.sim.report.compare.internal.AnswerTable;
 import egoist.sim.report.compare.internal.AnswerText;
 import egoist.sim.report.compare.internal.BriefNotes;
@@ -120,7 +121,7 @@ record AnswerDrawing(Answer answer, Answer.Setting setting, boolean change, Map<
                                 + " (t-tests, Holm's correction); unclear: not significantly")
                         : new AnswerTable(answer).verdicts());
         remarks.replaceAll(verdict -> verdict.replace("* best", "best"));
-        remarks.addAll(BriefNotes.lines(new AnswerText(answer).notes()));
+        remarks.addAll(BriefNotes.lines(new AnswerNotes(answer).all()));
         List<String> notes =
                 Paragraphs.wrapped(remarks, Math.max(100, width / 5)).lines().toList();
         double noteHeight = Math.min(FONT_SIZE + 1, 0.3 * height / notes.size());

@@ -6,6 +6,7 @@ import egoist.sim.report.Interval;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.Summary;
 import egoist.sim.report.compare.internal.Answer;
+import egoist.sim.report.compare.internal.AnswerNotes;
 import egoist.sim.report.compare.internal.AnswerSummary;
 import egoist.sim.report.compare.internal.AnswerTable;
 import egoist.sim.report.compare.internal.AnswerText;
@@ -88,7 +89,7 @@ public final class LatexTable {
                         head,
                         names,
                         lines,
-                        byCost.map(answer -> new AnswerText(answer).notes()).orElse(List.of()));
+                        byCost.map(answer -> new AnswerNotes(answer).all()).orElse(List.of()));
     }
 
     /** Returns the table of an answer, with the cells of the terminal and its notes as the last rows. */
@@ -112,7 +113,12 @@ public final class LatexTable {
                         .map(line -> "% " + line.replaceAll("\\s+", " ").replaceFirst("^\\* ", "bold, ") + "\n")
                         .collect(Collectors.joining())
                 + "{\\footnotesize\\setlength{\\tabcolsep}{3pt}%\n"
-                + tabular(table.headings().stream().map(LatexText::of).toList(), name + 1, lines, text.notes()) + "}\n";
+                + tabular(
+                        table.headings().stream().map(LatexText::of).toList(),
+                        name + 1,
+                        lines,
+                        new AnswerNotes(answer).all())
+                + "}\n";
     }
 
     /** @param names the number of columns that are aligned to the left */

@@ -49,9 +49,9 @@ function sentence(setting) {
   const quantity = wider(setting.metric) ? 'bandwidth' : rows.some(row => row.penalized) ? 'cost with penalty' : 'cost';
   let line = where + best.policy + (!second ? ' gives ' : isWinner(best) ? ' has the best ' + quantity + ', ' : ' has the best mean ' + quantity + ', ') + cost(best);
   if (second) {
-    const factor = text(wider(setting.metric) ? best.cost / second.cost : second.cost / best.cost, 3);
+    const gap = Math.abs(100 * (second.cost / best.cost - 1)).toFixed(1);
     line += '; next is ' + second.policy + ' at ' + cost(second) + ', '
-      + (second.cost === best.cost ? 'a tie' : factor === '1' ? 'about the same' : factor + ' times ' + (wider(setting.metric) ? 'less' : 'as much'))
+      + (second.cost === best.cost ? 'a tie' : gap === '0.0' ? 'about the same' : (best.cost ? gap + '\u00a0% ' : '') + (wider(setting.metric) ? 'less' : 'more'))
       + (second.standing === 'worse' ? '' : best.seeds < 2 ? ' (one seed allows no test)' : ' (not significant with these seeds), so there is no clear winner');
   }
   const mesh = rows.find(row => row.bound);

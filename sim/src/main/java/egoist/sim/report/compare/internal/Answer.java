@@ -6,6 +6,7 @@ import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.FolderNames;
 import egoist.sim.report.results.internal.ObservationTable;
+import egoist.sim.report.results.internal.Trend;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Limit;
 import egoist.sim.result.internal.Outcomes;
@@ -104,6 +105,10 @@ public record Answer(
             Set<Doubt> doubts) {
         public Treatment treatment() {
             return candidate.treatment();
+        }
+
+        Trend trend() {
+            return candidate.paths().trend();
         }
 
         public boolean competes() {
@@ -305,7 +310,7 @@ public record Answer(
                             ranking.verdict(each),
                             rows.get(each.treatment()),
                             ranking.excused().contains(each.treatment()),
-                            lead.over(each, rows),
+                            lead.over(each, rows, axis.value(each.treatment()).equals(question.against())),
                             lead.doubts(each)))
                     .toList();
             settings.add(new Setting(at, entries));

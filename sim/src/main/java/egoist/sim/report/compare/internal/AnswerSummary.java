@@ -66,7 +66,7 @@ public final class AnswerSummary {
     /** States each doubt that no note states, for the first setting that has it. */
     private String firstDoubts() {
         StringBuilder text = new StringBuilder();
-        for (Doubt doubt : List.of(Doubt.BEST_PATHS, Doubt.UNSETTLED)) {
+        for (Doubt doubt : List.of(Doubt.BEST_PATHS, Doubt.REVERSED, Doubt.UNSETTLED)) {
             List<Answer.Setting> affected = answer.settings().stream()
                     .filter(setting -> !setting.casting(doubt).isEmpty())
                     .toList();
@@ -90,6 +90,7 @@ public final class AnswerSummary {
                         setting -> Math.abs(setting.entries().get(1).margin().percent())))
                 .map(setting -> " The smallest clear lead is that of "
                         + single.name(setting.entries().get(0)) + " with " + single.label(setting) + ": "
+                        + single.amount(setting.entries().get(0)) + ", "
                         + single.margin(setting.entries().get(1)) + ".")
                 .orElse("");
     }
@@ -109,21 +110,19 @@ public final class AnswerSummary {
         List<Answer.Setting> clear = led.stream()
                 .filter(setting -> setting.entries().get(0).verdict() == Verdict.BEST)
                 .toList();
-        List<Double> percents = led.stream()
+        List<Margin> percents = led.stream()
                 .filter(AnswerText::hasPlainMargin)
                 .map(Answer.Setting::entries)
                 .filter(entries -> !entries.get(1).candidate().cutOff())
-                .map(entries -> Math.abs(entries.get(1).margin().percent()))
-                .filter(Double::isFinite)
-                .sorted()
+                .map(entries -> entries.get(1).margin())
+                .filter(margin -> Double.isFinite(margin.percent()))
+                .sorted(Comparator.comparingDouble(margin -> Math.abs(margin.percent())))
                 .toList();
-        List<String> margins = percents.stream()
-                .map(percent -> Margin.rounded(percent, 2))
-                .distinct()
-                .toList();
+        List<String> margins = percents.stream().map(Margin::share).distinct().toList();
         String by = margins.isEmpty()
                 ? ""
-                : ", by " + margins.get(0) + (margins.size() > 1 ? " to " + margins.get(margins.size() - 1) : "") + " %"
+                : ", with a gap of " + margins.get(0)
+                        + (margins.size() > 1 ? " to " + margins.get(margins.size() - 1) : "") + " %"
                         + (percents.size() < led.size() ? " in " + percents.size() + " of them" : "");
         if (clear.size() == led.size()) {
             return " is significantly best in " + where(clear) + by;

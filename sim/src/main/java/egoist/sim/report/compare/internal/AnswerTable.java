@@ -158,7 +158,7 @@ public final class AnswerTable {
                         "summary",
                         summary.sentences(),
                         "notes",
-                        text.notes(),
+                        new AnswerNotes(answer).all(),
                         "level",
                         answer.level(),
                         "tolerance",
@@ -252,8 +252,7 @@ public final class AnswerTable {
 
     /** Returns the few lines below a table: a sentence for each note, including the given ones, and then the answer. */
     public String closing(List<String> more, int width) {
-        List<String> notes = Stream.of(text.notesOnValues(), answer.limits(), more)
-                .flatMap(List::stream)
+        List<String> notes = Stream.concat(new AnswerNotes(answer).brief().stream(), more.stream())
                 .toList();
         return BriefNotes.of(notes, width)
                 + summary.closing(BriefNotes.MAX_NOTES - BriefNotes.lines(notes).size(), width);
@@ -266,7 +265,7 @@ public final class AnswerTable {
 
     /** Returns the notes as lines of text. */
     public String notes(boolean markdown, int width) {
-        return notes(text.notes(), markdown, width);
+        return notes(new AnswerNotes(answer).all(), markdown, width);
     }
 
     /** Returns any notes as lines of text. */

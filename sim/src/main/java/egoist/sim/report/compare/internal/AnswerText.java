@@ -5,7 +5,6 @@ import egoist.sim.messages.internal.MessageLoad;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
-import egoist.sim.report.results.internal.Trend;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.Question;
 import egoist.sim.sweep.Point;
@@ -18,11 +17,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Words the headings and notes of an answer, and for one setting which value is best, by how much, and whether that is significant. */
+/** Words the headings of an answer, and for one setting which value is best, by how much, and whether that is significant. */
 public record AnswerText(Answer answer) {
 
     private static final int MAX_NAMES = 8;
@@ -104,59 +102,6 @@ public record AnswerText(Answer answer) {
         Map<String, String> own = new LinkedHashMap<>(setting.at());
         own.keySet().removeAll(answer.common().keySet());
         return new Point(own).toString();
-    }
-
-    /** Returns what limits the answer. Every form of the answer shows these. */
-    public List<String> notes() {
-        return Stream.concat(answer.limits().stream(), notesOnValues().stream()).toList();
-    }
-
-    /** Returns the notes on the compared values, which matter more than those on the run. */
-    List<String> notesOnValues() {
-        List<String> notes = new ArrayList<>();
-        note(notes, entry -> entry.candidate().paths().missingPercent() > 0, "some pairs have no path with ");
-        for (boolean inGame : new boolean[] {true, false}) {
-            note(
-                    notes,
-                    entry -> trend(entry).change() != 0 && trend(entry).inGame() == inGame,
-                    "the cost has not settled (raise " + length(inGame) + ") with ");
-        }
-        note(
-                notes,
-                entry -> entry.candidate().mean(Beside.NO_PATH) > 0
-                        && entry.candidate().mean(Beside.DELIVERED) < 100,
-                "the penalty is so small that it rewards missing paths with ");
-        note(notes, entry -> entry.verdict() == Verdict.INCOMPLETE, "not ranked, because some seeds have no value: ");
-        note(
-                notes,
-                entry -> entry.verdict() == Verdict.DELIVERS_LESS,
-                "not ranked, because another value delivers more: ");
-        note(
-                notes,
-                Answer.Entry::excused,
-                "ranked although another value delivers more, because that explains no lead: ");
-        note(
-                notes,
-                entry -> entry.candidate().mean(Beside.SKIPPED) > 0,
-                "sources skipped messages that they could not send in time, with ");
-        note(
-                notes,
-                entry -> entry.candidate().cutOff(),
-                "'messages.deadline' cut off the time, so it is only a lower bound with ");
-        return notes;
-    }
-
-    private void note(List<String> notes, Predicate<Answer.Entry> applies, String start) {
-        long settings = answer.settings().stream()
-                .filter(setting -> setting.entries().stream().anyMatch(applies))
-                .count();
-        if (settings > 0) {
-            notes.add(start
-                    + names(answer.entries().filter(applies).sorted(Comparator.comparing(Answer.Entry::name)))
-                    + (answer.settings().size() > 1
-                            ? " (in " + settings + " of " + answer.settings().size() + " settings)"
-                            : ""));
-        }
     }
 
     /** Returns how many competitors have the best mean. */
@@ -281,19 +226,27 @@ public record AnswerText(Answer answer) {
                         + (first.treatment().widerIsBetter() ? "widest" : "shortest") + " paths, " + pathCost(first)
                         + " against " + pathCost(leader) + ", but " + missing(first)
                         + " of its pairs have none, against " + missing(leader) + ".";
+            case REVERSED ->
+                " In the last quarter of the measured time, " + name(first) + " is ahead, with " + late(first)
+                        + " against " + late(leader)
+                        + (first.trend().period().hasFault()
+                                        || first.trend().isUnsettled()
+                                        || leader.trend().isUnsettled()
+                                ? "."
+                                : "; set " + first.trend().period().longer() + " to see whether that lasts.");
             case UNSETTLED ->
-                " The order may still change, because the cost with " + all + " has not settled; raise "
-                        + length(trend(first).inGame()) + ".";
+                " The order may still change, because the " + trendTitle(first) + " with " + all + " has not settled.";
         };
     }
 
-    private static Trend trend(Answer.Entry entry) {
-        return entry.candidate().paths().trend();
+    /** Names the figure whose trend was judged. */
+    String trendTitle(Answer.Entry entry) {
+        String title = Outcomes.column(entry.trend().figure().name(), false).title();
+        return entry.treatment().widerIsBetter() ? title.replace("cost", "bandwidth") : title;
     }
 
-    /** Names the settings that give a cost time to settle. */
-    private static String length(boolean inGame) {
-        return inGame ? "'game.epochs'" : "'warmup' and 'duration'";
+    private String late(Answer.Entry entry) {
+        return (Margin.rounded(entry.trend().measured().late().average(), 3) + " " + unit(entry)).strip();
     }
 
     private static String missing(Answer.Entry entry) {
@@ -316,13 +269,15 @@ public record AnswerText(Answer answer) {
                 + (delivered < 100 ? " (" + Numbers.fixed(delivered, 2) + " % delivered)" : "");
     }
 
+    /** Words the gap in the direction of the table's column of changes. */
     String margin(Answer.Entry other) {
-        return other.margin().text(unit(other), other.candidate().cutOff()) + " than with " + name(other) + " ("
-                + amount(other) + ")";
+        String gap = other.margin().text(unit(other), other.candidate().cutOff());
+        return (other.name().equals(answer.question().against()) ? gap + " than" : "and " + gap) + " with "
+                + name(other) + " (" + amount(other) + ")";
     }
 
     /** Lists the distinct names of some entries. A long list ends with the number of the rest. */
-    private String names(Stream<Answer.Entry> entries) {
+    String names(Stream<Answer.Entry> entries) {
         List<String> names = new ArrayList<>(entries.map(this::name).distinct().toList());
         if (names.size() > MAX_NAMES) {
             int rest = names.size() - (MAX_NAMES - 1);
@@ -341,7 +296,7 @@ public record AnswerText(Answer answer) {
                 : entry.name();
     }
 
-    private String amount(Answer.Entry entry) {
+    String amount(Answer.Entry entry) {
         String unit = unit(entry);
         return ((entry.candidate().cutOff() ? "over " : "")
                         + Margin.rounded(entry.mean().mean(), unit.isEmpty() ? 4 : 3) + " " + unit)

@@ -32,7 +32,7 @@ public final class BriefNotes {
     public static List<String> lines(List<String> notes) {
         Map<String, Set<String>> degrees = new LinkedHashMap<>();
         for (String note : notes) {
-            String sentence = note.lines().findFirst().orElse("").replaceFirst("\\. .*", ".");
+            String sentence = note.lines().findFirst().orElse("").replaceFirst("\\.( .*|$)", "");
             Matcher warning = DEGREE.matcher(sentence);
             if (warning.matches()) {
                 degrees.computeIfAbsent(warning.group(1) + "\n" + warning.group(3), key -> new LinkedHashSet<>())

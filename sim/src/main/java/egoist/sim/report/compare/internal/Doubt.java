@@ -16,6 +16,8 @@ public enum Doubt {
     NO_VALUE,
     /** This rival has the best paths, and is behind only through its missing ones. */
     BEST_PATHS,
-    /** The cost of this value, which may be the leader, has a trend that could change the leader. */
+    /** This rival is clearly ahead of the leader in the last quarter of the measured time. */
+    REVERSED,
+    /** The outcome of this value, which may be the leader, has a trend that could change the leader. */
     UNSETTLED
 }

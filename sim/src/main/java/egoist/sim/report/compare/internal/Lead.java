@@ -2,6 +2,7 @@ package egoist.sim.report.compare.internal;
 
 import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.SeedValues;
+import egoist.sim.report.results.internal.Series;
 import egoist.sim.result.ResultColumn;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -40,15 +41,16 @@ final class Lead {
         return order;
     }
 
-    Margin over(Candidate other, Map<Treatment, Difference> tests) {
+    /** The percentage has the same base as in the table: the reference if that is the other, or else the leader. */
+    Margin over(Candidate other, Map<Treatment, Difference> tests, boolean isReference) {
         // Two runs may have no seeds in common, and then only their test has the interval.
         Difference test = tests.getOrDefault(leader.treatment(), tests.get(other.treatment()));
         double halfWidth = (test != null && !test.paired()
                         ? test.difference()
                         : differences(other).mean())
                 .halfWidth();
-        double base = other.values().result().mean();
-        double difference = leader.values().result().mean() - base;
+        double base = (isReference ? other : leader).values().result().mean();
+        double difference = (isReference ? leader : other).values().result().mean() - base;
         return new Margin(difference, halfWidth, 100 * difference / Math.abs(base));
     }
 
@@ -93,6 +95,7 @@ final class Lead {
                 isRival
                         && candidate.mean(Beside.NO_PATH) > leader.mean(Beside.NO_PATH)
                         && bestPaths().equals(Optional.of(candidate));
+            case REVERSED -> isRival && endsAhead(candidate);
             case UNSETTLED ->
                 leads
                         ? worsening(leader) > 0 && ranked.stream().skip(1).anyMatch(this::mayOvertake)
@@ -109,6 +112,16 @@ final class Lead {
                 .min(Comparator.comparingDouble(each -> sign * each.paths().cost()));
     }
 
+    private boolean endsAhead(Candidate rival) {
+        Series own = rival.paths().trend().measured();
+        Series leading = leader.paths().trend().measured();
+        // A group has no samples of its own, so those of all peers say nothing about its order.
+        return rival.paths().trend().figure().isCalled(outcome.name())
+                && own.hasMeans(rival.values())
+                && leading.hasMeans(leader.values())
+                && (sign > 0 ? own.endsBelow(leading) : leading.endsBelow(own));
+    }
+
     /** Either trend may end first, so only those that narrow the lead count. */
     private boolean mayOvertake(Candidate rival) {
         return loss(rival) + Math.min(0, worsening(rival)) < loss(leader) + Math.max(0, worsening(leader));
@@ -116,7 +129,8 @@ final class Lead {
 
     /** Returns how much worse the outcome may become in a run of twice the length. The trend of the cost says nothing on the size of other outcomes. */
     private double worsening(Candidate candidate) {
-        boolean isCost = ResultColumn.COST.isCalled(outcome.name()) || ResultColumn.PATH_COST.isCalled(outcome.name());
-        return isCost ? sign * candidate.paths().trend().change() : 0;
+        return candidate.paths().trend().figure().isCalled(outcome.name())
+                ? sign * candidate.paths().trend().change()
+                : 0;
     }
 }

@@ -3,10 +3,10 @@ package egoist.sim.report.compare.internal;
 import egoist.sim.report.Numbers;
 
 /**
- * The difference between the mean of a leader and that of another value.
+ * The difference between a leader and another value. Its base is the leader, unless the other is the question's reference.
  *
  * @param halfWidth half of its 95 % confidence interval
- * @param percent the difference in per cent of the other mean
+ * @param percent the difference in per cent of the base
  */
 public record Margin(double difference, double halfWidth, double percent) {
     /** Returns whether the interval excludes 0. */
@@ -15,13 +15,13 @@ public record Margin(double difference, double halfWidth, double percent) {
     }
 
     /**
-     * Returns a text such as {@code 53 +-5 ms (39 %) less}. The interval is that of the difference, which the test uses
+     * Returns a text such as {@code 53 +-5 ms (39.2 %) less}. The interval is that of the difference, which the test uses
      * too. Beside the percentage, it could suggest more than 100 % less.
      *
      * @param cutOff whether the other mean is only a lower bound
      */
     String text(String unit, boolean cutOff) {
-        String share = Double.isFinite(percent) ? rounded(Math.abs(percent), 2) + " %" : "";
+        String share = Double.isFinite(percent) ? share() + " %" : "";
         String size = share;
         if (cutOff) {
             size = "over " + share;
@@ -29,6 +29,11 @@ public record Margin(double difference, double halfWidth, double percent) {
             size = withInterval(unit) + (share.isEmpty() ? "" : " (" + share + ")");
         }
         return (size + (difference < 0 ? " less" : " more")).strip();
+    }
+
+    /** Returns the size of the percentage, with one decimal as in the table, unless that would show 0. */
+    String share() {
+        return Math.abs(percent) < 0.05 ? rounded(Math.abs(percent), 1) : Numbers.fixed(Math.abs(percent), 1);
     }
 
     private String withInterval(String unit) {

@@ -111,7 +111,7 @@ final class OutcomeValues {
                         .average(),
                 beside.getOrDefault(Beside.NO_PATH, percent(ResultColumn.UNREACHABLE_SHARE.name() + ofGroup))
                         .average(),
-                observations.trend(treatment));
+                observations.trend(treatment, plain.substring(0, plain.length() - ofGroup.length())));
     }
 
     /** Returns the outcome of each finished seed. */

@@ -22,11 +22,11 @@ import java.util.stream.Collectors;
 final class ShownLimits {
     /** The stored notes that cover all settings of a run, and are written again for those that are shown. */
     private static final Pattern REWRITTEN = Pattern.compile(
-            "some peers were unreachable, so a ring|the ring holds up to|a ring that keeps|The policies differ in links");
+            "some peers were unreachable, so a ring|the ring holds up to|a ring that keeps|The policies differ in links|there are over 5 % fewer links");
 
     /** These notes come first, so that others give way if there is no room for all. */
-    private static final Pattern UNEQUAL_TERMS =
-            Pattern.compile("The policies differ in|A peer knows|a ring that keeps");
+    private static final Pattern UNEQUAL_TERMS = Pattern.compile(
+            "The policies differ in|[Aa] peer knows|links carry|peers choose their|there are over|.* loses .* of its links|a ring that keeps");
 
     private static final Pattern DEGREE = Pattern.compile("(?:Warning: )?(?:at )?k = (\\d+) ");
 
@@ -67,9 +67,11 @@ final class ShownLimits {
                 // Results of 0.8 and earlier have this prefix.
                 .forEach(limit -> notes.add(limit.note().replaceFirst("^Warning: ", "")));
         if (among.equals(Question.POLICY)) {
-            notes.addAll(ResultNotes.unequalTerms(folder.summary().stream()
-                    .filter(row -> limits.shown.contains(Verdict.treatment(row)))
-                    .toList()));
+            notes.addAll(ResultNotes.unequalTerms(
+                    folder.summary().stream()
+                            .filter(row -> limits.shown.contains(Verdict.treatment(row)))
+                            .toList(),
+                    policy -> notes.stream().anyMatch(note -> note.startsWith(policy + " loses "))));
         }
         notes.addAll(ResultNotes.ring(
                 folder.measureMeans().stream().filter(mean -> limits.shown.contains(mean.treatment())),

@@ -26,7 +26,7 @@ record SweepGrid(Answer answer, String axis, Function<Answer.Entry, String> mean
                 .distinct()
                 .toList());
         if (answer.entries().anyMatch(entry -> entry.mean().count() > 1)) {
-            legend.add(whole ? "+- 95 % confidence interval" : "--details adds confidence intervals");
+            legend.add(whole ? "+- 95 % confidence interval" : "--details adds intervals");
         }
         return String.join("\n", table.lines(columns, 1)) + "\n"
                 + Paragraphs.fitted(List.of(String.join("; ", legend)), columns);
@@ -62,7 +62,7 @@ record SweepGrid(Answer answer, String axis, Function<Answer.Entry, String> mean
             case UNCLEAR -> "? may be best";
             case CANNOT_DIFFER -> "= cannot differ";
             case CUT_OFF, DELIVERS_LESS, INCOMPLETE -> "! cannot win, see the notes";
-            case BOUND, REFERENCE -> "^ links to all peers, so it is not ranked";
+            case BOUND, REFERENCE -> "^ links to all peers, not ranked";
             case WORSE, UNTESTED, NONE -> " ";
         };
     }

@@ -48,7 +48,7 @@ public final class ObservationTable {
     private final Set<String> groups = new LinkedHashSet<>();
     private final Map<String, Boolean> zeroIfAbsent = new HashMap<>();
     private final Map<Treatment.Setting, Boolean> smallPenalty = new HashMap<>();
-    private final Map<Treatment, Trend> trends = new HashMap<>();
+    private Trends trends;
     private final JsonNode manifest;
     private final Map<String, OwnOutcome> own;
     private final List<Limit> limits = new ArrayList<>();
@@ -58,6 +58,7 @@ public final class ObservationTable {
 
     private ObservationTable(JsonNode manifest) {
         this.manifest = manifest;
+        this.trends = new Trends(manifest, List.of(), List.of());
         this.own = OwnOutcome.in(manifest);
     }
 
@@ -67,7 +68,7 @@ public final class ObservationTable {
         List<ResultRows.Run> runs = new ResultFolder(folder.directory(), folder.figures()).runs();
         runs.forEach(run -> read.addRun(run.treatment(), run.seed(), run.figures()));
         if (!FolderModes.isRecording(folder)) {
-            read.trends.putAll(Trend.in(folder, runs));
+            read.trends = new Trends(read.manifest, runs, folder.samples());
         }
         read.addManifest();
         if (whole) {
@@ -131,7 +132,7 @@ public final class ObservationTable {
             limits.add(new Limit((!status.equals("partial")
                             ? "the run did not finish"
                             : onlyMeasures ? "a measure failed" : "some cells of the run failed")
-                    + ", so results are missing"));
+                    + ", so results are missing; the same command resumes the run"));
         } else if (!shard.isEmpty()) {
             limits.add(new Limit("this is only part " + shard + " of a run; 'merge' combines the parts"));
         }
@@ -201,8 +202,9 @@ public final class ObservationTable {
         return manifest.path(DEADLINES).path(treatment.point().toString()).asDouble(Double.NaN);
     }
 
-    public Trend trend(Treatment treatment) {
-        return trends.getOrDefault(treatment, Trend.NONE);
+    /** Returns the trend of an outcome, or that of the cost if the outcome has no samples. */
+    public Trend trend(Treatment treatment, String outcome) {
+        return trends.of(treatment, outcome);
     }
 
     public Set<Treatment> treatments() {

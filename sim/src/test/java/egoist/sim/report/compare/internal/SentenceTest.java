@@ -8,7 +8,9 @@ import egoist.protocol.metric.Metrics;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.Effort;
 import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.RunPeriod;
 import egoist.sim.report.results.internal.SeedValues;
+import egoist.sim.report.results.internal.Series;
 import egoist.sim.report.results.internal.Trend;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.OwnOutcome;
@@ -34,7 +36,13 @@ class SentenceTest {
         SeedValues values = SeedValues.of(
                 all, Integer::intValue, seed -> seed < absent ? Double.NaN : level + noise * random.nextDouble());
         double paths = values.average() + (treatment.widerIsBetter() ? 10 : -10) * missing;
-        Trend trend = random.nextInt(6) == 0 ? new Trend(treatment.widerIsBetter() ? 400 : -400, true) : Trend.NONE;
+        Trend trend = random.nextInt(6) == 0
+                ? new Trend(
+                        ResultColumn.COST,
+                        treatment.widerIsBetter() ? 400 : -400,
+                        new Series(Map.of()),
+                        new RunPeriod(true, 39, 40, 0, 1))
+                : Trend.NONE;
         return new Candidate(
                 treatment,
                 values,
@@ -59,7 +67,7 @@ class SentenceTest {
     @Test
     void itAgreesWithEveryVerdictAndStatesEveryDoubt() {
         List<String> metrics = List.copyOf(Metrics.registry().names());
-        Set<Doubt> seen = EnumSet.of(Doubt.SHORTFALL);
+        Set<Doubt> seen = EnumSet.of(Doubt.SHORTFALL, Doubt.REVERSED);
         for (int seed = 0; seed < Effort.cases(400, 20_000); seed++) {
             SplitMix64 random = new SplitMix64(seed);
             String metric = metrics.get(random.nextInt(metrics.size()));
@@ -124,9 +132,9 @@ class SentenceTest {
                 !byCost && ofLeader.missingPercent() > 0, sentence.contains("5 % of the pairs have no path"), where);
         assertEquals(
                 byCost && ofRivals.stream().anyMatch(paths -> paths.trend().change() != 0),
-                sentence.contains("has not settled; raise 'game.epochs'"),
+                sentence.contains("has not settled."),
                 where);
-        List<String> notes = new AnswerText(answer).notes();
+        List<String> notes = new AnswerNotes(answer).all();
         answer.entries()
                 .forEach(entry -> assertEquals(
                         entry.candidate().paths().missingPercent() > 0,

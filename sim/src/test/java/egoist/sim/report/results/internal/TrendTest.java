@@ -3,9 +3,8 @@ package egoist.sim.report.results.internal;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.protocol.random.SplitMix64;
-import egoist.sim.report.results.ResultRows;
-import egoist.sim.report.results.Treatment;
-import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -16,27 +15,22 @@ class TrendTest {
     /** Returns in how many of 200 runs with 2 % of noise the epochs 20 to 40 have a trend. */
     private static long trends(int seeds, IntToDoubleFunction cost) {
         SplitMix64 random = new SplitMix64(seeds);
-        return Stream.generate(() ->
-                        Stream.generate(() -> window(cost, random)).limit(seeds).toList())
+        return Stream.generate(() -> window(seeds, cost, random))
                 .limit(200)
-                .filter(windows -> Trend.of(windows, true).change() != 0)
+                .filter(end -> Trend.change(end, 40, true) != 0)
                 .count();
     }
 
-    private static List<ResultRows.Sample> window(IntToDoubleFunction cost, SplitMix64 random) {
-        Treatment treatment = new Treatment("p", 2, 9, "delay");
-        return IntStream.rangeClosed(20, 40)
-                .mapToObj(epoch -> new ResultRows.Sample(
-                        treatment,
-                        0,
-                        epoch,
-                        60.0 * epoch,
-                        cost.applyAsDouble(epoch) + 2 * random.nextDouble(),
-                        1,
-                        1,
-                        0,
-                        0))
-                .toList();
+    private static Series window(int seeds, IntToDoubleFunction cost, SplitMix64 random) {
+        Map<Integer, double[]> samples = new TreeMap<>();
+        for (int seed = 0; seed < seeds; seed++) {
+            samples.put(
+                    seed,
+                    IntStream.rangeClosed(20, 40)
+                            .mapToDouble(epoch -> cost.applyAsDouble(epoch) + 2 * random.nextDouble())
+                            .toArray());
+        }
+        return new Series(samples);
     }
 
     @ParameterizedTest

@@ -1,0 +1,86 @@
+package egoist.sim.experiment;
+
+import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.sim.engine.internal.JoinTimes;
+import egoist.sim.scenario.Scenario;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Reports patterns in the final links that a policy's author has hardly intended. */
+final class LinkNotes {
+    private static final double MIN_LOST_SHARE = 0.05;
+
+    /** Half of all links lead to earlier peers if the order of the joins does not matter. */
+    private static final double MIN_EARLIER_SHARE = 0.6;
+
+    /** The standard deviations by which that half must be exceeded. */
+    private static final double MIN_DEVIATIONS = 4;
+
+    private LinkNotes() {}
+
+    static List<String> of(Scenario scenario, Replication run, Supplier<Worlds.Shared> world) {
+        if (scenario.floods()) {
+            return List.of();
+        }
+        Optional<String> order = scenario.simulated()
+                ? joinOrder(
+                        run, new JoinTimes(world.get().seeds, scenario.timing().joinOverMicros()))
+                : Optional.empty();
+        return Stream.concat(lost(scenario, run).stream(), order.stream()).toList();
+    }
+
+    /** Returns a note if many two-way links were opened from both ends, although there were enough other peers. */
+    private static Optional<String> lost(Scenario scenario, Replication run) {
+        Scenario.Chosen<WiringPolicy> policy =
+                scenario.policies().get(run.cell().policy());
+        if (policy.made().linkUse() != WiringPolicy.LinkUse.BOTH_WAYS
+                || scenario.groups().all().stream().anyMatch(group -> group.policy() != null)) {
+            return Optional.empty();
+        }
+        Wiring[] wirings = run.wirings();
+        long chosen = count(wirings, (from, to) -> true);
+        long lost = count(wirings, (from, to) -> from < to && wirings[to].contains(from));
+        if (lost <= MIN_LOST_SHARE * chosen || 2 * chosen > wirings.length * (wirings.length - 1L)) {
+            return Optional.empty();
+        }
+        return Optional.of(policy.label() + " loses " + Math.round(100.0 * lost / chosen)
+                + " % of its links, because two peers that choose each other get only one; "
+                + (policy.selection().program() == null
+                        ? "no setting prevents that"
+                        : "add \"in_links\" to its reads, and skip the peers in problem.in_links"));
+    }
+
+    /** Returns a note if most links lead to peers that joined before their opener. */
+    private static Optional<String> joinOrder(Replication run, JoinTimes joins) {
+        Wiring[] wirings = run.wirings();
+        long[] times =
+                IntStream.range(0, wirings.length).mapToLong(joins::micros).toArray();
+        double chosen = count(wirings, (from, to) -> true);
+        double earlier =
+                count(wirings, (from, to) -> times[to] < times[from] || (times[to] == times[from] && to < from));
+        if (earlier <= MIN_EARLIER_SHARE * chosen || 2 * earlier - chosen < MIN_DEVIATIONS * Math.sqrt(chosen)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                Math.round(100 * earlier / chosen) + " % of the links of "
+                        + run.cell().label()
+                        + " lead to peers that joined earlier, because a newcomer finds only those; set 'mode: game' to let all choose among all");
+    }
+
+    /** Counts the chosen links that pass a test of their opener and their far end. */
+    private static long count(Wiring[] wirings, BiPredicate<Integer, Integer> test) {
+        long count = 0;
+        for (int peer = 0; peer < wirings.length; peer++) {
+            for (int i = 0; i < wirings[peer].size(); i++) {
+                int far = wirings[peer].neighbour(i);
+                count += !wirings[peer].donated(i) && far < wirings.length && test.test(peer, far) ? 1 : 0;
+            }
+        }
+        return count;
+    }
+}

@@ -1,0 +1,89 @@
+package egoist.sim.report.compare.internal;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.apache.commons.math3.distribution.TDistribution;
+
+/** Estimates how many seeds would decide a large difference that is not significant. */
+final class SeedsNeeded {
+    static final int MAX_SEEDS = 1000;
+
+    private static final double LARGE_PERCENT = 5;
+
+    /** The normal quantile that gives the test a power of 80 %. */
+    private static final double POWER = 0.84;
+
+    private record Gap(Answer.Setting setting, Answer.Entry entry, Answer.Entry other, Margin margin) {}
+
+    private SeedsNeeded() {}
+
+    /** Returns a note on the largest unclear difference from a leader or from the reference. */
+    static Optional<String> note(Answer answer) {
+        AnswerText text = new AnswerText(answer);
+        List<Gap> gaps = unclear(answer);
+        // Holm's correction divides the level by the number of tests that are still open.
+        double level = answer.level() / gaps.size();
+        return gaps.stream()
+                .filter(gap -> Double.isFinite(gap.margin.halfWidth() + gap.margin.percent())
+                        && gap.entry.mean().count() > 1
+                        && gap.other.mean().count() > 1)
+                .filter(gap -> Math.abs(gap.margin.percent()) > Math.max(LARGE_PERCENT, 100 * answer.tolerance()))
+                .max(Comparator.comparingDouble(gap -> Math.abs(gap.margin.percent())))
+                .map(gap -> {
+                    int seeds = seeds(gap.margin, gap.entry.mean().count(), level);
+                    return "the gap of " + gap.margin.share() + " % between " + text.name(gap.entry) + " and "
+                            + text.name(gap.other)
+                            + (text.label(gap.setting).isEmpty() ? "" : " (" + text.label(gap.setting) + ")")
+                            + " is unclear, because the seeds are too few; "
+                            + (seeds > MAX_SEEDS
+                                    ? "even " + MAX_SEEDS + " would hardly decide it"
+                                    : "about 'seeds: " + seeds + "' would decide it");
+                });
+    }
+
+    private static List<Gap> unclear(Answer answer) {
+        List<Gap> gaps = new ArrayList<>();
+        for (Answer.Setting setting : answer.settings()) {
+            List<Answer.Entry> rivals = setting.entries().stream().skip(1).toList();
+            Optional<Answer.Entry> reference = rivals.stream()
+                    .filter(each -> each.name().equals(answer.question().against()))
+                    .findAny();
+            for (Answer.Entry entry : rivals) {
+                Difference test = entry.change();
+                if (entry.verdict() == Verdict.UNCLEAR) {
+                    gaps.add(new Gap(setting, entry, setting.entries().get(0), entry.margin()));
+                }
+                if (reference.isPresent() && test != null && test.verdict() == Difference.Verdict.SAME) {
+                    Margin margin = new Margin(
+                            test.difference().mean(), test.difference().halfWidth(), 100 * test.relative());
+                    gaps.add(new Gap(setting, entry, reference.get(), margin));
+                }
+            }
+        }
+        return gaps;
+    }
+
+    /** Returns the number of seeds that makes a difference significant in four of five runs, if its mean and its spread are the true ones. */
+    static int seeds(Margin margin, int present, double level) {
+        double deviation =
+                margin.halfWidth() * Math.sqrt(present) / distribution(present).inverseCumulativeProbability(0.975);
+        double effect = Math.abs(margin.difference()) / deviation;
+        int seeds = present + 1;
+        while (seeds <= MAX_SEEDS && pValue(effect, seeds) >= level) {
+            seeds += 1 + seeds / 20;
+        }
+        return seeds;
+    }
+
+    private static double pValue(double effect, int seeds) {
+        return effect > 1 / Welch.ROUNDING
+                ? Welch.chanceOfConstants(seeds, seeds)
+                : 2 * distribution(seeds).cumulativeProbability(POWER - effect * Math.sqrt(seeds));
+    }
+
+    private static TDistribution distribution(int seeds) {
+        return new TDistribution(seeds - 1);
+    }
+}

@@ -1,0 +1,67 @@
+package egoist.sim.report.results.internal;
+
+import egoist.protocol.parameter.Durations;
+import egoist.sim.report.results.ResultRows.Sample;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The part of a run that a mean covers. Its times are epochs in a game, and otherwise seconds.
+ *
+ * @param start the time after which samples count
+ * @param lastFault the last start or end of a fault, or 0
+ * @param speedUp the factor by which the scenario's times are longer
+ */
+public record RunPeriod(boolean inGame, double start, double end, double lastFault, double speedUp) {
+    /** The manifest's field with {@code epochs}, {@code measure_epochs} and {@code speed_up} for each point. Results of 0.9 and earlier lack it. */
+    public static final String FIELD = "timing";
+
+    /**
+     * Reads the period of a treatment.
+     *
+     * @param last its latest sample
+     * @param afterWarmup whether even a game averages the figure over all epochs after the warm-up
+     */
+    static RunPeriod of(JsonNode manifest, Sample last, boolean inGame, boolean afterWarmup) {
+        String point = last.treatment().point().toString();
+        JsonNode timing = manifest.path(FIELD).path(point);
+        double warmup = manifest.path("warmup_seconds").path(point).asDouble(last.timeSeconds() / 2);
+        if (inGame) {
+            int epochs = timing.path("epochs").asInt(last.epoch());
+            double start = afterWarmup
+                    ? Math.rint(warmup / last.timeSeconds() * last.epoch())
+                    : epochs - timing.path("measure_epochs").asInt(1);
+            return new RunPeriod(true, start, epochs, 0, 1);
+        }
+        double lastFault = manifest.path("fault_seconds")
+                .path(point)
+                .valueStream()
+                .flatMap(fault -> Stream.of(fault.path("from"), fault.path("until")))
+                .mapToDouble(time -> time.asDouble(0))
+                .filter(time -> time <= last.timeSeconds())
+                .max()
+                .orElse(0);
+        double speedUp =
+                timing.path("speed_up").asDouble(manifest.path("speed_up").asDouble(1));
+        return new RunPeriod(false, warmup, last.timeSeconds(), lastFault, speedUp);
+    }
+
+    double timeOf(Sample sample) {
+        return inGame ? sample.epoch() : sample.timeSeconds();
+    }
+
+    /** Returns whether a fault starts or ends in the period, which is meant to change its figures. */
+    public boolean hasFault() {
+        return lastFault > 0 && lastFault >= start;
+    }
+
+    /** Returns the settings of a run of twice the length. It measures only the added time, unless that would miss a fault. */
+    public String longer() {
+        if (inGame) {
+            return "'game.epochs: " + Math.round(2 * end) + "'";
+        }
+        long micros = 1000 * Math.round(1000 * end * speedUp);
+        return (hasFault() ? "" : "'warmup: " + Durations.text(micros) + "' and ") + "'duration: "
+                + Durations.text(2 * micros) + "'";
+    }
+}

@@ -1,0 +1,136 @@
+package egoist.sim.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.sim.Programs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The settings that notes advise can be pasted into a scenario, and then help. */
+class AdviceTest {
+    private static final Pattern SETTING = Pattern.compile("'(\\{?[a-z][a-z.-]*: [^'\"]+)'");
+
+    /** What a scenario has where a note names these keys. */
+    private static final Map<String, String> BLOCKS = Map.of(
+            "ring",
+            "policies: [{policy: k-closest, %s}]",
+            "outburst",
+            "policies: [{policy: mercury, %s}]",
+            "network.latency.after",
+            "%s\nnetwork.latency.model: snapshots",
+            "preferences.model",
+            "%s\npreferences.file: stakes.csv",
+            "repair",
+            "messages: {rate: 1, %s}");
+
+    @TempDir
+    private Path folder;
+
+    /** Writes a scenario in which each line replaces an earlier one with the same key. */
+    private String scenario(List<String> lines) throws IOException {
+        List<String> all = new ArrayList<>(List.of("peers: 20", "k: 4", "seeds: 1", "policies: [k-random]"));
+        for (String line : lines) {
+            all.removeIf(old -> old.startsWith(line.substring(0, line.indexOf(':') + 1)));
+            all.add(line);
+        }
+        return Files.write(folder.resolve("s.yaml"), all).toString();
+    }
+
+    /** Runs a scenario, and returns its note with some words; empty if there is none. */
+    private String note(List<String> lines, String words) throws IOException {
+        String out = Run.egoist("run", scenario(lines), "--allow-programs", "--out", folder + "/r")
+                .expect(0)
+                .out();
+        List<String> notes = out.replace("\n  ", " ")
+                .lines()
+                .filter(line -> line.startsWith("note: "))
+                .toList();
+        notes.forEach(note -> assertTrue(note.matches("note: [^A-Z].*; .*[^.]") && !note.contains(". "), note));
+        return notes.stream().filter(note -> note.contains(words)).findAny().orElse("");
+    }
+
+    private static Stream<String> settings(String text) {
+        return SETTING.matcher(text).results().map(match -> match.group(1));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "not settled|seeds: 3; game.epochs: 4; policies: [{policy: sampled-best-response, sample: 3, epsilon: 0}]",
+                "not settled|mode: protocol; warmup: 0s; duration: 2m; sample: 10s; protocol.epoch: 30s; policies: [best-response]",
+                "is unclear|seeds: 2; policies: [k-random, k-regular, best-response]",
+                "a ring|k: 2; policies: [k-closest]",
+                "to compare how many|k: 2; policies: [{policy: k-closest, ring: false}]",
+                "joined earlier|peers: 40; mode: protocol; protocol.view: partial; warmup: 1m; duration: 2m",
+                "verdict is on the cost|applications: [propagation]"
+            })
+    void followingTheAdviceEndsTheNote(String words, String start) throws IOException {
+        List<String> lines = new ArrayList<>(List.of(start.split("; ", -1)));
+        String note = note(lines, words);
+        assertFalse(note.isEmpty(), words);
+        for (int round = 0; round < 5 && !note.isEmpty(); round++) {
+            settings(note)
+                    .forEach(setting -> lines.add(setting.startsWith("{") ? "policies: [" + setting + "]" : setting));
+            note = note(lines, words);
+        }
+        assertEquals("", note, lines::toString);
+    }
+
+    @Test
+    void skippingInLinksKeepsTwoWayLinks() throws IOException {
+        Programs.assumeInstalled("python3");
+        String script = ManualPage.read("README.md").files().get("mine.py");
+        List<String> lines = List.of("k: 6", "game.epochs: 2", "policies: [mine.py, close-random]");
+        Files.writeString(folder.resolve("mine.py"), script);
+        String note = note(lines, "choose each other");
+        assertTrue(note.matches("note: mine.py loses \\d+ % .*problem.in_links"), note);
+        Files.writeString(
+                folder.resolve("mine.py"),
+                script.replace("[\"costs\"]", "[\"costs\", \"in_links\"]")
+                        .replace("problem.nearest()", "[p for p in problem.nearest() if p not in problem.in_links]"));
+        assertEquals("", note(lines, " %"));
+    }
+
+    @Test
+    void everyFixedSettingInANoteIsKnown() throws IOException {
+        Set<String> advised = new TreeSet<>();
+        try (Stream<Path> sources = Files.walk(Path.of("src/main/java"))) {
+            for (Path source : sources.filter(
+                            file -> file.toString().matches(".*(Notes|Limits|UnusedRules|Repeats)\\.java"))
+                    .toList()) {
+                // That setting only names the attacker which the note is about.
+                settings(Files.readString(source))
+                        .filter(setting -> !setting.equals("opens: all"))
+                        .forEach(advised::add);
+            }
+        }
+        assertTrue(advised.size() > 10, advised::toString);
+        Files.writeString(folder.resolve("d1.csv"), ",a,b,c\na,0,9,9\nb,9,0,9\nc,9,9,0\n");
+        Files.copy(folder.resolve("d1.csv"), folder.resolve("d2.csv"));
+        Files.writeString(folder.resolve("stakes.csv"), "name,stake\na,1\nb,2\nc,3\n");
+        StringBuilder errors = new StringBuilder();
+        for (String setting : advised) {
+            String line = BLOCKS.getOrDefault(setting.split(":", 2)[0], "%s").replace("%s", setting);
+            Run run = Run.egoist(
+                    "validate",
+                    scenario(List.of("peers: 3", "k: 2", "mode: protocol", "network.latency.file: d1.csv", line)));
+            errors.append(run.code() == 0 ? "" : run.err());
+        }
+        assertEquals("", errors.toString());
+    }
+}

@@ -1,0 +1,88 @@
+package egoist.sim.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.sim.report.Numbers;
+import egoist.sim.report.Summary;
+import egoist.sim.report.results.ResultFolder;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a terminal shows of the quickstart, which has fewer peers and seeds here. */
+class FirstScreenTest {
+    @TempDir
+    private static Path folder;
+
+    private static String screen;
+
+    private static String[] quickstart(String... more) {
+        return Stream.concat(
+                        Stream.of(
+                                "run",
+                                "../scenarios/quickstart.yaml",
+                                "--set=peers=16",
+                                "--set=seeds=2",
+                                "--out",
+                                folder.toString()),
+                        Stream.of(more))
+                .toArray(String[]::new);
+    }
+
+    private static String shown(int columns, String... arguments) {
+        String text = Run.inTerminal(columns, arguments).out().replace(folder.toString(), "r");
+        assertTrue(text.lines().count() > 5 && text.lines().allMatch(line -> line.length() <= columns), text);
+        return text;
+    }
+
+    @BeforeAll
+    static void run() {
+        screen = shown(80, quickstart());
+    }
+
+    @Test
+    void itFitsAndEndsWithTheAnswerAndTheReport() {
+        assertTrue(screen.lines().count() <= 24, screen);
+        assertTrue(screen.matches("(?s).*Of 7 settings[^:]*\nreport: r/report.html\n"), screen);
+        assertFalse(screen.matches("(?s).*(BR|at rest|bound).*"), screen);
+    }
+
+    @Test
+    void theGridHasTheMeanOfEachPolicyAndK() {
+        List<Summary.Row> rows = new ResultFolder(folder).summary();
+        assertEquals(35, rows.size());
+        for (Summary.Row row : rows) {
+            String line = screen.lines()
+                    .filter(each -> each.startsWith(row.policy()))
+                    .findFirst()
+                    .orElseThrow();
+            assertEquals(Numbers.fixed(row.cost().mean(), 1), line.split("[ *?^]+", -1)[row.degree() - 1], screen);
+        }
+    }
+
+    @Test
+    void aPipeKeepsItsColumnsAndExplainsThem() {
+        Run run = Run.egoist(quickstart()).expect(0);
+        for (String term : List.of("ratio to BR", "rewired", "at rest", "bound")) {
+            assertTrue(run.out().matches("(?s).*\n" + term + ": .*\\| +" + term + " +\\|.*"), run.out());
+        }
+        assertTrue(run.err().endsWith("report.html\n") && !run.out().contains("report.html"), run.err());
+    }
+
+    @Test
+    void otherTablesFitTooAndDataStayAsTheyAre() {
+        assertTrue(shown(60, quickstart("--details")).contains("ratio to BR"));
+        shown(60, "compare", folder.toString(), "--against=k-random");
+        shown(40, "compare", folder.toString(), "--ranking");
+        shown(80, "list", "policies");
+        String[] json = {"compare", folder.toString(), "--ranking", "--format=json"};
+        assertTrue(Run.inTerminal(40, json)
+                .out()
+                .startsWith(Run.egoist(json).expect(0).out()));
+    }
+}
