@@ -557,6 +557,57 @@
         </plugins>
       </build>
     </profile>
+    <profile><!-- -Dtest=NAME may match nothing in a module, but must match a test in the whole build -->
+      <id>named-tests</id>
+      <activation>
+        <os>
+          <family>unix</family>
+        </os>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>named-tests</id>
+                <phase>${test.check.phase}</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <skip>${maven.test.skip}</skip>
+                  <executable>sh</executable>
+                  <arguments>
+                    <argument>${maven.multiModuleProjectDirectory}/.mvn/named-tests.sh</argument>
+                    <argument>${test.build}</argument>
+                    <argument>${project.build.directory}/surefire-reports</argument>
+                    <argument>modules: ${session.projects}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <egoist.test.build>${test.build}</egoist.test.build><!-- tells this build's reports from older ones -->
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+      <properties>
+        <test.build>build-${session.startTime.time}</test.build>
+        <test.check.phase>test</test.check.phase>
+      </properties>
+    </profile>
     <profile><!-- jars hold the modes of files, which must not depend on the umask of the clone and the build -->
       <id>modes</id>
       <activation>

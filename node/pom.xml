@@ -195,6 +195,7 @@
       <id>live</id>
       <properties>
         <test.node.forks>8</test.node.forks>
+        <test.check.phase>post-integration-test</test.check.phase><!-- the check of -Dtest follows the tests -->
       </properties>
       <build>
         <plugins>
