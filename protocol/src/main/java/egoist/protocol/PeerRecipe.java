@@ -68,7 +68,7 @@ public record PeerRecipe(
         Parameters keys = new Parameters(PeerConfig.parameters(), protocol);
         if (keys.choice("view").equals("partial")) {
             throw new IllegalArgumentException("'view' must be full: real nodes keep full views, and partial views"
-                    + " exist only in simulations with 'mode: protocol'");
+                    + " exist only in the scenarios of 'egoist sim'");
         }
         if (keys.choice("upkeep").equals("none")) {
             throw new IllegalArgumentException(

@@ -105,7 +105,7 @@ public sealed interface Message
         PATH_PROBE,
         /** Reports the arrival of a path probe to the peer that started the probe. */
         PATH_ECHO,
-        /** Exchanges entries of partial views. Like the next three kinds, it exists only in the simulator. */
+        /** Exchanges entries of partial views. Like the next three kinds, it is unknown to nodes. */
         SHUFFLE,
         /** Measures a candidate for a link of a peer with a partial view, and asks about it. */
         SURVEY,

@@ -4,8 +4,8 @@ import egoist.protocol.annotation.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages that only peers with partial views exchange. Only the simulator runs such peers, so these messages have
- * a size but no encoding: no node can send or accept one, and a peer with a full view ignores them.
+ * The messages that only peers with partial views exchange. The module {@code egoist-live} encodes them for mode
+ * live, in at most their stated size. No node can send or accept one, and a peer with a full view ignores them.
  *
  * <p>A message to a peer that need not be a partner counts as a ping's datagram, which holds the sender, a time and an
  * authentication code, plus its fields.

@@ -5,20 +5,18 @@ import egoist.protocol.Peer;
 import egoist.protocol.forwarding.Topology;
 import egoist.protocol.forwarding.internal.Batch;
 import egoist.protocol.forwarding.internal.Packet;
-import egoist.protocol.forwarding.internal.PartnerSet;
 import egoist.protocol.forwarding.internal.Profiles;
 import egoist.protocol.forwarding.internal.SpreadEnvironment;
 import egoist.protocol.forwarding.internal.Spreader;
-import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.partial.internal.PartialPeer;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.ArrivalLog;
 import egoist.sim.engine.MessageSpreading.Envelope;
+import egoist.sim.engine.internal.SpreadPartners;
 import egoist.sim.messages.internal.DeliveryLog;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -27,9 +25,6 @@ import org.jspecify.annotations.Nullable;
 final class SpreadingPeer implements SpreadEnvironment {
     /** The bytes that may be under way to one partner, like the largest send buffer of Linux. */
     private static final int BUFFER_BYTES = 4 << 20;
-
-    /** The costs of links, and in-links that carry no announcements, are read again after this time. */
-    private static final long REFRESH_MICROS = 1_000_000;
 
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -96,11 +91,11 @@ final class SpreadingPeer implements SpreadEnvironment {
     private void refresh() {
         if (stale || nowMicros() >= refreshMicros) {
             stale = false;
-            refreshMicros = nowMicros() + REFRESH_MICROS;
+            refreshMicros = nowMicros() + SpreadPartners.REFRESH_MICROS;
             OverlayPeer peer = peer();
             spreader.setPartners(
                     peer instanceof PartialPeer partial
-                            ? partners(partial)
+                            ? SpreadPartners.of(id, partial)
                             : ((Peer) peer).partnerSet(partner -> true));
             if (arrivals != null) {
                 if (peer.wiring().linksNotIn(neighbours) > 0) {
@@ -109,26 +104,6 @@ final class SpreadingPeer implements SpreadEnvironment {
                 neighbours = peer.wiring();
             }
         }
-    }
-
-    private PartnerSet partners(PartialPeer peer) {
-        Wiring carrying = peer.carrying();
-        int[] all = peer.allPartners();
-        int[] ids = Arrays.copyOf(carrying.toArray(), all.length);
-        int count = carrying.size();
-        for (int partner : all) {
-            if (!carrying.contains(partner)) {
-                ids[count++] = partner;
-            }
-        }
-        // Every peer repeats this each second, which is too often for streams.
-        int[] costs = new int[count];
-        long[] keys = new long[count];
-        for (int i = 0; i < count; i++) {
-            costs[i] = Topology.additiveCost(PathAlgebra.ADDITIVE, peer.linkCost(ids[i]));
-            keys[i] = ids[i];
-        }
-        return new PartnerSet(id, ids, keys, costs, carrying.size());
     }
 
     void publish(int bytes) {

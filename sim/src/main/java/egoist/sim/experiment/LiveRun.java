@@ -34,7 +34,7 @@ record LiveRun(
         AFTER_BASELINE
     }
 
-    /** Returns the peers at the end, or null if the run was stopped. Only a finished run leaves journals. */
+    /** Returns the peers at the end, or null if the run was stopped. Only a finished run of nodes leaves journals. */
     @Nullable
     ObservedPeers run(Scenario scenario, Setting setting) {
         try {
@@ -51,7 +51,7 @@ record LiveRun(
                                 this);
                 return end;
             } finally {
-                if (end == null || kept == null) {
+                if (end == null || kept == null || scenario.partialViews()) {
                     journals.delete();
                 }
             }
@@ -81,6 +81,14 @@ record LiveRun(
     @Override
     public void recorded(int peer, long atMicros, String name, double value) {
         recorder.recorded(peer, atMicros, name, value);
+    }
+
+    @Override
+    public void happenedBack(OverlayEvent event) {
+        HistoryWriter history = recorder.history();
+        if (history != null) {
+            history.back().accept(event);
+        }
     }
 
     @Override

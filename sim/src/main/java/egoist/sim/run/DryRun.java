@@ -170,7 +170,7 @@ public record DryRun(
         if (live == null) {
             return List.of();
         }
-        String real = "real nodes take real time: " + liveTime(live) + "; 'speed-up' shortens a cell";
+        String real = "live cells take real time: " + liveTime(live) + "; 'speed-up' shortens a cell";
         return live.overloads() ? List.of(real, "this machine may distort the result: " + live.fit()) : List.of(real);
     }
 

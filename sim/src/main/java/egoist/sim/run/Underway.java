@@ -40,7 +40,7 @@ public final class Underway {
     private String liveText() {
         return String.format(
                 Locale.ROOT,
-                "%d real nodes in %s at %.0f %%",
+                "%d live peers in %s at %.0f %%",
                 live.values().stream().mapToInt(Live::nodes).sum(),
                 live.size() == 1 ? "one cell" : live.size() + " cells",
                 100 * live.values().stream().mapToDouble(Live::share).average().orElse(0));

@@ -5,6 +5,7 @@ import static egoist.sim.scenario.RunKind.GAME;
 import static egoist.sim.scenario.RunKind.LIVE;
 import static egoist.sim.scenario.RunKind.PARTIAL;
 import static egoist.sim.scenario.RunKind.PROTOCOL;
+import static egoist.sim.scenario.RunKind.SOCKETS;
 import static java.util.function.Predicate.not;
 
 import egoist.config.Code;
@@ -41,10 +42,21 @@ final class ModeSupport {
     /** The greatest number of links that a node accepts in an announcement. */
     private static final int MAX_LIVE_LINKS = 64;
 
+    /** This fits into one chunk. */
+    private static final int MAX_DATAGRAM_MESSAGE_BYTES = 16_000;
+
     private static final String GROUP = "groups\\.[^.]+\\.";
     private static final String NO_LINK_STATE = "peers announce no link state";
     private static final String NO_MESSAGES = "a game has no messages or clocks";
     private static final String FIXED = "the benchmark fixes this setting";
+
+    private static final String NO_RATES = "datagrams are sent at once, at the machine's own rate";
+
+    /** The reason for each fault that live peers with partial views cannot have. */
+    private static final Map<String, String> NOT_ON_SOCKETS = Map.of(
+            "duplicate", "a repeated datagram is dropped",
+            "drift", "all peers follow the clock of the run",
+            "hidden", "every peer's socket is open to all others");
 
     /** The keys of the protocol that a peer with a partial view reads. */
     private static final String PARTIAL_KEYS =
@@ -74,16 +86,22 @@ final class ModeSupport {
             this.uses = uses;
         }
 
+        /** An empty reason refuses nothing. */
         private Row refused(String reason, RunKind... kinds) {
-            Stream.of(kinds).forEach(kind -> refusals.put(kind, reason));
+            withSockets(kinds).filter(kind -> !reason.isEmpty()).forEach(kind -> refusals.put(kind, reason));
             return this;
         }
 
         private Row ignored(String keys, String advice, RunKind... kinds) {
-            Stream.of(kinds)
+            withSockets(kinds)
                     .forEach(kind ->
                             notes.put(kind, new UnusedRules.Rule(UnusedRules.below(keys), kind.text, advice, true)));
             return this;
+        }
+
+        /** Peers with partial views have the same limits on sockets as in the simulator. */
+        private static Stream<RunKind> withSockets(RunKind... kinds) {
+            return Stream.of(kinds).flatMap(kind -> kind == PARTIAL ? Stream.of(PARTIAL, SOCKETS) : Stream.of(kind));
         }
 
         private Row onlyIf(Predicate<Scenario> condition) {
@@ -112,6 +130,20 @@ final class ModeSupport {
             return this;
         }
 
+        private Stream<Problem> problems(RunKind kind, SettingUses scenario) {
+            // A simulation is no remedy for what partial views lack.
+            RunKind cause = kind == SOCKETS && refusals.containsKey(PARTIAL) ? PARTIAL : kind;
+            String usual = cause.alternative(scenario.scenario())
+                    + ", change this setting, or leave out these runs with 'where'";
+            return uses.apply(scenario)
+                    .map(use -> new Problem(
+                            code == null ? cause.code : code,
+                            use.origin(),
+                            use.path(),
+                            use.subject() + " cannot run in " + kind.text + ": " + refusals.get(kind),
+                            List.of(advice == null ? usual : advice.apply(scenario))));
+        }
+
         /** Returns "refused", "ignored" or "yes". */
         String support(RunKind kind) {
             if (refusals.containsKey(kind)) {
@@ -137,18 +169,9 @@ final class ModeSupport {
     static List<Problem> problems(Scenario scenario, SelectedCells cells) {
         RunKind kind = RunKind.of(scenario);
         SettingUses uses = new SettingUses(scenario, cells.scenario(), cells);
-        List<String> help =
-                List.of(kind.alternative(scenario) + ", change this setting, or leave out these runs with 'where'");
         return rows().stream()
                 .filter(row -> row.refusals.containsKey(kind))
-                .flatMap(row -> row.uses
-                        .apply(uses)
-                        .map(use -> new Problem(
-                                row.code == null ? kind.code : row.code,
-                                use.origin(),
-                                use.path(),
-                                use.subject() + " cannot run in " + kind.text + ": " + row.refusals.get(kind),
-                                row.advice == null ? help : List.of(row.advice.apply(uses)))))
+                .flatMap(row -> row.problems(kind, uses))
                 .sorted(Problem.IN_ORDER)
                 .toList();
     }
@@ -228,11 +251,7 @@ final class ModeSupport {
                         "a policy with `budget-kbps`",
                         uses -> uses.policies((policy, cell) -> Budgeted.kbpsOf(policy.made()) > 0))
                 .within(any)
-                .refused(
-                        "'budget-kbps' applies only to simulated peers with 'protocol: {view: partial}'",
-                        GAME,
-                        PROTOCOL,
-                        LIVE)
+                .refused("'budget-kbps' applies only to peers with 'protocol: {view: partial}'", GAME, PROTOCOL, LIVE)
                 .advice("remove 'budget-kbps', use partial views, or leave out these runs with 'where'");
         row(
                         "a `budget-kbps` below the traffic of an idle peer",
@@ -287,13 +306,15 @@ final class ModeSupport {
                 .refused(FIXED, FLOOD);
         FaultModels.registry().entries().forEach(fault -> {
             String reason = fault.create(Map.of()).whyNotLive();
-            if (!reason.isEmpty()) {
+            String onSockets = NOT_ON_SOCKETS.getOrDefault(fault.name(), "");
+            if (!reason.isEmpty() || !onSockets.isEmpty()) {
                 row(
                                 "the fault `" + fault.name() + "`",
                                 uses -> uses.items(
                                         "faults", "fault", each -> each.name().equals(fault.name())))
                         .within(faults)
-                        .refused(reason, LIVE);
+                        .refused(reason, LIVE)
+                        .refused(onSockets, SOCKETS);
             }
         });
     }
@@ -320,10 +341,10 @@ final class ModeSupport {
                 .onlyIf(scenario -> scenario.messages().repair());
         row("`messages.repair: false`", uses -> uses.withMessages("messages.repair", not(Boolean::parseBoolean)))
                 .within(messages)
-                .refused("real nodes always repair", LIVE);
+                .refused("live peers always repair", LIVE, SOCKETS);
         row("`messages.deliveries`", uses -> uses.withMessages("messages.deliveries", Boolean::parseBoolean))
                 .within(messages)
-                .refused("nodes do not report the path of a message", LIVE);
+                .refused("live peers do not report the path of a message", LIVE, SOCKETS);
         row(
                         "`messages.classes`",
                         uses -> uses.key(
@@ -332,7 +353,10 @@ final class ModeSupport {
                                         && !uses.scenario().messages().classes().isEmpty(),
                                 "classes of messages"))
                 .within(messages)
-                .refused("a node forwards all its messages by one rule and delivers them in one order", LIVE);
+                .refused(
+                        "a live peer forwards all its messages by one rule and delivers them in one order",
+                        LIVE,
+                        SOCKETS);
         row("`messages.forwarding: tree`", uses -> uses.messageRules(ForwardingRule::needsOverlay))
                 .within(messages)
                 .refused("the rule needs the links of all peers, unlike 'forwarding: gossip'", PARTIAL);
@@ -357,7 +381,22 @@ final class ModeSupport {
                                 uses.withMessages("(messages.|" + GROUP + ")downlink-mbps", ModeSupport::isNotZero),
                                 uses.withMessages("messages.downlinks", not(String::isBlank))))
                 .within(messages)
-                .refused("nodes emulate only their uplinks", LIVE);
+                .refused("nodes emulate only their uplinks", LIVE)
+                .refused(NO_RATES, SOCKETS);
+        row(
+                        "`messages` with uplinks",
+                        uses -> uses.withMessages(
+                                        "(messages.|" + GROUP + ")(uplink-mbps|uplinks)", not(String::isBlank))
+                                .filter(use -> !use.origin().isDefault()))
+                .within(messages)
+                .refused(NO_RATES, SOCKETS);
+        row(
+                        "`messages.kbytes` above 16",
+                        uses -> uses.withMessages(
+                                "messages.kbytes",
+                                value -> uses.scenario().messages().bytes() > MAX_DATAGRAM_MESSAGE_BYTES))
+                .within(messages)
+                .refused("a message travels in one datagram, and may have 16 kB", SOCKETS);
         row(
                         "a group's `announced-uplink-mbps`",
                         uses -> uses.withMessages(GROUP + "announced-uplink-mbps", value -> true))
@@ -365,22 +404,23 @@ final class ModeSupport {
                 .refused("a node announces its true rate", LIVE);
         row("`messages.sending: shared`", uses -> uses.withMessages("messages.sending", "shared"::equals))
                 .within(messages)
-                .refused("a node with a limited uplink sends one chunk after another", LIVE);
+                .refused("a node with a limited uplink sends one chunk after another", LIVE)
+                .refused(NO_RATES, SOCKETS);
         row("`messages.slow-start`", uses -> uses.withMessages("messages.slow-start", Boolean::parseBoolean))
                 .within(messages)
-                .refused("the delays are added above TCP, which sees only loopback", LIVE);
+                .refused("the delays are added above TCP, which sees only loopback", LIVE)
+                .refused(NO_RATES, SOCKETS);
         row(
                         "`messages.validation`",
                         uses -> uses.withMessages("messages.validation", value -> Durations.micros(value) > 0))
                 .within(messages)
-                .refused("a node forwards a message as soon as it has verified it", LIVE);
+                .refused("a live peer forwards a message as soon as it has verified it", LIVE, SOCKETS);
     }
 
     private void protocol() {
         Row protocol = ignored("`protocol`, `join-over`", "protocol|join-over", GAME, FLOOD);
         row("`protocol.view: partial`", uses -> uses.values("protocol.view", "partial"::equals))
                 .within(protocol)
-                .refused("real nodes keep full views", LIVE)
                 .refused(FIXED, FLOOD)
                 .code(ScenarioCodes.NEEDS_FULL_VIEW);
         row(

@@ -76,8 +76,14 @@ final class Modes {
         }
     }
 
-    /** Returns whether any combination of the axes runs in mode live. */
-    static boolean anyLive(Section scenario, List<Axis> axes) {
+    /** Returns whether any combination of the axes may run on real nodes: in mode live, with full views. */
+    static boolean anyNodes(Section scenario, List<Axis> axes) {
+        if (scenario.settings().stream()
+                        .anyMatch(setting -> setting.path().equals("protocol.view")
+                                && setting.value().equals("partial"))
+                && axes.stream().noneMatch(axis -> axis.key().matches("protocol(\\.view)?"))) {
+            return false;
+        }
         return has(scenario, Mode.LIVE)
                 || axes.stream()
                         .anyMatch(axis ->

@@ -48,6 +48,7 @@ final class OfferedOutcomes {
             case "real sizes" -> scenario.measuresRealSizes();
             case "flood" -> scenario.floods();
             case "live" -> scenario.mode() == Mode.LIVE;
+            case "sockets" -> scenario.mode() == Mode.LIVE && scenario.partialViews();
             case "newcomers" -> !scenario.simulated() && scenario.game().newcomers() > 0;
             case "churn" ->
                 scenario.settings().stream()

@@ -32,7 +32,7 @@ final class ProtocolBlock {
                         "simulator",
                         List.of("simulator", NODE),
                         "whose defaults apply to the keys that are not given: those listed here, or a real node's;"
-                                + " node if live is among the modes"));
+                                + " node if live is among the modes and views are full"));
         parameters.add(Parameter.flag(
                 REAL_SIZES,
                 false,
@@ -43,7 +43,7 @@ final class ProtocolBlock {
     /**
      * Returns a scenario's settings with a node's defaults in place of the simulator's, if it asks for them.
      *
-     * @param live whether any cell of the run is in mode live
+     * @param live whether any cell of the run runs on real nodes
      */
     static List<Setting> withDefaults(List<Setting> settings, boolean live) {
         Setting given = settings.stream()

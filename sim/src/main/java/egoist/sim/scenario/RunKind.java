@@ -2,12 +2,13 @@ package egoist.sim.scenario;
 
 import egoist.config.Code;
 
-/** A column of {@link ModeSupport}: a mode, or a variant of mode protocol. */
+/** A column of {@link ModeSupport}: a mode, or a variant of one. */
 enum RunKind {
     GAME("mode game", ScenarioCodes.NEEDS_PROTOCOL_MODE),
     PROTOCOL("mode protocol", ScenarioCodes.TOO_MANY_PEERS),
     PARTIAL("mode protocol with partial views", ScenarioCodes.NEEDS_FULL_VIEW),
     LIVE("mode live", ScenarioCodes.NOT_LIVE),
+    SOCKETS("mode live with partial views", ScenarioCodes.NOT_LIVE),
     FLOOD("the flood workload", ScenarioCodes.FIXED_WORKLOAD);
 
     /** The name in errors and notes. */
@@ -25,7 +26,7 @@ enum RunKind {
     static RunKind of(Scenario scenario) {
         return switch (scenario.mode()) {
             case GAME -> GAME;
-            case LIVE -> LIVE;
+            case LIVE -> scenario.partialViews() ? SOCKETS : LIVE;
             case PROTOCOL -> scenario.floods() ? FLOOD : scenario.partialViews() ? PARTIAL : PROTOCOL;
         };
     }
@@ -35,7 +36,7 @@ enum RunKind {
         boolean several = scenario.axes().stream()
                 .anyMatch(axis -> axis.key().equals(Mode.KEY) && axis.values().size() > 1);
         return switch (this) {
-            case GAME, LIVE -> several ? "remove " + scenario.mode() + " from 'mode'" : "set 'mode: protocol'";
+            case GAME, LIVE, SOCKETS -> several ? "remove " + scenario.mode() + " from 'mode'" : "set 'mode: protocol'";
             case PROTOCOL -> "set 'protocol.view: partial'";
             case PARTIAL -> "set 'protocol.view: full'";
             case FLOOD -> "remove 'workload'";

@@ -143,7 +143,8 @@ public final class ScenarioCodes {
     /** The code for a live cell whose nodes need more threads, descriptors or memory than the process may have. */
     public static final Code TOO_MANY_NODES = new Code("E129", "more real nodes than this machine can hold", """
         All nodes of a live cell run in one process. A node needs about 12 threads, and two more and a file descriptor for each
-        connection. --dry-run says how many nodes fit. 'ulimit -u' and systemd's TasksMax limit the threads, 'ulimit -Hn' the
+        connection. A peer with a partial view needs one descriptor and one thread, or two threads with your own policy.
+        --dry-run says how many nodes fit. 'ulimit -u' and systemd's TasksMax limit the threads, 'ulimit -Hn' the
         descriptors, and JDK_JAVA_OPTIONS=-Xmx4g sets the heap.\
         """);
 
@@ -191,8 +192,8 @@ public final class ScenarioCodes {
 
     static final Code NEEDS_FULL_VIEW = new Code("E160", "a setting that needs full views", """
         With 'protocol.view: partial', a peer knows a small sample of the members and receives no link state. A policy
-        that reads all links or all members, audits and false announcements therefore need 'protocol.view: full'. So
-        does mode live, because real nodes keep full views. In a sweep, 'where' leaves out the runs that cannot work:
+        that reads all links or all members, audits and false announcements therefore need 'protocol.view: full'.
+        In a sweep, 'where' leaves out the runs that cannot work:
             sweep: {protocol.view: [full, partial]}
             where: protocol.view = full or policy != best-response\
         """);

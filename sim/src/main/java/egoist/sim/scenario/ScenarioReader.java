@@ -227,7 +227,7 @@ public final class ScenarioReader {
         Parameters top = section.parameters();
         SpeedUp speedUp = SpeedUp.of(section);
         List<Setting> settings = ProtocolBlock.withDefaults(
-                section.settings().stream().map(Modes::unwrapped).toList(), Modes.anyLive(section, axes));
+                section.settings().stream().map(Modes::unwrapped).toList(), Modes.anyNodes(section, axes));
         Network network = network(section.section("network"), speedUp);
         Preference preference = preference(section);
         List<Scenario.Chosen<WiringPolicy>> policies = chosen(section, "policies", registries.policies());

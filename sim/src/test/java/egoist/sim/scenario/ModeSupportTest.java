@@ -78,6 +78,10 @@ class ModeSupportTest {
         `loss`             | network.loss=0.1
         `faults`           | faults=loss
         `drift`            | faults=drift
+        `hidden`           | faults=hidden
+        `reorder`          | faults=reorder
+        with uplinks       | messages={rate: 1, forwarding: flood, uplink-mbps: 5}
+        above 16           | messages={rate: 1, forwarding: flood, kbytes: 17}
         `applications`     | applications=graph
         the default        | messages={rate: 1, forwarding: flood}
         `messages.repair: false` | messages={rate: 1, forwarding: turbine, repair: false}
@@ -107,6 +111,7 @@ class ModeSupportTest {
                         case PROTOCOL -> "mode: protocol";
                         case PARTIAL -> "mode: protocol\nprotocol: {view: partial}";
                         case LIVE -> "mode: live";
+                        case SOCKETS -> "mode: live\nprotocol: {view: partial}";
                         case FLOOD -> "mode: protocol\nworkload: flood";
                     };
             // A game spreads messages only without repair.

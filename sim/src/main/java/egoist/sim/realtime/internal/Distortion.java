@@ -18,6 +18,12 @@ public record Distortion(double timerMillis, double worstTimerMillis, double del
     /** The measure that holds {@link #delayMillis} and {@link #delayShare}. */
     public static final String DELAYS = "delay-error";
 
+    /** The measure that counts the datagrams of peers with partial views, by their fate. */
+    public static final String DATAGRAMS = "datagrams";
+
+    /** The greatest {@link #lostShare} without a warning. */
+    public static final double MAX_LOST_SHARE = 0.001;
+
     /** The greatest {@link #timerMillis} without a warning. */
     public static final double MAX_TIMER_MILLIS = 50;
 
@@ -48,6 +54,11 @@ public record Distortion(double timerMillis, double worstTimerMillis, double del
                     return other > own.value() ? new Measured(own.name(), own.at(), other) : own;
                 })
                 .toList();
+    }
+
+    /** Returns the share of a cell's datagrams that were really lost, beyond the scenario's loss; NaN if it has none. */
+    public static double lostShare(List<Measured> measures) {
+        return 1 - value(measures, DATAGRAMS, "received") / value(measures, DATAGRAMS, "sent");
     }
 
     private static double value(List<Measured> measures, String name, String at) {

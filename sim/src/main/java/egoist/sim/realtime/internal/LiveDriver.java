@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a cell on real nodes. The module {@code egoist-live} provides it as a service, because it depends on the node. */
+/** Runs a cell on real nodes, or with partial views on sockets. The module {@code egoist-live} provides it as a service, because it depends on the node. */
 public interface LiveDriver {
     /** Follows a run. It is called on the thread that called {@link #run}. */
     interface Watcher {
@@ -21,6 +21,9 @@ public interface LiveDriver {
 
         /** Receives what the policies record, in order with the events. */
         default void recorded(int peer, long atMicros, String name, double value) {}
+
+        /** Receives the changes in the two-way links over which a peer can send, if the driver knows them. */
+        default void happenedBack(OverlayEvent event) {}
     }
 
     /** Returns a class of the node, by which its code can be located. */

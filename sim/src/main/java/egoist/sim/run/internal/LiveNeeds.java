@@ -1,14 +1,16 @@
 package egoist.sim.run.internal;
 
+import egoist.program.internal.CheckedRule;
 import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.parameter.Parameters;
 import egoist.sim.messages.internal.MessageLoad;
+import egoist.sim.realtime.internal.SocketLoad;
 import egoist.sim.scenario.Scenario;
 import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * Estimates what the nodes of a live cell need. The constants are rough figures for best response on Linux.
+ * Estimates what the nodes or peers of a live cell need. The constants are rough figures for best response on Linux.
  *
  * @param links the number of links that a peer opens
  */
@@ -22,6 +24,7 @@ record LiveNeeds(Scenario scenario, int peers, int links) {
     private static final int NODE_THREADS = 12;
     private static final int NODE_DESCRIPTORS = 8;
     private static final double NODE_HEAP_BYTES = 1.5e6;
+    private static final double SOCKET_HEAP_BYTES = 200e3;
     private static final double MEMBER_HEAP_BYTES = 6e3;
     private static final double CONNECTION_HEAP_BYTES = 120e3;
     private static final double BATCH_HEAP_BYTES = 1e3;
@@ -37,20 +40,42 @@ record LiveNeeds(Scenario scenario, int peers, int links) {
 
     /** Something that limits the number of nodes. */
     enum Resource {
-        THREADS("threads"),
-        DESCRIPTORS("file descriptors"),
-        MEMORY("memory"),
-        CPU("CPU");
+        THREADS("threads", "raise 'ulimit -u' or systemd's TasksMax"),
+        DESCRIPTORS("file descriptors", "raise 'ulimit -Hn'"),
+        MEMORY("memory", "raise the heap with JDK_JAVA_OPTIONS=-Xmx..."),
+        CPU("CPU", "lower 'speed-up'");
 
         final String label;
+        final String remedy;
 
-        Resource(String label) {
+        Resource(String label, String remedy) {
             this.label = label;
+            this.remedy = remedy;
         }
+    }
+
+    /** Returns what runs: peers with partial views are not nodes. */
+    String noun() {
+        return scenario.partialViews() ? "peers" : "nodes";
     }
 
     /** Returns the share of the machine's room that the cell takes of each resource; above 1 if it does not fit. */
     Map<Resource, Double> shares(MachineRoom room) {
+        return scenario.partialViews() ? socketShares(room) : nodeShares(room);
+    }
+
+    private Map<Resource, Double> socketShares(MachineRoom room) {
+        // A peer has a thread for its socket, and another if it runs a user's code.
+        boolean own = scenario.policies().stream()
+                        .anyMatch(policy -> policy.selection().program() != null)
+                || scenario.groups().policies().stream()
+                        .anyMatch(policy -> policy.selection().program() != null)
+                || scenario.messages().rule() instanceof CheckedRule;
+        double cpu = peers / SocketLoad.peersOn(room.cores(), scenario, links);
+        return shares(room, (own ? 2.0 : 1.0) * peers, peers, peers * (SOCKET_HEAP_BYTES + retainedBytes()), cpu);
+    }
+
+    private Map<Resource, Double> nodeShares(MachineRoom room) {
         // Besides its links in both directions, a node keeps a connection to the bootstrap node and some idle ones.
         double connections = Math.min(peers - 1, 3 * links) + 2.0;
         if (scenario.publishes()) {
@@ -59,13 +84,19 @@ record LiveNeeds(Scenario scenario, int peers, int links) {
         double threads = peers * (NODE_THREADS + 2 * connections);
         double heap = peers
                 * (NODE_HEAP_BYTES + peers * MEMBER_HEAP_BYTES + connections * CONNECTION_HEAP_BYTES + retainedBytes());
+        return shares(
+                room, threads, peers * (NODE_DESCRIPTORS + connections), heap, cores() / room.cores() / CPU_SHARE);
+    }
+
+    private static Map<Resource, Double> shares(
+            MachineRoom room, double threads, double descriptors, double heap, double cpuShare) {
         Map<Resource, Double> shares = new EnumMap<>(Resource.class);
         shares.put(Resource.THREADS, threads / room.threads() / SHARE);
-        shares.put(Resource.DESCRIPTORS, peers * (NODE_DESCRIPTORS + connections) / room.descriptors() / SHARE);
+        shares.put(Resource.DESCRIPTORS, descriptors / room.descriptors() / SHARE);
         shares.put(
                 Resource.MEMORY,
                 Math.max(heap / room.heapBytes(), (heap + threads * THREAD_BYTES) / room.memoryBytes()) / SHARE);
-        shares.put(Resource.CPU, cores() / room.cores() / CPU_SHARE);
+        shares.put(Resource.CPU, cpuShare);
         return shares;
     }
 

@@ -2,6 +2,7 @@ package egoist.sim.run.internal;
 
 import egoist.sim.experiment.Replication;
 import egoist.sim.realtime.internal.Distortion;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
@@ -10,6 +11,7 @@ import java.util.stream.Collectors;
 /** Writes the notes on how much the machine distorted a run's live cells. */
 public final class LiveNotes {
     private static final String DISTORTED = "this machine distorted ";
+    private static final String LOST = "the kernel or the network lost up to ";
     private static final int MAX_LISTED = 3;
 
     private LiveNotes() {}
@@ -41,7 +43,21 @@ public final class LiveNotes {
                                 100 * Distortion.MAX_DELAY_SHARE));
         List<Replication> distorted =
                 live.stream().filter(run -> distortion(run).exceedsBounds()).toList();
-        return distorted.isEmpty() ? List.of(figures) : List.of(figures, warning(distorted, live.size()));
+        List<String> notes = new ArrayList<>(List.of(figures));
+        if (!distorted.isEmpty()) {
+            notes.add(warning(distorted, live.size()));
+        }
+        live.stream()
+                .mapToDouble(run -> Distortion.lostShare(run.measures()))
+                .filter(lost -> lost > Distortion.MAX_LOST_SHARE)
+                .max()
+                .ifPresent(lost -> notes.add(String.format(
+                        Locale.ROOT,
+                        "%s%.1f %% of a live cell's datagrams, which a simulation does not; if measures.csv counts them as kernel-dropped, send less at once"
+                                + " or raise net.core.rmem_max, and otherwise check the network between the hosts",
+                        LOST,
+                        100 * lost)));
+        return notes;
     }
 
     private static String warning(List<Replication> distorted, int cells) {
@@ -57,7 +73,7 @@ public final class LiveNotes {
 
     /** Returns whether a note says that results are distorted. */
     public static boolean isWarning(String note) {
-        return note.startsWith(DISTORTED);
+        return note.startsWith(DISTORTED) || note.startsWith(LOST);
     }
 
     private static Distortion distortion(Replication run) {

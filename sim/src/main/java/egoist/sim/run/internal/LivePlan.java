@@ -106,12 +106,17 @@ public final class LivePlan {
                 || scenario.groups().all().stream()
                         .map(Group::misbehaviour)
                         .anyMatch(how -> how != null && how.happens());
-        return (twice ? 2 : 1) * (scenario.timing().durationMicros() / 1e6 + START_SECONDS * cell.peers());
+        return (twice ? 2 : 1) * (scenario.timing().durationMicros() / 1e6 + START_SECONDS * nodes(cell));
+    }
+
+    /** Returns a cell's number of nodes. Peers with partial views have none, and start at once. */
+    private int nodes(Cell cell) {
+        return grid.scenario(cell).partialViews() ? 0 : cell.peers();
     }
 
     /** Handshakes leave one processor to the pings. */
     private double joinSeconds(Cell cell) {
-        return JOIN_CPU_SECONDS * cell.peers() / Math.max(1, room.cores() - 1);
+        return JOIN_CPU_SECONDS * nodes(cell) / Math.max(1, room.cores() - 1);
     }
 
     /** Returns the real time from the start of the first cell to the end of the last. */
@@ -153,7 +158,7 @@ public final class LivePlan {
                 .mapToInt(resource -> needs.mostNodes(room, resource))
                 .min()
                 .orElseThrow();
-        return "about " + most + " nodes fit into one cell at these periods ("
+        return "about " + most + " " + needs.noun() + " fit into one cell at these periods ("
                 + Arrays.stream(Resource.values())
                         .map(resource -> resource.label + ": " + needs.mostNodes(room, resource))
                         .collect(Collectors.joining(", "))
@@ -172,9 +177,10 @@ public final class LivePlan {
                 if (share > 1 && resource != Resource.CPU) {
                     String code = ScenarioCodes.TOO_MANY_NODES.id();
                     throw new UserError(code + ": " + cell + " needs " + cell.peers()
-                            + " real nodes, but this process has "
+                            + " real " + needs(cell).noun() + ", but this process has "
                             + resource.label + " for about " + needs(cell).mostNodes(room, resource)
-                            + ", so they do not fit; use fewer peers or links, or raise the limit; see 'egoist sim explain "
+                            + ", so they do not fit; use fewer peers or links, or " + resource.remedy
+                            + "; see 'egoist sim explain "
                             + code + "'");
                 }
             });
@@ -202,7 +208,7 @@ public final class LivePlan {
     }
 
     private boolean rehearses() {
-        return cells.stream().mapToLong(Cell::peers).sum() > FEW_NODES;
+        return cells.stream().mapToLong(this::nodes).sum() > FEW_NODES;
     }
 
     private void rehearse(BooleanSupplier stopped) {

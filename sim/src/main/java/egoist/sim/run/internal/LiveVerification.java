@@ -31,6 +31,9 @@ public final class LiveVerification {
     /** The fingerprint of each live cell that has run. */
     private final Map<Cell, Long> fingerprints = new LinkedHashMap<>();
 
+    /** The number of live cells with partial views, which write no journals. */
+    private int unverified;
+
     private int journals;
     private long inputs;
     private long decisions;
@@ -62,7 +65,11 @@ public final class LiveVerification {
                     copyHistory(cell, record.get(), key, repetition);
                 }
                 repetition.write(key, CellCodec.encode(record.get()));
-                fingerprints.put(cell, record.get().figures().traceHash());
+                if (grid.scenario(cell).partialViews()) {
+                    unverified++;
+                } else {
+                    fingerprints.put(cell, record.get().figures().traceHash());
+                }
             }
         }
     }
@@ -100,10 +107,21 @@ public final class LiveVerification {
 
     /** Says what was replayed; empty if the folder has no live cells. */
     public Optional<String> summary() {
-        return fingerprints.isEmpty()
+        List<String> parts = new ArrayList<>();
+        if (!fingerprints.isEmpty()) {
+            parts.add("replayed " + journals + " journals of " + liveCells(fingerprints.size()) + ", with " + inputs
+                    + " inputs and " + decisions + " decisions");
+        }
+        if (unverified > 0) {
+            parts.add("took the stored results of " + liveCells(unverified)
+                    + " without checking them, because peers with partial views write no journals");
+        }
+        return parts.isEmpty()
                 ? Optional.empty()
-                : Optional.of("replayed " + journals + " journals of " + fingerprints.size()
-                        + (fingerprints.size() == 1 ? " live cell" : " live cells") + ", with " + inputs
-                        + " inputs and " + decisions + " decisions; live cells are not run again");
+                : Optional.of(String.join("; ", parts) + "; live cells are not run again");
+    }
+
+    private static String liveCells(int count) {
+        return count + (count == 1 ? " live cell" : " live cells");
     }
 }

@@ -3,6 +3,7 @@ package egoist.sim.live.internal;
 import egoist.node.Node;
 import egoist.sim.engine.internal.ObservedPeers;
 import egoist.sim.live.cell.internal.Moment;
+import egoist.sim.live.socket.internal.SocketCell;
 import egoist.sim.realtime.internal.LiveCell;
 import egoist.sim.realtime.internal.LiveDriver;
 import java.io.IOException;
@@ -10,13 +11,14 @@ import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs cells on nodes that listen on 127.0.0.1. Several threads may each run a cell at the same time. */
+/** Runs cells on nodes, or with partial views on sockets, that listen on 127.0.0.1. Several threads may each run a cell at the same time. */
 public final class RealNodes implements LiveDriver {
     private static final long REPORT_MILLIS = 200;
 
     private final Semaphore handshakes = new HandshakeTurns(Runtime.getRuntime().availableProcessors());
 
     private boolean rehearsed;
+    private boolean compilerLimited;
 
     @Override
     public Class<?> nodeClass() {
@@ -27,7 +29,7 @@ public final class RealNodes implements LiveDriver {
     public synchronized void rehearse(BooleanSupplier stopped) throws IOException {
         try {
             if (!rehearsed) {
-                CompilerLimit.apply();
+                limitCompiler();
                 new Rehearsal(stopped).run();
                 rehearsed = true;
             }
@@ -38,14 +40,31 @@ public final class RealNodes implements LiveDriver {
 
     @Override
     public @Nullable ObservedPeers run(LiveCell cell, Watcher watcher) throws IOException {
+        try {
+            if (!cell.scenario().partialViews()) {
+                return runNodes(cell, watcher);
+            }
+            limitCompiler();
+            return SocketCell.run(cell, watcher);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return null;
+        }
+    }
+
+    private synchronized void limitCompiler() throws IOException {
+        if (!compilerLimited) {
+            CompilerLimit.apply();
+            compilerLimited = true;
+        }
+    }
+
+    private @Nullable Moment runNodes(LiveCell cell, Watcher watcher) throws IOException, InterruptedException {
         CellNodes nodes = new CellNodes(cell, handshakes);
         Moment end;
         try (nodes) {
             nodes.start();
             end = follow(nodes, cell, watcher);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return null;
         }
         if (end == null) {
             return null;

@@ -83,11 +83,11 @@ public final class DistortionMeter {
         }
     }
 
-    /** Counts a datagram whose header states when it was due. */
-    public void arrived(long delayMicros, long lateMicros) {
+    /** Counts a datagram whose header states when it was due, with the time by which it missed that. */
+    public void arrived(long delayMicros, long offMicros) {
         if (measuring.getAsBoolean()) {
             intended.add(delayMicros);
-            errorMicros.add(lateMicros);
+            errorMicros.add(offMicros);
         }
     }
 

@@ -1,0 +1,65 @@
+package egoist.sim.live.socket.internal;
+
+import egoist.program.CheckedPolicy;
+import egoist.program.internal.CheckedRule;
+import egoist.protocol.policy.internal.ForwardingPolicy;
+import egoist.sim.live.cell.internal.CellClock;
+import egoist.sim.live.cell.internal.DistortionMeter;
+import egoist.sim.messages.internal.MessagePlan;
+import egoist.sim.realtime.internal.LiveCell;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/** What the peers of one host share: the scenario, the machine's resources, and the measurements. Thread-safe. */
+final class HostContext {
+    final LiveCell cell;
+    final Addresses addresses;
+    final CellClock clock = new CellClock();
+    final HostLog log = new HostLog(clock);
+    final DistortionMeter distortion;
+
+    /** Null unless peers publish messages. */
+    final SocketSpreader.@Nullable Settings messages;
+
+    /** Each concurrent call of a script takes a process, so a stall must not let all peers call at once. */
+    final Semaphore scriptTurns = new Semaphore(2 * Runtime.getRuntime().availableProcessors(), true);
+
+    /** The memory of the datagrams that wait for their delay or their peer. */
+    final AtomicLong heldBytes = new AtomicLong();
+
+    /** For each other host, the number of heartbeats that this one has sent since it last got one. */
+    final AtomicIntegerArray silence;
+
+    /** The first reason why the cell has no valid result. */
+    final AtomicReference<Throwable> failure = new AtomicReference<>();
+
+    HostContext(LiveCell cell, Addresses addresses) {
+        this.cell = cell;
+        this.addresses = addresses;
+        this.distortion = new DistortionMeter(cell.peers(), () -> isMeasured(clock.nowMicros()));
+        this.silence = new AtomicIntegerArray(addresses.hosts());
+        MessagePlan plan = cell.setting().messages();
+        this.messages = plan == null ? null : SocketSpreader.Settings.of(plan, cell);
+    }
+
+    boolean isMeasured(long micros) {
+        return micros >= cell.scenario().timing().warmupMicros();
+    }
+
+    /** Returns whether a peer follows a user's policy, which may take any time. */
+    boolean hasOwnPolicy(int peer) {
+        return ForwardingPolicy.find(cell.conditions().config(peer).policy().forPeer(peer), CheckedPolicy.class)
+                != null;
+    }
+
+    boolean hasOwnRule() {
+        return messages != null && messages.load().rule() instanceof CheckedRule;
+    }
+
+    void fail(Throwable cause) {
+        failure.compareAndSet(null, cause);
+    }
+}

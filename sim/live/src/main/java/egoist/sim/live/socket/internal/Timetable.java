@@ -1,0 +1,73 @@
+package egoist.sim.live.socket.internal;
+
+import egoist.protocol.Bootstrap;
+import egoist.sim.churn.ChurnEvent;
+import egoist.sim.engine.internal.RunConditions;
+import egoist.sim.messages.internal.MessagePlan;
+import egoist.sim.messages.internal.MessageSchedule;
+import egoist.sim.realtime.internal.LiveCell;
+import egoist.sim.scenario.Scenario;
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.Map;
+import java.util.Queue;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Hands the scenario's joins, departures and publications to the stations of one host. Every host derives the same
+ * timetable, so none has to ask who is online.
+ */
+final class Timetable {
+    private static final long STEP_MICROS = 250_000;
+
+    private final RunConditions conditions;
+    private final Map<Integer, Station> stations;
+    private final Queue<ChurnEvent> churn;
+    private final @Nullable MessageSchedule messages;
+    private final BitSet online = new BitSet();
+
+    Timetable(LiveCell cell, Map<Integer, Station> stations) {
+        this.conditions = cell.conditions();
+        this.stations = stations;
+        this.churn = new ArrayDeque<>(conditions.events());
+        MessagePlan plan = cell.setting().messages();
+        this.messages = plan == null ? null : plan.schedule();
+        post(Bootstrap.ID, 0, station -> station.happen(ChurnEvent.Kind.JOIN));
+    }
+
+    /** Returns the end of the step that begins at a time. Each host reports after each step, and samples lie between steps. */
+    static long stepEnd(Scenario.Timing timing, long micros) {
+        long sample = (micros / timing.sampleMicros() + 1) * timing.sampleMicros();
+        return Math.min(micros + STEP_MICROS, Math.min(sample, timing.durationMicros()));
+    }
+
+    /** Schedules all that happens before a time. */
+    void postUntil(long untilMicros) {
+        while (messages != null && messages.nextMicros() < untilMicros) {
+            long at = messages.nextMicros();
+            postChurn(at + 1);
+            int source = messages.take(id -> online.get(id) && conditions.pausedUntilMicros(id, at) <= at);
+            if (source != MessageSchedule.NO_SOURCE) {
+                post(source, at, Station::publish);
+            }
+        }
+        postChurn(untilMicros);
+    }
+
+    private void postChurn(long untilMicros) {
+        while (!churn.isEmpty() && churn.element().atMicros() < untilMicros) {
+            ChurnEvent event = churn.remove();
+            online.set(event.peer(), event.kind() == ChurnEvent.Kind.JOIN);
+            post(event.peer(), event.atMicros(), station -> station.happen(event.kind()));
+        }
+    }
+
+    private void post(int peer, long atMicros, Consumer<Station> action) {
+        Station station = stations.get(peer);
+        if (station != null) {
+            // As in the simulator, a sample precedes the events of its instant.
+            station.loop.at(atMicros + 1, () -> action.accept(station));
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package egoist.sim.engine.internal;
+
+import egoist.protocol.forwarding.Topology;
+import egoist.protocol.forwarding.internal.PartnerSet;
+import egoist.protocol.metric.PathAlgebra;
+import egoist.protocol.overlay.Wiring;
+import egoist.protocol.partial.internal.PartialPeer;
+import java.util.Arrays;
+
+/** Reads the partners of a peer with a partial view for its spreader. */
+public final class SpreadPartners {
+    /** The costs of links, and in-links that carry no announcements, are read again after this time. */
+    public static final long REFRESH_MICROS = 1_000_000;
+
+    private SpreadPartners() {}
+
+    public static PartnerSet of(int id, PartialPeer peer) {
+        Wiring carrying = peer.carrying();
+        int[] all = peer.allPartners();
+        int[] ids = Arrays.copyOf(carrying.toArray(), all.length);
+        int count = carrying.size();
+        for (int partner : all) {
+            if (!carrying.contains(partner)) {
+                ids[count++] = partner;
+            }
+        }
+        // Every peer repeats this each second, which is too often for streams.
+        int[] costs = new int[count];
+        long[] keys = new long[count];
+        for (int i = 0; i < count; i++) {
+            costs[i] = Topology.additiveCost(PathAlgebra.ADDITIVE, peer.linkCost(ids[i]));
+            keys[i] = ids[i];
+        }
+        return new PartnerSet(id, ids, keys, costs, carrying.size());
+    }
+}

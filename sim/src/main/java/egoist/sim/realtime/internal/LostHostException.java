@@ -1,0 +1,10 @@
+package egoist.sim.realtime.internal;
+
+/** A host of a run has ended or is cut off, so that no further cell can run. Like a refused setting, it is not a bug. */
+public final class LostHostException extends IllegalArgumentException {
+    private static final long serialVersionUID = 1L;
+
+    public LostHostException(String message) {
+        super(message);
+    }
+}

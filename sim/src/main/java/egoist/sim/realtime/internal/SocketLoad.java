@@ -1,0 +1,33 @@
+package egoist.sim.realtime.internal;
+
+import egoist.sim.scenario.Scenario;
+
+/** Estimates the CPU time of live peers with partial views. Nearly all of it goes into datagrams. The constants are rough figures for Linux. */
+public final class SocketLoad {
+    /** The share of the processors that peers may use on average. Beyond it, their bursts delay each other. */
+    private static final double CPU_SHARE = 0.45;
+
+    private static final double DATAGRAM_CPU_SECONDS = 70e-6;
+
+    /** The surveys, distances and handshakes of a peer in a busy epoch, for each of its links. */
+    private static final double EPOCH_DATAGRAMS = 30;
+
+    /** A copy, a notice and its acknowledgement. */
+    private static final double MESSAGE_DATAGRAMS = 3;
+
+    private SocketLoad() {}
+
+    /** Returns how many peers run undistorted on a number of cores, if each opens the given number of links. */
+    public static double peersOn(double cores, Scenario scenario, int links) {
+        double perLink = rate(scenario, "keep-alive")
+                + EPOCH_DATAGRAMS * rate(scenario, "epoch")
+                + MESSAGE_DATAGRAMS * scenario.messages().rate();
+        double datagrams = 2 * rate(scenario, "shuffle") + 2 * links * perLink;
+        return CPU_SHARE * cores / (datagrams * DATAGRAM_CPU_SECONDS);
+    }
+
+    private static double rate(Scenario scenario, String period) {
+        long micros = scenario.protocol().micros(period);
+        return micros == 0 ? 0 : 1e6 / micros;
+    }
+}
