@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads configuration files of one {@link Format} and reports all their errors at once. A nested key may also be
@@ -136,6 +137,17 @@ public final class ConfigReader {
      * top-level key. Errors elsewhere in the text are ignored.
      */
     public List<Axis> axes(Source source, List<GivenSetting> over, String key) {
+        YamlValue axes = tree(source, over) instanceof YamlMap map ? map.get(key) : null;
+        return axes == null ? List.of() : new AxisReader(new ArrayList<>()).read(axes, KeyPath.ROOT.child(key));
+    }
+
+    /** Returns a valid configuration with its overrides as one text, which may be saved in any folder. */
+    public String merged(Source source, List<GivenSetting> over) {
+        return tree(source, over) instanceof YamlMap map ? YamlWriter.text(map) : source.text();
+    }
+
+    /** Applies the overrides to a configuration, without checking it. */
+    private @Nullable YamlValue tree(Source source, List<GivenSetting> over) {
         List<Problem> ignored = new ArrayList<>();
         YamlValue value = YamlReader.read(source, ignored);
         if (value instanceof YamlMap written) {
@@ -145,8 +157,7 @@ public final class ConfigReader {
         for (GivenSetting setting : over) {
             value = value instanceof YamlMap map ? putOver.apply(map, setting) : value;
         }
-        YamlValue axes = value instanceof YamlMap map ? map.get(key) : null;
-        return axes == null ? List.of() : new AxisReader(ignored).read(axes, KeyPath.ROOT.child(key));
+        return value;
     }
 
     private static boolean isNothing(YamlValue value) {

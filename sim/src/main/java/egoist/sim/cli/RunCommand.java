@@ -7,8 +7,13 @@ import egoist.program.internal.ScriptProgram;
 import egoist.protocol.parameter.Durations;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
+import egoist.sim.network.internal.HostDelays;
 import egoist.sim.program.KeptProgram;
 import egoist.sim.program.OwnPrograms;
+import egoist.sim.realtime.internal.Host;
+import egoist.sim.realtime.internal.Hosts;
+import egoist.sim.realtime.internal.LiveModule;
+import egoist.sim.realtime.internal.LostHostException;
 import egoist.sim.report.Summary;
 import egoist.sim.report.compare.internal.Assertions;
 import egoist.sim.report.results.ResultFolder;
@@ -21,7 +26,10 @@ import egoist.sim.run.RunFolder;
 import egoist.sim.run.RunSpec;
 import egoist.sim.run.Stopwatch;
 import egoist.sim.run.SweepRun;
+import egoist.sim.run.ThreadPoolEngine;
 import egoist.sim.run.internal.HistorySize;
+import egoist.sim.run.internal.HostsRun;
+import egoist.sim.run.internal.LivePlan;
 import egoist.sim.scenario.Mode;
 import egoist.sim.scenario.ScenarioCodes;
 import egoist.sim.scenario.Sweep;
@@ -56,6 +64,7 @@ import picocli.CommandLine.Spec;
             "  egoist sim run scenarios/quickstart.yaml --only 'policy=best-response,k=5' --out results/one",
             "  egoist sim run scenarios/quickstart.yaml --shard 3/16 --out part-3",
             "  egoist sim run scenarios/quickstart.yaml --engine spark --master spark://host:7077",
+            "  egoist sim run sockets --hosts hosts.txt --place 0 --key-file run.key",
             "  egoist sim run scenarios/quickstart.yaml --dry-run"
         },
         exitCodeListHeading = "%nExit codes:%n",
@@ -79,6 +88,9 @@ final class RunCommand implements Callable<Integer> {
 
     @Mixin
     private SparkArguments sparks = new SparkArguments();
+
+    @Mixin
+    private HostArguments hosts = new HostArguments();
 
     @Mixin
     private ProgramArguments programs = new ProgramArguments();
@@ -149,7 +161,10 @@ final class RunCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         SparkLaunch spark = given == null ? sparks.spark(engines.given()) : null;
-        if (spark != null) {
+        List<Host> listed = hosts.hosts();
+        if (spark != null && !listed.isEmpty()) {
+            throw new UserError("--hosts spreads live cells, which cannot run on Spark; remove --engine");
+        } else if (spark != null) {
             return spark.run(spec.root().commandLine().getParseResult().originalArgs());
         }
         Engine engine = given == null ? engines.engine() : given;
@@ -167,7 +182,8 @@ final class RunCommand implements Callable<Integer> {
                 ? FolderNames.defaultFolder(Path.of("results"), sweep.base().name())
                 : out;
         try {
-            return prepare(job(sweep, directory, own), engine);
+            Job job = job(sweep, directory, own);
+            return listed.isEmpty() ? prepare(job, engine) : meet(job, listed, engine.atOnce());
         } catch (IOException | UncheckedIOException e) {
             throw new UserError(
                     "cannot write results to " + directory + ": " + RunFolder.reason(e)
@@ -199,6 +215,44 @@ final class RunCommand implements Callable<Integer> {
                     + ScenarioCodes.NOTHING_LEFT.id() + "'");
         }
         return new Job(sweep, asked, grid, cells, CellKeys.of(sweep, grid), directory, own);
+    }
+
+    /** Runs this machine's part of a run on several hosts, and tells the others how it has ended. */
+    private int meet(Job job, List<Host> listed, int threads) throws IOException {
+        int peers = HostsRun.peers(job.grid, job.cells, listed.size());
+        if (dryRun) {
+            return prepare(job, ThreadPoolEngine.across(threads, listed.size(), null));
+        }
+        RunMessages messages = new RunMessages(spec.commandLine().getErr(), quiet);
+        Hosts met = LiveModule.driver()
+                .meet(hosts.setup(
+                        listed, peers, HostsRun.inputs(listed, job.grid, job.cells, job.keys), messages::info));
+        String failure = "not all cells have finished; its output has the reason";
+        try {
+            new LivePlan(job.grid, job.cells, 1, listed.size()).check();
+            int outcome = ExitCodes.OK;
+            if (met instanceof Hosts.First first) {
+                HostDelays delays = force ? first.measure() : HostsRun.resumed(job.directory, first.measure(), listed);
+                first.agree(delays);
+                outcome = prepare(withDelays(job, delays), ThreadPoolEngine.across(threads, listed.size(), first));
+            } else if (met instanceof Hosts.Further further) {
+                HostsRun.serve(further, withDelays(job, further.delays()).grid, messages::info);
+                messages.info("done; the results are on " + listed.get(0));
+            }
+            failure = outcome == ExitCodes.OK || outcome == SimExitCodes.FAILED ? "" : failure;
+            return outcome;
+        } catch (UserError | LostHostException e) {
+            failure = String.valueOf(e.getMessage());
+            throw new UserError(failure, e);
+        } finally {
+            met.end(failure);
+        }
+    }
+
+    /** Makes the hosts' delays a setting, so that all modes use them and the manifest stores them. */
+    private Job withDelays(Job job, HostDelays delays) throws IOException {
+        arguments.set(HostDelays.KEY, delays.text());
+        return job(choice.spec(arguments, job.sweep).sweep(job.programs).orThrow(), job.directory, job.programs);
     }
 
     /** Runs the cells (the single runs) of the scenario, or only lists them if {@code --dry-run} is given. */
@@ -247,6 +301,10 @@ final class RunCommand implements Callable<Integer> {
             messages.introduce(
                     job.sweep, job.cells.size(), folder.known(job.cells), earlier, engine.place(), job.directory);
             before.notes().forEach(note -> messages.info("note: " + note));
+            if (engine.liveHosts() > 1) {
+                messages.info("note: " + HostsRun.write(job.directory, job.asked, job.sweep.base(), job.programs)
+                        + " simulates this run, with the measured delays between the hosts");
+            }
             if (!kept.isEmpty()) {
                 messages.info(kept);
             }

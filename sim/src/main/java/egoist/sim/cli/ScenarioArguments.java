@@ -108,4 +108,9 @@ final class ScenarioArguments {
                 count + "; see 'egoist sim explain " + problems.get(0).code().id() + "'");
         err.flush();
     }
+
+    /** Adds an override that the run itself has found. */
+    void set(String key, String value) {
+        overrides.add(key + "=" + value);
+    }
 }

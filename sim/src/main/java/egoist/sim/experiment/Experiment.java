@@ -32,6 +32,7 @@ import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.misbehaviour.Claims;
 import egoist.sim.network.World;
 import egoist.sim.realtime.internal.Distortion;
+import egoist.sim.realtime.internal.Hosts;
 import egoist.sim.realtime.internal.Journals;
 import egoist.sim.realtime.internal.LiveCell;
 import egoist.sim.scenario.Mode;
@@ -70,6 +71,9 @@ public final class Experiment implements CellRun {
     /** The number of single runs (cells) that are in progress or have not started yet. */
     private final AtomicInteger left;
 
+    /** Null unless live cells span several hosts. */
+    private Hosts.@Nullable First hosts;
+
     /**
      * Prepares an experiment that has no sweep over further parameters.
      *
@@ -102,6 +106,12 @@ public final class Experiment implements CellRun {
         this.grid = grid;
         this.worlds = new Worlds(grid, cells);
         this.watch = watch;
+    }
+
+    /** Makes the live cells span the hosts of a run, unless they are null. */
+    public Experiment across(Hosts.@Nullable First all) {
+        hosts = all;
+        return this;
     }
 
     @Override
@@ -180,6 +190,16 @@ public final class Experiment implements CellRun {
             return journals.replay(new LiveCell(scenario, setting, setting.conditions(), journals, false), stopped);
         } finally {
             worlds.release(cell);
+        }
+    }
+
+    /** Runs the peers that a further host has of a live cell. */
+    public void runPart(Cell cell, Hosts.Further host) {
+        try (CellPrograms programs = new CellPrograms()) {
+            Scenario scenario = prepared(cell, programs);
+            Setting setting =
+                    CellSettings.of(scenario, cell, worlds.of(cell), 1).actual();
+            host.run(new LiveCell(scenario, setting, setting.conditions(), null, false));
         }
     }
 
@@ -436,7 +456,7 @@ public final class Experiment implements CellRun {
                                 recorder,
                                 stopped,
                                 scenario.timing().durationMicros())
-                        .run(scenario, setting)
+                        .run(scenario, setting, hosts)
                 : (stage == Stage.BASELINE
                                 ? new SimulationRun(cell, setting, seen, CellWatch.NONE)
                                 : new SimulationRun(cell, setting, seen, watch)

@@ -4,6 +4,7 @@ import egoist.protocol.overlay.OverlayEvent;
 import egoist.sim.engine.Setting;
 import egoist.sim.engine.internal.ObservedPeers;
 import egoist.sim.history.internal.HistoryWriter;
+import egoist.sim.realtime.internal.Hosts;
 import egoist.sim.realtime.internal.Journals;
 import egoist.sim.realtime.internal.LiveCell;
 import egoist.sim.realtime.internal.LiveDriver;
@@ -36,7 +37,7 @@ record LiveRun(
 
     /** Returns the peers at the end, or null if the run was stopped. Only a finished run of nodes leaves journals. */
     @Nullable
-    ObservedPeers run(Scenario scenario, Setting setting) {
+    ObservedPeers run(Scenario scenario, Setting setting, Hosts.@Nullable First hosts) {
         try {
             Path kept = stage == Stage.BASELINE ? null : watch.journals(cell);
             Journals journals = new Journals(kept == null ? Files.createTempDirectory("egoist-live") : kept);
@@ -44,11 +45,11 @@ record LiveRun(
             Files.createDirectories(journals.folder());
             ObservedPeers end = null;
             try {
-                end = LiveModule.driver()
-                        .run(
-                                new LiveCell(
-                                        scenario, setting, setting.conditions(), journals, observations.readsViews()),
-                                this);
+                LiveCell live =
+                        new LiveCell(scenario, setting, setting.conditions(), journals, observations.readsViews());
+                end = hosts == null
+                        ? LiveModule.driver().run(live, this)
+                        : hosts.run(new Hosts.CellName(cell.condition(), cell.seed()), live, this);
                 return end;
             } finally {
                 if (end == null || kept == null || scenario.partialViews()) {

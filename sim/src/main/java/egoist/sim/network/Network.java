@@ -2,6 +2,7 @@ package egoist.sim.network;
 
 import egoist.protocol.annotation.Internal;
 import egoist.sim.data.FileSummary;
+import egoist.sim.network.internal.HostedLatency;
 import egoist.sim.random.SeedStreams;
 import java.util.List;
 import java.util.stream.Stream;
@@ -71,6 +72,7 @@ public record Network(
                 load.start(placement, seeds),
                 bandwidth.start(placement, seeds),
                 lossProbability,
-                speedUp);
+                speedUp,
+                latency instanceof HostedLatency hosted ? hosted.delays() : null);
     }
 }

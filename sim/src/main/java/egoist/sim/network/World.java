@@ -5,6 +5,7 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.sim.network.BandwidthModel.Bandwidths;
 import egoist.sim.network.JitterModel.Jitter;
 import egoist.sim.network.LoadModel.Loads;
+import egoist.sim.network.internal.HostDelays;
 import egoist.sim.network.internal.PeerResolver;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,13 +26,18 @@ public final class World {
     private final double lossProbability;
     private final double speedUp;
 
+    /** Null unless the peers are on several hosts. */
+    private final @Nullable HostDelays hosts;
+
     World(
             Placement placement,
             Jitter jitter,
             Loads loads,
             Bandwidths bandwidths,
             double lossProbability,
-            double speedUp) {
+            double speedUp,
+            @Nullable HostDelays hosts) {
+        this.hosts = hosts;
         this.speedUp = speedUp;
         this.placement = placement;
         this.jitter = jitter;
@@ -49,7 +55,8 @@ public final class World {
     public World first(int peers) {
         return peers == peers()
                 ? this
-                : new World(new FirstPeers(placement, peers), jitter, loads, bandwidths, lossProbability, speedUp);
+                : new World(
+                        new FirstPeers(placement, peers), jitter, loads, bandwidths, lossProbability, speedUp, hosts);
     }
 
     /**
@@ -61,7 +68,7 @@ public final class World {
     public World withAccess(int[] micros) {
         Placement changed =
                 placement instanceof AccessLinks own ? own.withAccess(micros) : AddedAccess.to(placement, micros);
-        return new World(changed, jitter, loads, bandwidths, lossProbability, speedUp);
+        return new World(changed, jitter, loads, bandwidths, lossProbability, speedUp, hosts);
     }
 
     /**
@@ -100,7 +107,13 @@ public final class World {
      * measurement.
      */
     public int oneWayMicros(int from, int to) {
-        return placement.oneWayMicros(from, to, 0);
+        return acrossHosts(placement.oneWayMicros(from, to, 0), from, to);
+    }
+
+    private int acrossHosts(int micros, int from, int to) {
+        return hosts == null || micros <= 0
+                ? micros
+                : Math.min(PathAlgebra.MAX_LINK_COST, micros + hosts.micros(from, to));
     }
 
     /**
@@ -114,7 +127,10 @@ public final class World {
         if (base <= 0) {
             return base;
         }
-        return jitter.messageMicros(jitter.linkMicros(base, from, to, modelTime(atMicros)), from, to, atMicros);
+        return acrossHosts(
+                jitter.messageMicros(jitter.linkMicros(base, from, to, modelTime(atMicros)), from, to, atMicros),
+                from,
+                to);
     }
 
     /** Returns whether {@link #oneWayMicros} is the same at all times. */
@@ -134,7 +150,7 @@ public final class World {
         costs[from] = PathAlgebra.NO_LINK;
         for (int to = 0; to < peers(); to++) {
             if (costs[to] != PathAlgebra.NO_LINK) {
-                costs[to] = jitter.linkMicros(costs[to], from, to, modelTime(atMicros));
+                costs[to] = acrossHosts(jitter.linkMicros(costs[to], from, to, modelTime(atMicros)), from, to);
             }
         }
     }
@@ -142,7 +158,9 @@ public final class World {
     /** Returns the true delay of one link, as defined by {@link #delayRow}. */
     public int delayMicros(int from, int to, long atMicros) {
         int base = linkBase(from, to, atMicros);
-        return base == PathAlgebra.NO_LINK ? base : jitter.linkMicros(base, from, to, modelTime(atMicros));
+        return base == PathAlgebra.NO_LINK
+                ? base
+                : acrossHosts(jitter.linkMicros(base, from, to, modelTime(atMicros)), from, to);
     }
 
     private int linkBase(int from, int to, long atMicros) {
@@ -200,7 +218,7 @@ public final class World {
 
             @Override
             public @Nullable Proximity proximity() {
-                return changes() ? null : Proximity.of(placement, peers());
+                return changes() || hosts != null ? null : Proximity.of(placement, peers());
             }
         };
     }

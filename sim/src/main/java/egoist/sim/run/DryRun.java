@@ -65,7 +65,7 @@ public record DryRun(
         List<Cell> run = left.stream()
                 .filter(cell -> twins[cell.index()] == cell.index())
                 .toList();
-        LivePlan live = new LivePlan(grid, run, engine.liveAtOnce());
+        LivePlan live = new LivePlan(grid, run, engine.liveAtOnce(), engine.liveHosts());
         List<Cell> simulated =
                 run.stream().filter(cell -> !LivePlan.isLive(grid, cell)).toList();
         return new DryRun(

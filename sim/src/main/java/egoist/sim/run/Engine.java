@@ -49,6 +49,11 @@ public interface Engine {
         return 1;
     }
 
+    /** Returns the number of machines that share the peers of a live cell. */
+    default int liveHosts() {
+        return 1;
+    }
+
     /** Returns the maximum heap size of a process that runs cells, in bytes. */
     default long heapBytes() {
         return Runtime.getRuntime().maxMemory();

@@ -160,7 +160,7 @@ public final class SweepRun {
             throw new UserError("'messages.deliveries' writes to the disk of the machine that runs a cell, so it cannot"
                     + " run on Spark; use --shard and 'egoist sim merge', or turn it off");
         }
-        LivePlan live = new LivePlan(grid, toRun, engine.liveAtOnce());
+        LivePlan live = new LivePlan(grid, toRun, engine.liveAtOnce(), engine.liveHosts());
         if (!live.cells().isEmpty()) {
             // In a clone this may start a build, which should fail before any cell has run, and not disturb one.
             folder.store().runOn(LiveModule.driver(), LivePlan.keys(grid, toRun, keys));

@@ -6,6 +6,8 @@ import egoist.sim.experiment.CellRun;
 import egoist.sim.experiment.Experiment;
 import egoist.sim.experiment.ExperimentRunner;
 import egoist.sim.experiment.Replication;
+import egoist.sim.realtime.internal.Hosts;
+import egoist.sim.realtime.internal.LostHostException;
 import egoist.sim.run.internal.CellOrder;
 import egoist.sim.run.internal.LivePlan;
 import egoist.sim.store.StoredRun;
@@ -13,6 +15,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The default engine, which runs the cells of a sweep on threads of this process. A cell is one policy run in one
@@ -24,6 +27,8 @@ import java.util.Set;
 public final class ThreadPoolEngine implements Engine {
     private final int threads;
     private final int liveAtOnce;
+    private final int liveHosts;
+    private final Hosts.@Nullable First hosts;
     private volatile ExperimentRunner runner;
     private volatile boolean stopped;
 
@@ -33,14 +38,35 @@ public final class ThreadPoolEngine implements Engine {
 
     /** Creates an engine that also runs no more than {@code liveAtOnce} live cells at once, however many would fit. */
     public ThreadPoolEngine(int threads, int liveAtOnce) {
+        this(threads, liveAtOnce, 1, null);
+    }
+
+    private ThreadPoolEngine(int threads, int liveAtOnce, int liveHosts, Hosts.@Nullable First hosts) {
+        this.liveHosts = liveHosts;
+        this.hosts = hosts;
         this.liveAtOnce = liveAtOnce;
         this.threads = threads;
         this.runner = new ExperimentRunner(threads);
     }
 
+    /**
+     * Returns an engine whose live cells span several hosts, one cell after another.
+     *
+     * @param hosts null for an engine that only serves estimates
+     */
+    public static Engine across(int threads, int count, Hosts.@Nullable First hosts) {
+        return new ThreadPoolEngine(threads, 1, count, hosts);
+    }
+
+    @Override
+    public int liveHosts() {
+        return liveHosts;
+    }
+
     @Override
     public String place() {
-        return "on " + threads + (threads == 1 ? " thread" : " threads");
+        return "on " + threads + (threads == 1 ? " thread" : " threads")
+                + (liveHosts == 1 ? "" : " and " + liveHosts + " hosts");
     }
 
     @Override
@@ -59,8 +85,8 @@ public final class ThreadPoolEngine implements Engine {
                 .filter(cell -> work.twins()[cell.index()] == cell.index())
                 .filter(cell -> !work.store().has(work.keys().key(cell)))
                 .toList();
-        Experiment experiment = new Experiment(work.grid(), toRun, threads, work.watch());
-        LivePlan live = new LivePlan(work.grid(), toRun, liveAtOnce);
+        Experiment experiment = new Experiment(work.grid(), toRun, threads, work.watch()).across(hosts);
+        LivePlan live = new LivePlan(work.grid(), toRun, liveAtOnce, liveHosts);
         CellRun run = timed(new StoredRun(experiment, work.store(), work.keys()), work);
         ExperimentRunner pool = new ExperimentRunner(threads, cells -> CellOrder.of(work.grid(), cells, threads));
         runner = pool;
@@ -70,10 +96,22 @@ public final class ThreadPoolEngine implements Engine {
         return pool.run(
                 work.cells(),
                 work.twins(),
-                live.admitting(run),
+                live.admitting(untilHostIsLost(run)),
                 listener,
                 Set.copyOf(live.cells())::contains,
                 live.atOnce());
+    }
+
+    /** Without one of the hosts, every further cell would fail in the same way. */
+    private CellRun untilHostIsLost(CellRun run) {
+        return (cell, stopping) -> {
+            try {
+                return run.run(cell, stopping);
+            } catch (LostHostException e) {
+                stop();
+                throw e;
+            }
+        };
     }
 
     /** Wraps {@code run} so that it records the run time of each newly computed cell. */

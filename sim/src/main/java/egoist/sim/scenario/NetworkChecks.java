@@ -7,12 +7,16 @@ import egoist.config.Setting;
 import egoist.config.Source;
 import egoist.sim.network.BandwidthModel;
 import egoist.sim.network.LatencyModel;
+import egoist.sim.network.internal.HostDelays;
+import egoist.sim.network.internal.HostedLatency;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Checks rules that involve several keys of the {@code network} block. */
 final class NetworkChecks {
+    private static final String HOST_DELAYS = "host-delays";
+
     private NetworkChecks() {}
 
     /**
@@ -60,5 +64,22 @@ final class NetworkChecks {
             case SET -> source.order();
             case ENVIRONMENT, FLAG -> Integer.MAX_VALUE;
         };
+    }
+
+    static LatencyModel onHosts(LatencyModel latency, Section network) {
+        String text = network.parameters().text(HOST_DELAYS);
+        return text.isBlank() ? latency : new HostedLatency(latency, HostDelays.parse(text));
+    }
+
+    static void hostDelays(Section network, List<Problem> problems) {
+        try {
+            network.settings().stream()
+                    .filter(setting -> setting.path().equals(HostDelays.KEY)
+                            && !setting.value().isBlank()
+                            && network.sound(HOST_DELAYS))
+                    .forEach(setting -> HostDelays.parse(setting.value()));
+        } catch (IllegalArgumentException e) {
+            problems.add(network.problem(ConfigCodes.WRONG_TYPE, HOST_DELAYS, String.valueOf(e.getMessage())));
+        }
     }
 }

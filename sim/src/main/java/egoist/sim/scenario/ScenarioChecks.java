@@ -54,6 +54,7 @@ final class ScenarioChecks {
         SpeedUpChecks.check(scenario, problems);
         room(scenario, problems);
         NetworkChecks.fileOrData(scenario.section("network"), problems);
+        NetworkChecks.hostDelays(scenario.section("network"), problems);
         faults(scenario, problems);
         MessagesBlock.check(scenario, problems);
         GroupChecks.check(scenario, problems);

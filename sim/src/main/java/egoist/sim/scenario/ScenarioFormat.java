@@ -214,7 +214,12 @@ public final class ScenarioFormat {
                 model("jitter", registries.jitters(), "how latency changes with time"),
                 model("load", registries.loads(), "the processor load of peers"),
                 model("bandwidth", registries.bandwidths(), "the available bandwidth between peers"),
-                Key.of(Parameter.number("loss", 0.0, 0, 1, "probability that a message is lost"))));
+                Key.of(Parameter.number("loss", 0.0, 0, 1, "probability that a message is lost")),
+                Key.of(Parameter.text(
+                        "host-delays",
+                        "",
+                        "one-way delays in ms between the hosts to which the peers are dealt in turn, like 0 20; 20 0;"
+                                + " they add to the latency, and --hosts measures them"))));
     }
 
     private static Key model(String name, Registry<?> registry, String description) {

@@ -126,6 +126,11 @@ public final class ScenarioReader {
         return readSweep(file, Source.file(file, text).relocated(relocation), given);
     }
 
+    /** Returns a valid scenario with its overrides as one text, which may be saved in any folder. */
+    public String merged(Path file, String text, List<String> overrides) {
+        return reader.merged(Source.file(file, text), GivenSetting.sets(overrides));
+    }
+
     private Checked<Sweep> readSweep(Path file, Source source, List<GivenSetting> over) {
         Checked<Scenario> base = base(file, source, over);
         Scenario scenario = base.value();
@@ -349,7 +354,7 @@ public final class ScenarioReader {
 
     private Network network(Section network, SpeedUp speedUp) {
         return new Network(
-                NetworkChecks.latency(network, registries),
+                NetworkChecks.onHosts(NetworkChecks.latency(network, registries), network),
                 network.made("jitter", registries.jitters(), JitterModel.class),
                 network.made("load", registries.loads(), LoadModel.class),
                 network.made("bandwidth", registries.bandwidths(), BandwidthModel.class),

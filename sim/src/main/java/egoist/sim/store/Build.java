@@ -49,7 +49,7 @@ public final class Build {
     }
 
     /** Returns the hash of the further code that the results of live cells depend on: the node and its driver. */
-    static String ofNodes(LiveDriver driver) throws IOException {
+    public static String ofNodes(LiveDriver driver) throws IOException {
         return of(List.of(driver.getClass(), driver.nodeClass()), NODE_CLASSES);
     }
 

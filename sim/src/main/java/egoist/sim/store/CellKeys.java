@@ -5,6 +5,7 @@ import egoist.config.Setting;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
+import egoist.sim.network.internal.HostDelays;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.SpeedUp;
 import egoist.sim.scenario.Sweep;
@@ -112,6 +113,7 @@ public final class CellKeys {
                 || (setting.origin().isDefault()
                         && (setting.path().contains(".forwarding.") || isOfProgram(scenario, setting)))
                 || setting.path().equals("protocol.defaults")
+                || (setting.path().equals(HostDelays.KEY) && setting.value().isBlank())
                 || (setting.path().equals(SpeedUp.KEY) && Double.parseDouble(setting.value()) == 1);
     }
 

@@ -6,19 +6,29 @@ import egoist.sim.engine.Setting;
 import egoist.sim.engine.internal.LocalIds;
 import egoist.sim.engine.internal.RunConditions;
 import egoist.sim.scenario.Scenario;
+import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The inputs of a cell in mode live.
  *
  * @param setting what the simulator would run in mode protocol
  * @param conditions the conditions of that setting
- * @param journals where the nodes' journals are kept
+ * @param folder where the nodes' journals are kept; may be null with partial views
  * @param withViews whether the measurements read the overlay as each peer knows it
  */
 public record LiveCell(
-        Scenario scenario, Setting setting, RunConditions conditions, Journals journals, boolean withViews) {
+        Scenario scenario,
+        Setting setting,
+        RunConditions conditions,
+        @Nullable Journals folder,
+        boolean withViews) {
+    public Journals journals() {
+        return Objects.requireNonNull(folder);
+    }
+
     public int peers() {
         return setting.peers();
     }

@@ -29,6 +29,9 @@ public interface LiveDriver {
     /** Returns a class of the node, by which its code can be located. */
     Class<?> nodeClass();
 
+    /** Waits for the other hosts of a run, and returns the connections to them. */
+    Hosts meet(Hosts.Setup setup) throws IOException;
+
     /** Makes the node's code run at full speed from the start of a cell. Only the first call takes time. */
     void rehearse(BooleanSupplier stopped) throws IOException;
 

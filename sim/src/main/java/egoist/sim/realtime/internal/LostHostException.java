@@ -7,4 +7,10 @@ public final class LostHostException extends IllegalArgumentException {
     public LostHostException(String message) {
         super(message);
     }
+
+    /** Returns the exception for a thread that was interrupted while it waited for a host, and keeps its interrupt. */
+    public static LostHostException interrupted() {
+        Thread.currentThread().interrupt();
+        return new LostHostException("the run was interrupted");
+    }
 }

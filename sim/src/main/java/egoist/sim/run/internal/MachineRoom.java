@@ -34,6 +34,15 @@ public record MachineRoom(int cores, long threads, long descriptors, long heapBy
                 system instanceof OperatingSystemMXBean sized ? sized.getTotalMemorySize() : heap);
     }
 
+    MachineRoom times(int hosts) {
+        return new MachineRoom(
+                hosts * cores,
+                hosts * threads,
+                hosts * Math.min(descriptors, Integer.MAX_VALUE),
+                hosts * heapBytes,
+                hosts * memoryBytes);
+    }
+
     private static long threadLimit() {
         long least = number(Path.of("/proc/sys/kernel/threads-max"), "(\\d+)");
         if (least == Long.MAX_VALUE) {

@@ -3,7 +3,9 @@ package egoist.sim.live.internal;
 import egoist.node.Node;
 import egoist.sim.engine.internal.ObservedPeers;
 import egoist.sim.live.cell.internal.Moment;
+import egoist.sim.live.hosts.internal.Meeting;
 import egoist.sim.live.socket.internal.SocketCell;
+import egoist.sim.realtime.internal.Hosts;
 import egoist.sim.realtime.internal.LiveCell;
 import egoist.sim.realtime.internal.LiveDriver;
 import java.io.IOException;
@@ -23,6 +25,12 @@ public final class RealNodes implements LiveDriver {
     @Override
     public Class<?> nodeClass() {
         return Node.class;
+    }
+
+    @Override
+    public Hosts meet(Hosts.Setup setup) throws IOException {
+        limitCompiler();
+        return Meeting.of(setup);
     }
 
     @Override

@@ -94,13 +94,18 @@ public final class HostCell implements HostReport.Source, AutoCloseable {
     @Override
     public @Nullable HostReport poll() throws InterruptedException {
         HostReport report = reports.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+        throwFailure();
+        return report;
+    }
+
+    /** Throws the first exception that any thread of the cell has reported. */
+    public void throwFailure() {
         Throwable failure = host.failure.get();
         if (failure != null) {
             throw failure instanceof RuntimeException known
                     ? known
                     : new IllegalStateException(failure.toString(), failure);
         }
-        return report;
     }
 
     private void run() {

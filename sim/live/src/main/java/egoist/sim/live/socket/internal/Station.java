@@ -151,12 +151,11 @@ final class Station implements PeerSocket.Listener {
         // top.
         long since = host.addresses.isLocal(datagram.from()) ? datagram.sentMicros() : host.clock.nowMicros();
         // This selects the nearest tick instead of the next, so that delays are right on average.
-        long earlyMicros = EventLoop.TICK_MICROS / 2;
-        input(since + datagram.holdMicros() - earlyMicros, lateMicros -> {
+        long due = since + datagram.holdMicros() - EventLoop.TICK_MICROS / 2;
+        input(due, lateMicros -> {
             host.heldBytes.addAndGet(-bytes);
-            host.distortion.arrived(
-                    datagram.holdMicros() + host.addresses.realDelayMicros(datagram.from(), id),
-                    Math.abs(lateMicros - earlyMicros));
+            long delay = datagram.holdMicros() + host.addresses.realDelayMicros(datagram.from(), id);
+            host.distortion.arrived(delay, Math.abs(due + lateMicros - datagram.sentMicros() - delay));
             deliver(datagram, content);
         });
     }

@@ -1,0 +1,158 @@
+package egoist.sim.live.hosts.internal;
+
+import egoist.sim.engine.internal.ObservedPeers;
+import egoist.sim.live.cell.internal.CellClock;
+import egoist.sim.live.cell.internal.Moment;
+import egoist.sim.live.socket.internal.HostCell;
+import egoist.sim.live.socket.internal.HostReport;
+import egoist.sim.live.socket.internal.SocketCell;
+import egoist.sim.live.wire.internal.RunKey;
+import egoist.sim.measure.Measured;
+import egoist.sim.network.internal.HostDelays;
+import egoist.sim.realtime.internal.Hosts;
+import egoist.sim.realtime.internal.LiveCell;
+import egoist.sim.realtime.internal.LiveDriver;
+import egoist.sim.realtime.internal.LostHostException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Starts each cell on all hosts, and measures it from their reports. One thread at a time may call it. */
+final class FirstHost implements Hosts.First {
+    /** The time for the order to start to reach every host. */
+    private static final long START_NANOS = 1_000_000_000;
+
+    private final ListedAddresses addresses;
+    private final int peers;
+    private final RunKey key;
+    private final List<Connection> others;
+    private @Nullable LostHostException lost;
+
+    FirstHost(ListedAddresses addresses, int peers, RunKey key, List<Connection> others) {
+        this.addresses = addresses;
+        this.peers = peers;
+        this.key = key;
+        this.others = others;
+    }
+
+    @Override
+    public HostDelays measure() {
+        byte[] nonce = RunKey.nonce();
+        others.forEach(other -> other.send(Frame.Kind.PROBE, out -> out.bytes(nonce)));
+        List<int[]> roundTrips = new ArrayList<>();
+        try (Probe probe = new Probe(addresses, peers, key.derive("probe", nonce))) {
+            others.forEach(other -> other.take(Frame.Kind.READY));
+            others.forEach(other -> other.send(Frame.Kind.START));
+            roundTrips.add(probe.run());
+            others.forEach(other -> roundTrips.add(other.take(Frame.Kind.DELAYS).integers(0, Integer.MAX_VALUE)));
+        }
+        int[][] micros = new int[addresses.hosts()][addresses.hosts()];
+        for (int from = 0; from < micros.length; from++) {
+            for (int to = 0; to < micros.length; to++) {
+                micros[from][to] = Math.min(roundTrips.get(from)[to], roundTrips.get(to)[from]) / 2;
+            }
+        }
+        return new HostDelays(micros);
+    }
+
+    @Override
+    public void agree(HostDelays delays) {
+        addresses.setDelays(delays);
+        others.forEach(other -> other.send(Frame.Kind.DELAYS, out -> out.text(delays.text())));
+    }
+
+    @Override
+    public @Nullable ObservedPeers run(CellName name, LiveCell cell, LiveDriver.Watcher watcher) {
+        byte[] nonce = RunKey.nonce();
+        others.forEach(other -> other.send(
+                Frame.Kind.CELL,
+                out -> out.text(name.condition()).number(name.seed()).bytes(nonce)));
+        try (HostCell own = new HostCell(cell, addresses, key.derive("cell", nonce))) {
+            others.forEach(other -> awaitReady(other, nonce));
+            return follow(own, cell, watcher);
+        } catch (LostHostException e) {
+            lost = e;
+            throw new LostHostException(
+                    e.getMessage() + "; finished cells are kept, and the same command on all hosts resumes the run");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return null;
+        } finally {
+            // The next cell follows this frame on each connection, so nobody has to wait for a confirmation.
+            others.forEach(other -> other.send(Frame.Kind.STOP));
+        }
+    }
+
+    /** Skips what a failed cell has left on the connection. */
+    private static void awaitReady(Connection other, byte[] nonce) {
+        Frame frame = other.take();
+        while (frame.kind() != Frame.Kind.CELL || !Arrays.equals(frame.fields().bytes(), nonce)) {
+            frame = other.take();
+        }
+        other.take(Frame.Kind.READY);
+    }
+
+    private @Nullable Moment follow(HostCell own, LiveCell cell, LiveDriver.Watcher watcher)
+            throws InterruptedException {
+        List<ClockOffset> before = clocks();
+        long start = System.nanoTime() + START_NANOS;
+        List<HostReport.Source> hosts = new ArrayList<>(List.of(own));
+        for (int i = 0; i < others.size(); i++) {
+            Connection other = others.get(i);
+            long there = start + before.get(i).nanos();
+            other.send(Frame.Kind.START, out -> out.number(there));
+            hosts.add(() -> {
+                own.throwFailure();
+                Frame frame = other.poll();
+                return frame == null ? null : HostReport.read(other.fields(frame, Frame.Kind.REPORT));
+            });
+        }
+        own.startAt(start);
+        Moment end = SocketCell.follow(cell, hosts, watcher);
+        if (end == null) {
+            return null;
+        }
+        List<ClockOffset> after = clocks();
+        long error = IntStream.range(0, others.size())
+                .mapToLong(i -> before.get(i).errorNanosUntil(after.get(i)))
+                .max()
+                .orElse(0);
+        List<Measured> measures = new ArrayList<>(end.measures());
+        measures.add(new Measured("clock-error-ms", "max", error / 1e6));
+        return end.finished(0, measures);
+    }
+
+    /** Reads the clocks of all hosts at once, because each takes several round trips. */
+    private List<ClockOffset> clocks() {
+        Executor threads =
+                action -> CellClock.daemon(action, "egoist host clock").start();
+        List<CompletableFuture<ClockOffset>> readings = others.stream()
+                .map(other -> CompletableFuture.supplyAsync(
+                        () -> ClockOffset.measure(System::nanoTime, () -> time(other)), threads))
+                .toList();
+        try {
+            CompletableFuture.allOf(readings.toArray(CompletableFuture<?>[]::new))
+                    .join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+        return readings.stream().map(CompletableFuture::join).toList();
+    }
+
+    private static long time(Connection other) {
+        other.send(Frame.Kind.TIME);
+        return other.take(Frame.Kind.TIME).number();
+    }
+
+    @Override
+    public void end(String failure) {
+        String reason = lost == null ? failure : String.valueOf(lost.getMessage());
+        others.forEach(other -> other.end(reason));
+        others.forEach(Connection::close);
+    }
+}

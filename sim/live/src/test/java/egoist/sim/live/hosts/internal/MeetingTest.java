@@ -1,0 +1,146 @@
+package egoist.sim.live.hosts.internal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.cli.UserError;
+import egoist.sim.live.wire.internal.RunKey;
+import egoist.sim.network.internal.HostDelays;
+import egoist.sim.realtime.internal.Host;
+import egoist.sim.realtime.internal.Hosts;
+import egoist.sim.realtime.internal.LostHostException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(300)
+class MeetingTest {
+    private final List<Host> hosts = LoopbackHosts.two();
+    private final BlockingQueue<String> progress = new LinkedBlockingQueue<>();
+
+    private Hosts.Setup setup(int place, int key, String scenario, Duration timeout) {
+        return new Hosts.Setup(
+                hosts,
+                place,
+                new byte[] {(byte) key},
+                6,
+                List.of(new Hosts.Input("scenario", scenario, "copy it")),
+                timeout,
+                progress::add);
+    }
+
+    /** Runs a host up to its first cell, and yields the delays or its error. */
+    private Future<String> start(int place, int key, String scenario) {
+        FutureTask<String> task = new FutureTask<>(() -> {
+            Hosts met = null;
+            try {
+                met = Meeting.of(setup(place, key, scenario, Duration.ofMinutes(4)));
+                HostDelays delays = met instanceof Hosts.First first ? first.measure() : ((Hosts.Further) met).delays();
+                if (met instanceof Hosts.First first) {
+                    first.agree(delays);
+                }
+                met.end("");
+                return delays.text();
+            } catch (UserError | LostHostException e) {
+                if (met != null) {
+                    met.end(e.getMessage());
+                }
+                return e.getMessage();
+            }
+        });
+        new Thread(task).start();
+        return task;
+    }
+
+    private static void assertHas(String part, String text) {
+        assertTrue(text.contains(part), text);
+    }
+
+    @Test
+    void strangersGetNoAnswerAndDoNotDisturbTheHosts() throws Exception {
+        Future<String> first = start(0, 1, "a");
+        assertHas("waiting for localhost", progress.take());
+        try (Socket silent = new Socket(
+                        InetAddress.getLoopbackAddress(), hosts.get(0).port());
+                Socket stranger = new Socket(silent.getInetAddress(), silent.getPort())) {
+            stranger.getOutputStream().write(new byte[RunKey.NONCE_BYTES + RunKey.CODE_BYTES]);
+            assertEquals(-1, stranger.getInputStream().read());
+            assertHas("has another key", start(1, 2, "a").get());
+            String delays = start(1, 1, "a").get();
+            assertEquals(delays, first.get());
+            assertTrue(HostDelays.parse(delays).micros(0, 1) > 0, delays);
+        }
+    }
+
+    @Test
+    void bothHostsNameTheOneWithAnotherInput() throws Exception {
+        for (Future<String> host : List.of(start(1, 1, "b"), start(0, 1, "a"))) {
+            assertHas(hosts.get(1) + " has another scenario than the host " + hosts.get(0) + "; copy it", host.get());
+        }
+    }
+
+    @Test
+    void bothHostsNameAPortInUse() throws Exception {
+        try (DatagramSocket taken = new DatagramSocket(hosts.get(1).port() + 3, InetAddress.getLoopbackAddress())) {
+            for (Future<String> host : List.of(start(0, 1, "a"), start(1, 1, "a"))) {
+                assertHas(hosts.get(1) + " cannot listen on UDP port " + taken.getLocalPort(), host.get());
+            }
+        }
+    }
+
+    @Test
+    void aMissingHostIsNamed() {
+        for (int place = 0; place < 2; place++) {
+            Hosts.Setup alone = setup(place, 1, "a", Duration.ZERO);
+            assertHas(
+                    hosts.get(1 - place).toString(),
+                    assertThrows(UserError.class, () -> Meeting.of(alone)).getMessage());
+        }
+    }
+
+    @Test
+    void anOffsetOfAnHourIsFoundWithinItsStatedError() {
+        SplittableRandom random = new SplittableRandom(3);
+        long hour = Duration.ofHours(1).toNanos();
+        AtomicLong now = new AtomicLong();
+        for (int i = 0; i < 100; i++) {
+            ClockOffset offset = ClockOffset.measure(now::get, () -> {
+                now.addAndGet(random.nextLong(50_000_000));
+                return now.getAndAdd(random.nextLong(5_000_000)) - hour;
+            });
+            assertTrue(
+                    Math.abs(offset.nanos() + hour) <= offset.errorNanos() && offset.errorNanos() < 28_000_000,
+                    offset::toString);
+        }
+    }
+
+    @Test
+    void aListHasNamesAndAddressesWithCommentsAndAnyLineEnds() {
+        Path file = Path.of("hosts.txt");
+        assertEquals(
+                List.of(
+                        new Host("node1", 21_000),
+                        new Host("192.0.2.7", 9),
+                        new Host("2001:db8::7", 21_000),
+                        new Host("::1", 9)),
+                Host.parseAll(file, "\uFEFF# ours\r\nNode1 # the first\r\n\r\n\t192.0.2.7:9\r2001:db8::7\n[::1]:9"));
+        for (String line : List.of("a", "b:70000", "ann@b", "b slots=4", "node[1-4]", "b,c")) {
+            assertHas(
+                    "hosts.txt:2: ",
+                    assertThrows(UserError.class, () -> Host.parseAll(file, "a\n" + line))
+                            .getMessage());
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package egoist.sim.cli;
+
+import egoist.cli.UserError;
+import egoist.config.Checked;
+import egoist.config.Source;
+import egoist.protocol.parameter.Durations;
+import egoist.sim.realtime.internal.Host;
+import egoist.sim.realtime.internal.Hosts;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that spread the live cells of a run over several machines. */
+final class HostArguments {
+    private static final int MIN_KEY_CHARACTERS = 32;
+    private static final String NEW_KEY = "create one with: head -c 32 /dev/urandom | base64 > run.key";
+
+    @Option(
+            names = "--hosts",
+            paramLabel = "FILE",
+            description =
+                    "spread the peers of live cells with partial views over the machines in this file, one on each line;"
+                            + " start the same command on each, and the first writes the results")
+    private @Nullable Path file;
+
+    @Option(
+            names = "--place",
+            paramLabel = "HOST",
+            description = "this machine in --hosts: its entry, or its number from 0")
+    private @Nullable String place;
+
+    @Option(
+            names = "--key-file",
+            paramLabel = "FILE",
+            description = "the secret of all --hosts, as text of at least 32 characters")
+    private @Nullable Path keyFile;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "TIME",
+            defaultValue = "5m",
+            description = "how long to wait for the other --hosts to start; default ${DEFAULT-VALUE}")
+    private String timeout = "5m";
+
+    /** Reads the list; empty if the run has only this machine. */
+    List<Host> hosts() {
+        if (file == null && (place != null || keyFile != null)) {
+            throw new UserError("--place and --key-file need --hosts");
+        }
+        return file == null ? List.of() : Host.parseAll(file, text(file, "--hosts", ""));
+    }
+
+    Hosts.Setup setup(List<Host> hosts, int peers, List<Hosts.Input> inputs, Consumer<String> progress) {
+        try {
+            Duration longest = Duration.ofMillis(Durations.micros(timeout) / 1000);
+            return new Hosts.Setup(hosts, place(hosts), key(), peers, inputs, longest, progress);
+        } catch (IllegalArgumentException e) {
+            throw new UserError("--wait: " + e.getMessage(), e);
+        }
+    }
+
+    private int place(List<Host> hosts) {
+        String given = place == null ? "" : place.strip();
+        for (int i = 0; i < hosts.size(); i++) {
+            if (given.equals(Integer.toString(i))
+                    || given.equalsIgnoreCase(hosts.get(i).toString())) {
+                return i;
+            }
+        }
+        throw new UserError(
+                "--place must name this machine by a number from 0 to " + (hosts.size() - 1) + " or by its entry in "
+                        + file + ", such as " + hosts.get(1) + (place == null ? "" : ", not '" + given + "'"));
+    }
+
+    /** White space does not count, because editors and copies change the ends of lines. */
+    private byte[] key() {
+        if (keyFile == null) {
+            throw new UserError("--hosts needs --key-file; " + NEW_KEY);
+        }
+        String key = text(keyFile, "--key-file", "; " + NEW_KEY).replaceAll("[\\s\\h\\uFEFF]", "");
+        if (key.length() < MIN_KEY_CHARACTERS) {
+            throw new UserError(keyFile + " has " + key.length() + " characters, but a key needs " + MIN_KEY_CHARACTERS
+                    + "; " + NEW_KEY);
+        }
+        return key.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static String text(Path path, String option, String remedy) {
+        Checked<Source> source = Source.read(path);
+        if (!source.ok()) {
+            throw new UserError(
+                    option + " " + path + ": " + source.problems().get(0).message() + remedy);
+        }
+        return source.orThrow().text();
+    }
+}
