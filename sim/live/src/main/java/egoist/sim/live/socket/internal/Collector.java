@@ -80,6 +80,10 @@ final class Collector {
                         .toArray();
                 history.sendsBack(now, peer, Wiring.of(twoWay));
             }
+            case RECORDED -> {
+                history.drain(watcher::happened);
+                watcher.recorded(peer, now, event.name(), Double.longBitsToDouble(event.values()[0]));
+            }
             default -> {}
         }
         if (deliveries != null) {
