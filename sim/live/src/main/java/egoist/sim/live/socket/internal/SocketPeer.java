@@ -11,6 +11,7 @@ import egoist.protocol.message.Message;
 import egoist.protocol.overlay.OverlayEvent;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.partial.internal.PartialPeer;
+import egoist.protocol.partial.internal.PartialViews;
 import egoist.protocol.partial.internal.Roster;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.LinkFacts;
@@ -56,9 +57,11 @@ final class SocketPeer implements Environment {
             config = config.withPolicy(new TakingTurns(config.policy(), host.scriptTurns), config.degree());
         }
         SplitMix64 random = new SplitMix64(host.cell.conditions().seed(id, incarnation));
-        PartialPeer peer = new PartialPeer(id, config, this, random, station.loop.workspace);
-        this.machine = peer;
-        this.spreader = host.messages == null ? null : new SocketSpreader(host, station, peer, incarnation + 1);
+        this.machine = PartialViews.newPeer(id, config, this, random, station.loop.workspace);
+
+        this.spreader = host.messages != null && machine instanceof PartialPeer peer
+                ? new SocketSpreader(host, station, peer, incarnation + 1)
+                : null;
         this.starts = LinkFacts.areReadBy(config.policy().forPeer(id), config.degree()) ? new LinkedHashMap<>() : null;
     }
 
