@@ -218,7 +218,13 @@ public final class CheckedPolicy implements ForwardingPolicy, AutoCloseable {
         if (answer == null) {
             return "chose nothing: it returned null";
         }
-        return fault(problem, answer.toArray());
+        Call call = problem.observations().call();
+        // A wiring is a sorted set, so that of a talking policy needs no search for each link.
+        boolean valid = call != null
+                && answer.size() <= problem.degree()
+                && !answer.contains(problem.self())
+                && (answer.size() == 0 || call.isKnown(answer.neighbour(answer.size() - 1)));
+        return valid ? "" : fault(problem, answer.toArray());
     }
 
     /**

@@ -22,7 +22,18 @@ public final class Wiring {
 
     /** Returns a wiring without donated links; the ids may come in any order, each at most once. */
     public static Wiring of(int... neighbours) {
-        return of(neighbours, new int[0]);
+        return new Wiring(sorted(neighbours.clone()), new boolean[neighbours.length]);
+    }
+
+    /** Sorts ids in place, and checks that they are a set. */
+    private static int[] sorted(int[] ids) {
+        Arrays.sort(ids);
+        for (int i = 0; i < ids.length; i++) {
+            if (ids[i] < 0 || (i > 0 && ids[i] == ids[i - 1])) {
+                throw new IllegalArgumentException("not a set of peer ids: " + Arrays.toString(ids));
+            }
+        }
+        return ids;
     }
 
     /**
@@ -41,13 +52,9 @@ public final class Wiring {
                 all[count++] = peer;
             }
         }
-        all = Arrays.copyOf(all, count);
-        Arrays.sort(all);
+        all = sorted(Arrays.copyOf(all, count));
         boolean[] marks = new boolean[count];
         for (int i = 0; i < count; i++) {
-            if (all[i] < 0 || (i > 0 && all[i] == all[i - 1])) {
-                throw new IllegalArgumentException("not a set of peer ids: " + Arrays.toString(all));
-            }
             marks[i] = Arrays.binarySearch(given, all[i]) >= 0;
         }
         return new Wiring(all, marks);

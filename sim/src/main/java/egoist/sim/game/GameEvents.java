@@ -58,6 +58,12 @@ final class GameEvents {
      * @param chosen the links that the peer would have without the ring
      */
     void rewired(int peer, Wiring before, Wiring after, Wiring chosen, Cause cause) {
+        if (sink == null) {
+            for (int opened = after.neighboursNotIn(before).length; opened > 0; opened--) {
+                counter.note(Kind.OPEN, peer);
+            }
+            return;
+        }
         for (int link = 0; link < after.size(); link++) {
             if (!before.contains(after.neighbour(link))) {
                 report(Kind.OPEN, peer, after.neighbour(link), after.donated(link) ? Cause.RING : cause);

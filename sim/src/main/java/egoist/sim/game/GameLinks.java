@@ -115,7 +115,7 @@ final class GameLinks {
 
     /** Returns whether the network has a direct path from one peer to another. */
     boolean isPossible(int from, int to, long nowMicros) {
-        return world.cost(from, to, nowMicros) != PathAlgebra.NO_LINK;
+        return world.isPossible(from, to, nowMicros);
     }
 
     /** Returns the current wiring of each peer. */
@@ -158,30 +158,23 @@ final class GameLinks {
 
     /** Removes the links of a peer's earlier wiring that nobody keeps open any more. */
     private void close(int peer, Wiring before) {
-        for (int i = 0; i < before.size(); i++) {
-            int partner = before.neighbour(i);
-            if (!wirings[peer].contains(partner)) {
-                boolean linksBack = bothWays && wirings[partner].contains(peer);
-                if (!(linksBack && opensBothWays(partner))) {
-                    overlay.remove(peer, partner);
-                }
-                if (!linksBack && opensBothWays(peer)) {
-                    overlay.remove(partner, peer);
-                }
+        for (int partner : before.neighboursNotIn(wirings[peer])) {
+            boolean linksBack = bothWays && wirings[partner].contains(peer);
+            if (!(linksBack && opensBothWays(partner))) {
+                overlay.remove(peer, partner);
+            }
+            if (!linksBack && opensBothWays(peer)) {
+                overlay.remove(partner, peer);
             }
         }
     }
 
     /** Adds the links of a peer's wiring that its earlier wiring lacks. */
     private void open(int peer, Wiring before, long nowMicros) {
-        Wiring wiring = wirings[peer];
-        for (int i = 0; i < wiring.size(); i++) {
-            int partner = wiring.neighbour(i);
-            if (!before.contains(partner)) {
-                addIfAbsent(peer, partner, nowMicros);
-                if (opensBothWays(peer)) {
-                    addIfAbsent(partner, peer, nowMicros);
-                }
+        for (int partner : wirings[peer].neighboursNotIn(before)) {
+            addIfAbsent(peer, partner, nowMicros);
+            if (opensBothWays(peer)) {
+                addIfAbsent(partner, peer, nowMicros);
             }
         }
     }

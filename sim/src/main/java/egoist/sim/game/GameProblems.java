@@ -220,10 +220,7 @@ final class GameProblems {
         LinkLimits limits = links.limits();
         Wiring admitted = decision.links();
         int[] refused = {};
-        for (int other : decision.links().toArray()) {
-            if (problem.current().contains(other)) {
-                continue;
-            }
+        for (int other : decision.links().neighboursNotIn(problem.current())) {
             if (!policy.acceptsLinks(other) || !links.isPossible(problem.self(), other, nowMicros)) {
                 admitted = admitted.without(other);
             } else if (limits != null && !limits.admits(other, problem)) {

@@ -10,6 +10,7 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.InLinkLimit;
 import egoist.protocol.policy.internal.ProblemBuilder;
+import egoist.protocol.policy.internal.Talk;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.group.internal.MixedPolicy;
 import egoist.sim.measure.CostTable;
@@ -38,6 +39,9 @@ final class Shortlists {
     /** The positions in {@link #proximity} of the peers that have room. */
     private final BitSet withRoom = new BitSet();
 
+    /** Whether nothing but the policies reads the costs in the problems. */
+    private final boolean talksWithoutRing;
+
     private final int[] linkCosts;
     private int[] listed = {};
 
@@ -52,6 +56,8 @@ final class Shortlists {
         this.costs = costs;
         this.overlay = overlay;
         this.accepts = accepts;
+        this.talksWithoutRing = policy.connectivity() != WiringPolicy.Connectivity.RING
+                && MixedPolicy.parts(policy).stream().allMatch(Talk::isUsedBy);
         int most = Arrays.stream(degrees).max().orElse(0);
         boolean near = MixedPolicy.parts(policy).stream().anyMatch(part -> part.nearestNeeded(most) > 0);
         this.proximity = near ? costs.proximity() : null;
@@ -73,6 +79,9 @@ final class Shortlists {
 
     /** Takes note that a peer's wiring has changed in the overlay. */
     void rewired(int peer, Wiring before, Wiring after) {
+        if (proximity == null) {
+            return;
+        }
         update(peer);
         for (int i = 0; i < before.size(); i++) {
             update(before.neighbour(i));
@@ -103,8 +112,8 @@ final class Shortlists {
         Wiring current = whole.current();
         Reads reads = policy.forPeer(self).reads(whole.degree());
         int drawn = Math.max(2 * whole.degree(), reads.has(Input.SAMPLE) ? reads.count(Input.SAMPLE) : 0);
-        int[] list = Arrays.copyOf(current.toArray(), current.size() + 2 + nearest + drawn);
-        int count = current.size();
+        int[] list = new int[2 + nearest + drawn];
+        int count = 0;
         list[count++] = self;
         list[count++] = successor(self, nowMicros);
         if (nearest > 0 && proximity != null) {
@@ -118,10 +127,12 @@ final class Shortlists {
             list[count] = random.nextInt(linkCosts.length);
             count += accepts.test(list[count]) ? 1 : 0;
         }
-        listed = ProblemBuilder.union(list);
+        listed = ProblemBuilder.union(current.toArray(), list);
+        boolean priced = !talksWithoutRing || reads.allows(Input.COSTS) || reads.scoresDeliveries();
         for (int peer : listed) {
-            linkCosts[peer] =
-                    peer != self && accepts.test(peer) ? costs.cost(self, peer, nowMicros) : PathAlgebra.NO_LINK;
+            if (peer != self && accepts.test(peer) && (priced || costs.isPossible(self, peer, nowMicros))) {
+                linkCosts[peer] = priced ? costs.cost(self, peer, nowMicros) : 0;
+            }
         }
         return new ProblemBuilder(self, whole.degree(), whole.algebra(), listed)
                 .costs(whole.overlay(), linkCosts)

@@ -75,6 +75,11 @@ public final class CostTable {
         return row == null ? world.cost(from, to, atMicros) : row[to];
     }
 
+    /** Returns whether the network has a direct path from one peer to another. */
+    public boolean isPossible(int from, int to, long atMicros) {
+        return world.isComplete() ? from != to : cost(from, to, atMicros) != PathAlgebra.NO_LINK;
+    }
+
     /** See {@link LinkCosts#prefetch}. */
     public int prefetch(int from, int[] others, int count) {
         return world.prefetch(from, others, count);

@@ -146,7 +146,7 @@ final class GeographicLatency implements LatencyModel {
 
     /** The assignment of peers to cities in one world (the network of one seed). */
     private record CityPlacement(GeographicLatency model, int[] city, int[] access, long seed, int[] routes)
-            implements Placement, Prefetching, Proximity.Indexed, Nodes.Source, AccessLinks {
+            implements CompletePlacement, Placement, Prefetching, Proximity.Indexed, Nodes.Source, AccessLinks {
         @Override
         public Placement withAccess(int[] micros) {
             return new CityPlacement(model, city, AccessLinks.replaced(access, micros), seed, routes);

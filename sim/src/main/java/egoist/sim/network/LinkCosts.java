@@ -49,4 +49,14 @@ public interface LinkCosts {
     default @Nullable Proximity proximity() {
         return null;
     }
+
+    /**
+     * Returns true if every peer is known to have a path to every other at all times.
+     *
+     * @hidden
+     */
+    @Internal
+    default boolean isComplete() {
+        return false;
+    }
 }

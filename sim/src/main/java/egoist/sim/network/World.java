@@ -217,6 +217,11 @@ public final class World {
             }
 
             @Override
+            public boolean isComplete() {
+                return placement instanceof CompletePlacement;
+            }
+
+            @Override
             public @Nullable Proximity proximity() {
                 return changes() || hosts != null ? null : Proximity.of(placement, peers());
             }

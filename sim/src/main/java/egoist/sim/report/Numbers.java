@@ -28,6 +28,11 @@ public final class Numbers {
         if (value == 0 || Double.isInfinite(value)) {
             return value == 0 ? "0" : Double.toString(value);
         }
+        // Link costs are whole thousandths, and so numerous that dividing their binary expansions would be slow.
+        long thousandths = Math.round(value * 1000);
+        if (Math.abs(value) < 1e6 && thousandths / 1000.0 == value) {
+            return thousandths(thousandths);
+        }
         return new BigDecimal(value).round(NINE_DIGITS).stripTrailingZeros().toPlainString();
     }
 

@@ -145,10 +145,35 @@ public final class ProblemBuilder {
                         problem.observations().renumbered(to));
     }
 
-    /** Returns the distinct numbers of two arrays, ascending. */
+    /** Returns the distinct numbers of two arrays, ascending. It is fastest if they are ascending already. */
     public static int[] union(int[] some, int... more) {
-        int[] all = Arrays.copyOf(some, some.length + more.length);
-        System.arraycopy(more, 0, all, some.length, more.length);
+        int[] first = asSet(some);
+        int[] all = new int[first.length + more.length];
+        int count = 0;
+        int at = 0;
+        for (int value : asSet(more)) {
+            while (at < first.length && first[at] < value) {
+                all[count++] = first[at++];
+            }
+            if (at == first.length || first[at] != value) {
+                all[count++] = value;
+            }
+        }
+        System.arraycopy(first, at, all, count, first.length - at);
+        count += first.length - at;
+        return count == all.length ? all : Arrays.copyOf(all, count);
+    }
+
+    /** Returns the distinct numbers of an array, ascending, which may be that array. */
+    private static int[] asSet(int[] values) {
+        int ordered = 1;
+        while (ordered < values.length && values[ordered - 1] < values[ordered]) {
+            ordered++;
+        }
+        if (ordered >= values.length) {
+            return values;
+        }
+        int[] all = values.clone();
         Arrays.sort(all);
         int count = 0;
         for (int value : all) {

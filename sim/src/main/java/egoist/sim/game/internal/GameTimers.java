@@ -28,7 +28,7 @@ public final class GameTimers {
 
     /** Returns the number of timers that a call of a peer may set now. */
     public int room(int peer, long nowMicros) {
-        Timers own = byPeer.get(peer);
+        Timers own = byPeer.isEmpty() ? null : byPeer.get(peer);
         return own == null ? Talk.BURST : own.room(nowMicros);
     }
 
