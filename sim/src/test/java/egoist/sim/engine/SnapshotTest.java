@@ -138,7 +138,7 @@ class SnapshotTest {
     }
 
     /** Sends letters on walks, also from timers, and links to the last few peers that they have passed. */
-    private record Walking() implements TalkingPolicy {
+    private record Walking(Connectivity connectivity) implements TalkingPolicy {
         record Seen(int letters) implements Memory {}
 
         @Override
@@ -170,9 +170,13 @@ class SnapshotTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"full", "partial"})
+    @ValueSource(strings = {"full", "partial", "alone"})
     void keepsLettersThatAreUnderwayOrWaiting(String view) throws IOException {
-        PeerConfig config = Simulations.config(DeclaredPolicy.of(new Walking()), Map.of("view", view, "epoch", "2s"));
+        boolean alone = view.equals("alone");
+        PeerConfig config = Simulations.config(
+                DeclaredPolicy.of(
+                        new Walking(alone ? WiringPolicy.Connectivity.SELFISH : WiringPolicy.Connectivity.RING)),
+                Map.of("view", alone ? "partial" : view, "upkeep", alone ? "none" : "all", "epoch", "2s"));
         Plane plane = new Plane(PEERS, 7, 0.02);
         Setting setting = new Setting(config, PEERS, plane, plane, new SeedStreams(1), options(1, 1));
         try (Simulator simulator = new Simulator(setting)) {

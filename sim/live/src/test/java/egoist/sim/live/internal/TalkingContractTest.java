@@ -76,24 +76,34 @@ class TalkingContractTest {
     /** The seconds within which a message or a request has its effect. */
     private double lag;
 
-    private static Stream<Arguments> cases(boolean live, int thorough) {
-        int[] seeds = Boolean.getBoolean("egoist.thorough")
+    /** The seconds that a round takes. */
+    private double decision;
+
+    private static int[] seeds(int thorough) {
+        return Boolean.getBoolean("egoist.thorough")
                 ? IntStream.rangeClosed(1, thorough).toArray()
                 : Pattern.compile(",")
                         .splitAsStream(System.getProperty("egoist.contract.seeds", "4"))
                         .mapToInt(Integer::parseInt)
                         .toArray();
+    }
+
+    private static Stream<Arguments> cases(boolean live, int[] seeds) {
         return Stream.of(Driver.values())
                 .filter(driver -> driver.mode.equals("live") == live)
                 .flatMap(driver -> IntStream.of(seeds).mapToObj(seed -> Arguments.of(driver, seed)));
     }
 
     static Stream<Arguments> simulations() {
-        return cases(false, 24);
+        return cases(false, seeds(24));
+    }
+
+    static Stream<Arguments> everyInput() {
+        return cases(false, IntStream.rangeClosed(1, INPUTS.size()).toArray());
     }
 
     static Stream<Arguments> liveRuns() {
-        return cases(true, 8);
+        return cases(true, seeds(8));
     }
 
     @ParameterizedTest
@@ -116,6 +126,13 @@ class TalkingContractTest {
     }
 
     @ParameterizedTest
+    @MethodSource("everyInput")
+    @Tag("scripts")
+    void theRulesHoldWithEveryInput(Driver driver, int seed) throws IOException {
+        theRulesHold(driver, seed);
+    }
+
+    @ParameterizedTest
     @MethodSource("liveRuns")
     @Tag("live")
     @Timeout(300)
@@ -133,6 +150,7 @@ class TalkingContractTest {
         firstHidden = !game && random.nextBoolean() ? PEERS - 2 : PEERS;
         lag = game ? 1e-3 : live ? 4 : 1;
         int speedUp = live ? 4 : 1 + seed % 2;
+        decision = driver.keys.contains("full") ? 0.1 * speedUp : 0;
         String input = upkeep ? INPUTS.get(seed % INPUTS.size()) : "LINK_AGES";
         boolean budget = upkeep && driver.keys.contains("partial") && random.nextInt(3) > 0;
         Path log = folder.resolve("calls.log");
@@ -364,6 +382,10 @@ class TalkingContractTest {
                 .filter(call -> live
                         && (call.time() > SECONDS - lag
                                 || !run.isOnline(call.peer(), call.time() + lag, call.time() + lag)))
+                .count();
+        // With full views, the letters of a round leave after the time of the decision.
+        unsure += run.calls("round")
+                .filter(call -> call.time() + decision >= SECONDS)
                 .count();
         assertEquals(sent, traffic.number("messages"), (double) unsure, "timers cost no traffic");
         double unsent = sent - traffic.number("messages");
