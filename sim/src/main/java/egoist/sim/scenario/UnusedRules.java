@@ -250,7 +250,7 @@ final class UnusedRules {
                 "set 'protocol.view: partial'");
         unless(
                 !is("protocol.upkeep", "none"),
-                "'upkeep: none'",
+                "'protocol.upkeep: none'",
                 "protocol.(shuffle|ping-timeout|smoothing|keep-alive|keep-alive-misses|max-in-links)",
                 "");
         if (scenario.partialViews()) {

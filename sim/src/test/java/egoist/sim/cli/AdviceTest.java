@@ -107,15 +107,29 @@ class AdviceTest {
     }
 
     @Test
+    void anOverlayThatOnlyClosesLinksHasNotSettled() throws IOException {
+        Programs.assumeInstalled("python3");
+        Files.writeString(folder.resolve("decay.py"), """
+                reads = ["time"]
+                ring = False
+                def choose(problem):
+                    return [peer for peer in problem.candidates if peer >= problem.time // 120]
+                """);
+        String note = note(
+                List.of("peers: 10", "k: 9", "seeds: 2", "game.epochs: 14", "policies: [decay.py]"), "not settled");
+        assertTrue(note.contains("'game.epochs: 28'"), note);
+    }
+
+    @Test
     void everyFixedSettingInANoteIsKnown() throws IOException {
         Set<String> advised = new TreeSet<>();
         try (Stream<Path> sources = Files.walk(Path.of("src/main/java"))) {
             for (Path source : sources.filter(
                             file -> file.toString().matches(".*(Notes|Limits|UnusedRules|Repeats)\\.java"))
                     .toList()) {
-                // That setting only names the attacker which the note is about.
+                // These are no advice: they name what the scenario already has.
                 settings(Files.readString(source))
-                        .filter(setting -> !setting.equals("opens: all"))
+                        .filter(setting -> !setting.matches("opens: all|protocol.upkeep: none"))
                         .forEach(advised::add);
             }
         }

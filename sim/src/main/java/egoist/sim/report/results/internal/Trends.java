@@ -77,11 +77,18 @@ final class Trends {
                     all.stream()
                             .skip(Math.max(0, Math.min((all.size() - 1) / 2, all.size() - Trend.MIN_BLOCKS)))
                             .filter(sample -> period.timeOf(sample) > period.lastFault()));
-            if (end.length >= Trend.MIN_BLOCKS && run.value(ResultColumn.UNCONVERGED) != 1) {
+            if (end.length >= Trend.MIN_BLOCKS && !isAtRest(run, end, period)) {
                 ends.put(run.seed(), inUnit(end, run, sampled, period));
             }
         }
         return Trend.change(new Series(ends), (double) count * ends.size() / own.size(), period.inGame());
+    }
+
+    /** The results also call a game at rest whose peers only close links, so its figure must have stopped too. */
+    private boolean isAtRest(Run run, double[] end, RunPeriod period) {
+        return run.value(ResultColumn.UNCONVERGED) == 1
+                && (samples(run).size() < period.end()
+                        || Arrays.stream(end).skip(end.length / 2).distinct().count() == 1);
     }
 
     /** A game that has stopped early keeps its final state. */
