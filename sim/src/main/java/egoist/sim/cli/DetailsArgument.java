@@ -59,7 +59,9 @@ final class DetailsArgument {
         messages.shown(limits);
         int columns = Terminal.columns(out);
         if (isBrief(format) && asked.isPresent()) {
-            out.print(table.orElseThrow().print(false, false, false, columns));
+            out.print(table.orElseThrow().brief(false, columns)
+                    + ModeTables.ofLive(run.modes(), asked.get().question().by(), columns)
+                    + table.orElseThrow().closing(List.of(), columns));
         } else if (isBrief(format) && table.isPresent() && columns != Terminal.NONE) {
             out.print(table.get().brief(false, columns)
                     + furtherTables(run, reference, folder, columns)

@@ -27,7 +27,19 @@ public final class ModeTables {
 
     /** Returns the table in a format for people, ending in a newline; empty for other formats and for one mode. */
     public static String of(ModeSummary summary, ResultTable.Format format, int columns) {
-        List<Row> rows = summary.main();
+        return of(summary, summary.main(), format, columns);
+    }
+
+    /** Returns the table of one figure if the run has live cells, whose agreement is part of its answer; otherwise nothing. */
+    public static String ofLive(ModeSummary summary, String figure, int columns) {
+        List<Row> rows = summary.rows().stream()
+                .filter(row ->
+                        row.figure().equals(figure) && summary.numerator().equals(Mode.LIVE.toString()))
+                .toList();
+        return of(summary, rows, ResultTable.Format.TABLE, columns);
+    }
+
+    private static String of(ModeSummary summary, List<Row> rows, ResultTable.Format format, int columns) {
         if (rows.isEmpty()) {
             return "";
         }

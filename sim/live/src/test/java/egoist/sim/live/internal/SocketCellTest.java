@@ -28,6 +28,7 @@ class SocketCellTest {
             sample: 1s
             join-over: 200ms
             history: true
+            compare: {by: path-cost}
             messages: {rate: 2, kbytes: 16, sources: 3, forwarding: flood, spacing: even, from: 1200ms, deadline: 1s}
             """;
 
