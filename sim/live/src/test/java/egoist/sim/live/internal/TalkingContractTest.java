@@ -46,7 +46,9 @@ class TalkingContractTest {
         FULL("protocol", "view: full"),
         PARTIAL("protocol", "view: partial"),
         ALONE("protocol", "view: partial, upkeep: none"),
-        LIVE("live", "view: full");
+        LIVE("live", "view: full"),
+        SOCKETS("live", "view: partial"),
+        SOCKETS_ALONE("live", "view: partial, upkeep: none");
 
         final String mode;
         final String keys;
@@ -147,7 +149,8 @@ class TalkingContractTest {
         upkeep = !driver.keys.contains("upkeep: none");
         ring = upkeep && seed % 3 == 1;
         silent = upkeep && random.nextBoolean() ? 4 : -1;
-        firstHidden = !game && random.nextBoolean() ? PEERS - 2 : PEERS;
+        boolean refusesHidden = live && driver.keys.contains("partial");
+        firstHidden = !game && random.nextBoolean() && !refusesHidden ? PEERS - 2 : PEERS;
         lag = game ? 1e-3 : live ? 4 : 1;
         int speedUp = live ? 4 : 1 + seed % 2;
         decision = driver.keys.contains("full") ? 0.1 * speedUp : 0;
