@@ -254,6 +254,20 @@
                   </arguments>
                 </configuration>
               </execution>
+              <execution>
+                <id>build-4d590983</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${root}/.ci/build-release</executable>
+                  <arguments>
+                    <argument>4d590983</argument>
+                    <argument>${released}/4d590983</argument>
+                  </arguments>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
           <plugin>
@@ -451,6 +465,22 @@
                     <configurationFile><path>${released}/482cc6a0/sim/spark/target/egoist-spark-0.8.0.jar</path></configurationFile>
                     <configurationFile><path>${released}/482cc6a0/node/target/egoist-node-0.8.0.jar</path></configurationFile>
                     <configurationFile><path>${released}/482cc6a0/benchmarks/target/egoist-benchmarks-0.8.0.jar</path></configurationFile>
+                  </oldVersions>
+                </configuration>
+              </execution>
+              <execution>
+                <id>4d590983</id>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+                <configuration>
+                  <oldVersions>
+                    <configurationFile><path>${released}/4d590983/protocol/target/egoist-protocol-0.9.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/4d590983/protocol/common/target/egoist-common-0.9.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/4d590983/sim/target/egoist-sim-0.9.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/4d590983/sim/spark/target/egoist-spark-0.9.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/4d590983/node/target/egoist-node-0.9.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/4d590983/benchmarks/target/egoist-benchmarks-0.9.0.jar</path></configurationFile>
                   </oldVersions>
                 </configuration>
               </execution>
