@@ -128,7 +128,13 @@ final class HistoryRun {
     private void reinstall(int member) throws Exception {
         Files.move(hosts.directory.resolve("n" + member), hosts.directory.resolve("old-disk"));
         for (int other : others(member, history.founders)) {
-            nodes.get(other).post("/v1/forget?name=n" + member);
+            // A node pins the name again for as long as it takes the old member for alive.
+            HostNode node = nodes.get(other);
+            hosts.await(
+                    "the verdict of " + node.name,
+                    120,
+                    () -> !node.state("n" + member).equals("alive"));
+            node.post("/v1/forget?name=n" + member);
         }
     }
 
