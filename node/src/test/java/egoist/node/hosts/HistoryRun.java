@@ -279,7 +279,8 @@ final class HistoryRun {
     private List<String> missingPaths() throws InterruptedException {
         for (int from : history.members()) {
             for (int to : others(from, history.size)) {
-                if (!nodes.get(from).get("/v1/path?to=n" + to).path("reachable").asBoolean(false)) {
+                String id = nodes.get(to).get("/v1/status").path("id").asString("");
+                if (!nodes.get(from).get("/v1/path?to=" + id).path("reachable").asBoolean(false)) {
                     return List.of("path-" + from + "-" + to);
                 }
             }
