@@ -77,10 +77,9 @@ final class DeclaredInputs {
         return text.toString();
     }
 
-    /** Appends the candidates and every input that the script may read, apart from the links of other peers. */
+    /** Appends every input that the script may read, apart from the links of other peers. */
     static void put(LineBuffer line, WiringProblem problem) {
         DeclaredInputs inputs = new DeclaredInputs(line, problem);
-        line.put(",\"candidates\":").put(problem.linkable());
         for (Input input : Input.values()) {
             if (problem.observations().allows(input)) {
                 inputs.put(input);

@@ -17,12 +17,18 @@ final class ProblemLine {
     static final int CHOOSE = -2;
 
     private final LineBuffer line = new LineBuffer();
+    private final boolean forDriver;
     private int[][] rows = {};
     private int[] members = {};
     private int @Nullable [] weights;
     private int degree;
     private @Nullable PathAlgebra paths;
     private @Nullable String given;
+
+    /** @param forDriver whether Egoist's own Python driver reads the lines, which knows a shorthand */
+    ProblemLine(boolean forDriver) {
+        this.forDriver = forDriver;
+    }
 
     /** Resets the encoder, so that the next line contains the whole problem and the given script parameters. */
     void begin(String parameters) {
@@ -67,6 +73,7 @@ final class ProblemLine {
                     .put(problem.observed().room());
         }
         if (problem.observations().access() != null) {
+            putCandidates(problem);
             DeclaredInputs.put(line, problem);
         } else {
             putChangedWeights(problem);
@@ -95,6 +102,22 @@ final class ProblemLine {
         if (!Arrays.equals(members, problem.members())) {
             members = problem.members().clone();
             line.put(",\"members\":").put(members);
+        }
+    }
+
+    /** Parsing numbers is the driver's largest cost, so it gets null if the candidates are all other members. */
+    private void putCandidates(WiringProblem problem) {
+        int[] candidates = problem.linkable();
+        int self = Arrays.binarySearch(members, problem.self());
+        line.put(",\"candidates\":");
+        if (forDriver
+                && self >= 0
+                && candidates.length == members.length - 1
+                && Arrays.equals(candidates, 0, self, members, 0, self)
+                && Arrays.equals(candidates, self, candidates.length, members, self + 1, members.length)) {
+            line.put("null");
+        } else {
+            line.put(candidates);
         }
     }
 

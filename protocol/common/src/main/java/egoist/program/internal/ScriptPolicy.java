@@ -164,7 +164,7 @@ final class ScriptPolicy
     @Override
     public void debug(WiringProblem problem, @Nullable Integer requester, PrintWriter out)
             throws IOException, InterruptedException {
-        ProblemLine line = new ProblemLine();
+        ProblemLine line = new ProblemLine(false);
         line.begin(given);
         String memory = problem.memory() instanceof ScriptMemory kept ? kept.json() : null;
         pool.debugger()

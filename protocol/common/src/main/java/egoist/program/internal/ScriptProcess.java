@@ -77,7 +77,7 @@ final class ScriptProcess {
      * The encoder of requests. It remembers what has already been sent to this process for the current policy
      * instance, so that only changes need to be sent.
      */
-    final ProblemLine line = new ProblemLine();
+    final ProblemLine line;
 
     /** The policy that sent the last request, or the parameters of the forwarding rule that did. */
     @Nullable
@@ -111,6 +111,7 @@ final class ScriptProcess {
             throws IOException {
         this.file = file;
         this.greeting = greeting;
+        this.line = new ProblemLine(file.endsWith(".py"));
         ProcessBuilder builder =
                 new ProcessBuilder(onNode ? ScriptGuard.grouped(command) : command).directory(folder.toFile());
         // Makes Python iterate over a set of strings in the same order in every process.

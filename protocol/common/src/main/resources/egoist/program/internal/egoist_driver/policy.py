@@ -41,6 +41,10 @@ class Cell:
                 value = asked[name]
                 self.standing[name] = tuple(value) if type(value) is list else value
         if declared:
+            if asked["candidates"] is None:  # all other members
+                members = self.standing["members"]
+                own = members.index(asked["self"])
+                asked["candidates"] = members[:own] + members[own + 1 :]
             return self.standing | declared_inputs(asked)
         costs = {peer: cost for peer, cost in enumerate(asked["costs"]) if cost is not None}
         return {"weights": None, **self.standing, "costs": types.MappingProxyType(costs), "candidates": tuple(costs)}
