@@ -9,6 +9,7 @@ import egoist.sim.Programs;
 import egoist.sim.cli.PolicyRuns.Kind;
 import egoist.sim.report.figure.Figure;
 import egoist.sim.report.figure.Figures;
+import egoist.sim.report.figure.PolicyStyle;
 import egoist.sim.report.results.ResultFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -139,6 +140,8 @@ class PolicyRecordsTest {
         assertTrue(more.indexOf("| high") < more.indexOf("| low") && more.contains("more is better"), more);
         assertEquals(11.5, runs.measures("low").get("hops"));
         assertEquals(Math.sqrt((24 * 24 - 1) / 12.0), runs.measures("low").get("hops.sd:240"), 1e-7);
+        Map<String, PolicyStyle> styles = PolicyStyle.all(new ResultFolder(folder.resolve("out")));
+        assertEquals(styles.get("high").color(), styles.get("high, min").color());
         Figure chart = Figures.ofAllPoints(new ResultFolder(folder.resolve("out"))).stream()
                 .filter(figure -> figure.id().equals("measure-hops-time"))
                 .findAny()

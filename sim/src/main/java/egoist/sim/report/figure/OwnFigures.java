@@ -22,6 +22,10 @@ import java.util.stream.Stream;
 
 /** Builds the charts of the user's measures and records: each number against the variables of the run, and each series over time. */
 final class OwnFigures {
+    // These follow a policy's name in those of the curves of a record's extremes.
+    private static final String MAX = ", max";
+    private static final String MIN = ", min";
+
     private final Map<String, OwnOutcome> outcomes;
     private final Map<String, Map<Treatment, Interval>> means = new HashMap<>();
 
@@ -116,12 +120,12 @@ final class OwnFigures {
         return outcome.isRecorded() && !outcome.series()
                 ? Stream.of(
                         curve(name, treatment, ""),
-                        curve(name + RecordNames.GREATEST, treatment, ", max"),
-                        curve(name + RecordNames.LEAST, treatment, ", min"))
+                        curve(name + RecordNames.GREATEST, treatment, MAX),
+                        curve(name + RecordNames.LEAST, treatment, MIN))
                 : Stream.of(curve(name, treatment, ""));
     }
 
-    /** Averages the seeds, whose times may differ. A time at which some seed has no value is left out. */
+    /** Averages the seeds, whose times may differ. A time at which some seed has no value is left out. Extremes get no intervals, which would hide the mean. */
     private Figure.Series curve(String name, Treatment treatment, String detail) {
         Collection<TreeMap<Double, Double>> seeds = series.getOrDefault(name, Map.of())
                 .getOrDefault(treatment, Map.of())
@@ -147,8 +151,23 @@ final class OwnFigures {
                 treatment.policy() + detail,
                 times,
                 values.stream().mapToDouble(Interval::mean).toArray(),
-                values.stream().mapToDouble(Interval::halfWidth).toArray(),
+                values.stream()
+                        .mapToDouble(value -> detail.isEmpty() ? value.halfWidth() : Double.NaN)
+                        .toArray(),
                 treatment.policy());
+    }
+
+    /** Returns the styles of the records' extremes, which are dotted lines in the colours of their policies. */
+    static Map<String, PolicyStyle> styles(ResultFolder folder, Map<String, PolicyStyle> ofPolicies) {
+        Map<String, PolicyStyle> styles = new LinkedHashMap<>();
+        if (OwnOutcome.in(folder.manifest()).values().stream().anyMatch(OwnOutcome::isRecorded)) {
+            ofPolicies.forEach((policy, own) -> {
+                PolicyStyle dotted = new PolicyStyle(own.color(), List.of(2, 5), own.marker());
+                styles.put(policy + MAX, dotted);
+                styles.put(policy + MIN, dotted);
+            });
+        }
+        return styles;
     }
 
     /** Returns whether a chart is one of these. */

@@ -59,11 +59,12 @@ public record PolicyStyle(String color, List<Integer> dash, Marker marker, boole
         return prominent ? 3.5f : 2f;
     }
 
-    /** Returns the style of each policy of a run, by label and in the order of the run, then of each group's curve. */
+    /** Returns the style of each policy of a run, by label and in the order of the run, then of the curves of records and groups. */
     public static Map<String, PolicyStyle> all(ResultFolder folder) {
         List<String> own = new ArrayList<>();
         folder.manifest().path("own_policies").forEach(label -> own.add(label.asString("")));
         Map<String, PolicyStyle> styles = all(Figures.policies(folder.summary()), own);
+        OwnFigures.styles(folder, styles).forEach(styles::putIfAbsent);
         new GroupFigures(GroupSummary.of(folder)).styles(styles).forEach(styles::putIfAbsent);
         return styles;
     }
