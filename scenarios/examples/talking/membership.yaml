@@ -4,21 +4,18 @@ description: Which gossip protocol keeps the most pairs of peers connected under
 measures: [views.py]
 compare: {by: unreachable-share}
 mode: protocol
-protocol: {view: partial, epoch: 10s}
+protocol: {view: partial, upkeep: none, boot-delay: 10s, epoch: 10s}
 peers: 150
 k: 8
 policies:
   - {policy: cyclon.py, as: cyclon}
   - {policy: newscast.py, as: newscast}
-  - {policy: t_man.py, as: t-man-circle}
-  - {policy: hyparview.py, as: hyparview}
   - {policy: brahms.py, as: brahms}
-  - {policy: k-random, ring: false, as: k-random}
-  - {policy: gossipsub-unscored, ring: false, as: gossipsub-unscored}
+  - {policy: random_links.py, as: random-links}
 seeds: 3
 churn: {model: exponential, session: 10m, absence: 1m}
 applications: {application: graph, measures: clustering}
-join-over: 10s
+join-over: 10s # no longer than boot-delay, so that first contacts are drawn from all peers
 warmup: 2m
 duration: 4m
 sample: 7s     # not a divisor of the epoch, so that samples fall at different points in it
