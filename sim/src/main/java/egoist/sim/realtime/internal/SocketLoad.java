@@ -5,15 +5,18 @@ import egoist.sim.scenario.Scenario;
 /** Estimates the CPU time of live peers with partial views. Nearly all of it goes into datagrams. The constants are rough figures for Linux. */
 public final class SocketLoad {
     /** The share of the processors that peers may use on average. Beyond it, their bursts delay each other. */
-    private static final double CPU_SHARE = 0.45;
+    private static final double CPU_SHARE = 0.35;
 
-    private static final double DATAGRAM_CPU_SECONDS = 70e-6;
+    private static final double DATAGRAM_CPU_SECONDS = 100e-6;
 
     /** The surveys, distances and handshakes of a peer in a busy epoch, for each of its links. */
-    private static final double EPOCH_DATAGRAMS = 30;
+    private static final double EPOCH_DATAGRAMS = 20;
 
     /** A copy, a notice and its acknowledgement. */
     private static final double MESSAGE_DATAGRAMS = 3;
+
+    /** A message crosses all links within a few round trips, so its copies must be handled in about this time. */
+    private static final double BURST_SECONDS = 0.05;
 
     private SocketLoad() {}
 
@@ -23,7 +26,10 @@ public final class SocketLoad {
                 + EPOCH_DATAGRAMS * rate(scenario, "epoch")
                 + MESSAGE_DATAGRAMS * scenario.messages().rate();
         double datagrams = 2 * rate(scenario, "shuffle") + 2 * links * perLink;
-        return CPU_SHARE * cores / (datagrams * DATAGRAM_CPU_SECONDS);
+        double steady = CPU_SHARE * cores / (datagrams * DATAGRAM_CPU_SECONDS);
+        return scenario.publishes()
+                ? Math.min(steady, BURST_SECONDS * cores / (2 * links * DATAGRAM_CPU_SECONDS))
+                : steady;
     }
 
     private static double rate(Scenario scenario, String period) {
