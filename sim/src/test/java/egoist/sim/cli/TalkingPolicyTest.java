@@ -105,8 +105,11 @@ class TalkingPolicyTest {
                         "churn={model: exponential, session: 2m, absence: 30s}",
                         "faults=[{fault: duplicate, probability: 0.3}, {fault: loss, probability: 0.1}]")
                 .expect(0);
-        assertEquals(0.1, (double) letters("lost") / letters("messages"), 0.06);
+        assertTrue(letters("lost") > 0.16 * letters("messages"), "letters to absent peers are lost too");
         assertTrue(runs.links("p.py").size() > 30);
+        runs.run(kind, "p.py", "protocol.epoch=10s", "faults={fault: loss, probability: 0.1}")
+                .expect(0);
+        assertEquals(0.1, (double) letters("lost") / letters("messages"), 0.06);
     }
 
     @ParameterizedTest

@@ -125,6 +125,7 @@ class TalkingContractTest {
             currentHasTheOpenLinks();
         }
         lettersArriveAsTheyWereSentOrCountAsLost();
+        eachRecordCountsOnce();
     }
 
     @ParameterizedTest
@@ -380,22 +381,32 @@ class TalkingContractTest {
         long underWay = missing.values().stream()
                 .filter(call -> call.time() > SECONDS - (live ? TIMEOUT : lag))
                 .count();
-        // On sockets, a peer may end between a call and its effects, and the calls go on after the last sample.
-        long unsure = run.calls.stream()
-                .filter(call -> live
-                        && (call.time() > SECONDS - lag
-                                || !run.isOnline(call.peer(), call.time() + lag, call.time() + lag)))
-                .count();
-        // With full views, the letters of a round leave after the time of the decision.
-        unsure += run.calls("round")
-                .filter(call -> call.time() + decision >= SECONDS)
-                .count();
-        assertEquals(sent, traffic.number("messages"), (double) unsure, "timers cost no traffic");
+        assertEquals(sent, traffic.number("messages"), (double) unsureCalls(), "timers cost no traffic");
         double unsent = sent - traffic.number("messages");
         assertTrue(
                 traffic.number("lost") <= missing.size()
                         && traffic.number("lost") >= missing.size() - underWay - unsent,
                 missing.size() + " letters are missing, and " + underWay + " may be under way: " + traffic);
+    }
+
+    private void eachRecordCountsOnce() throws IOException {
+        // The first links of a game precede even an empty warm-up.
+        long unsure = game ? run.calls.stream().filter(call -> call.time() == 0).count() : unsureCalls();
+        double missing = run.calls.size() - measure("calls.count");
+        assertTrue(missing <= unsure && missing >= (live ? -unsure : 0), missing + " of " + run.calls.size());
+    }
+
+    /**
+     * Returns the number of calls whose effects may fall outside the run. With full views, a round takes time. On sockets, a peer may also end
+     * between a call and its effects.
+     */
+    private long unsureCalls() {
+        return run.calls.stream()
+                .filter(call -> live
+                        ? call.time() > SECONDS - lag
+                                || !run.isOnline(call.peer(), call.time() + lag, call.time() + lag)
+                        : call.kind().equals("round") && call.time() + decision >= SECONDS)
+                .count();
     }
 
     private double measure(String name) throws IOException {
