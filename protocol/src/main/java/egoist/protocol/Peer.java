@@ -15,6 +15,7 @@ import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.Decision;
+import java.util.Arrays;
 import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -565,10 +566,7 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
     /** Returns a snapshot of the peer's state. */
     public PeerStatus status() {
         Wiring wiring = wiring();
-        int[] costs = new int[wiring.size()];
-        for (int i = 0; i < costs.length; i++) {
-            costs[i] = prober.cost(wiring.neighbour(i));
-        }
+        int[] costs = Arrays.stream(wiring.toArray()).map(prober::cost).toArray();
         int[] members = view.members();
         int measured = 0;
         for (int member : members) {
