@@ -12,6 +12,11 @@ public final class ReachNotes {
 
     private static final int MAX_LOST = 10;
 
+    /** Up to so many members that do not answer get a line each. */
+    private static final int MAX_SILENT = 3;
+
+    private static final String LIST_ALL = "; 'egoist node status --format json' lists all";
+
     private ReachNotes() {}
 
     /** Returns one line on how other members reach the node; empty if the node's version does not report it. */
@@ -98,11 +103,29 @@ public final class ReachNotes {
                 .toList();
     }
 
-    /** Describes the members that the node has lost most recently. */
+    /**
+     * Describes the lost members, the latest first. Many that do not answer share the last line, so that killed workers
+     * neither add warnings nor hide a member with another cause.
+     */
     public static List<String> lost(JsonNode status) {
-        JsonNode lost = status.path("lost");
+        List<JsonNode> lost = status.path("lost").valueStream().toList();
+        List<JsonNode> silent = lost.stream().filter(ReachNotes::isSilent).toList();
+        if (silent.size() <= MAX_SILENT) {
+            return describeEach(lost);
+        }
+        List<String> lines =
+                describeEach(lost.stream().filter(member -> !isSilent(member)).toList());
+        lines.add(silent.size() + " members do not answer: " + names(silent) + LIST_ALL);
+        return lines;
+    }
+
+    private static boolean isSilent(JsonNode member) {
+        return member.path("cause").asString("").equals("no-answer");
+    }
+
+    private static List<String> describeEach(List<JsonNode> lost) {
         List<String> lines = new ArrayList<>();
-        for (JsonNode member : lost.valueStream().limit(MAX_LOST).toList()) {
+        for (JsonNode member : lost.stream().limit(MAX_LOST).toList()) {
             lines.add("%s (%s) since %s: %s"
                     .formatted(
                             Texts.label(member),
@@ -111,7 +134,7 @@ public final class ReachNotes {
                             member.path("text").asString()));
         }
         if (lost.size() > MAX_LOST) {
-            lines.add("and " + (lost.size() - MAX_LOST) + " more; 'egoist node status --format json' lists all");
+            lines.add("and " + (lost.size() - MAX_LOST) + " more" + LIST_ALL);
         }
         return lines;
     }
