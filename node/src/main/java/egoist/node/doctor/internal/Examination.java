@@ -5,6 +5,7 @@ import egoist.node.Endpoint;
 import egoist.node.FileTrouble;
 import egoist.node.HttpProxy;
 import egoist.node.NodeSettings;
+import egoist.node.address.Names;
 import egoist.node.client.internal.RunningNode;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.Secrets;
@@ -18,6 +19,7 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.UnknownHostException;
@@ -163,8 +165,9 @@ public final class Examination {
         attempts.forEach(attempt -> findings.add(attempt.join()));
     }
 
-    private static Finding bootstrap(Endpoint bootstrap) {
-        String connectError = connectError(bootstrap);
+    private Finding bootstrap(Endpoint bootstrap) {
+        String connectError =
+                connectError(bootstrap, InetAddress::getAllByName, running == null ? null : config.listen());
         return connectError.isEmpty()
                 ? new Finding(Verdict.OK, "bootstrap", bootstrap + " is reachable")
                 : new Finding(Verdict.NOTE, "bootstrap", bootstrap + ": " + connectError);
@@ -173,23 +176,36 @@ public final class Examination {
     /**
      * Tries to connect to each address of the host. Returns an empty string on the first success, otherwise the
      * errors.
+     *
+     * @param listen where this node listens, if it runs; its own answer would prove nothing about the other seeds
      */
-    private static String connectError(Endpoint bootstrap) {
+    static String connectError(Endpoint bootstrap, Names.Resolver resolver, @Nullable Endpoint listen) {
         StringJoiner why = new StringJoiner("; ");
         try {
-            for (InetAddress address : InetAddress.getAllByName(bootstrap.host())) {
+            for (InetAddress address : resolver.lookUp(bootstrap.host())) {
+                String label = Endpoint.isNumeric(bootstrap.host()) ? "" : address.getHostAddress() + ": ";
                 try (Socket socket = new Socket()) {
+                    if (listen != null && listen.port() == bootstrap.port() && listensOn(listen, address)) {
+                        why.add(label + "this node's own address");
+                        continue;
+                    }
                     socket.connect(new InetSocketAddress(address, bootstrap.port()), TIMEOUT_MILLIS);
                     return "";
                 } catch (IOException e) {
-                    why.add((Endpoint.isNumeric(bootstrap.host()) ? "" : address.getHostAddress() + ": ")
-                            + e.getMessage());
+                    why.add(label + e.getMessage());
                 }
             }
         } catch (UnknownHostException e) {
             why.add("unknown host");
         }
         return why.toString();
+    }
+
+    private static boolean listensOn(Endpoint listen, InetAddress address) throws IOException {
+        InetAddress bound = InetAddress.getByName(listen.host());
+        return bound.isAnyLocalAddress()
+                ? address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null
+                : bound.equals(address);
     }
 
     private void data() {
@@ -285,7 +301,10 @@ public final class Examination {
         List<String> lost = ReachNotes.lost(node.status());
         lost.forEach(member -> found(Verdict.NOTE, "lost", member));
         if (!lost.isEmpty()) {
-            found(Verdict.NOTE, "lost", "if a member is gone for good, run 'egoist node members --forget NAME'");
+            found(
+                    Verdict.NOTE,
+                    "lost",
+                    "if a member is gone for good, run 'egoist node members --forget NAME'; * in NAME matches any text");
         }
         DegreeNotes.unreached(config.recipe(), node.status()).forEach(note -> found(Verdict.NOTE, "links", note));
     }
