@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.UnsupportedAddressTypeException;
+import org.jspecify.annotations.Nullable;
 
 /** The UDP socket of one peer, and the thread that blocks on it. Only new, authentic datagrams get through. Thread-safe. */
 public final class PeerSocket implements AutoCloseable {
@@ -40,6 +41,7 @@ public final class PeerSocket implements AutoCloseable {
     private final DatagramSeal outgoing;
     private final DatagramSeal incoming;
     private long lastSentMicros;
+    private volatile @Nullable Thread reader;
 
     /** Binds the socket of a peer, or of the roster. */
     public PeerSocket(int id, int peers, Addresses addresses, RunKey key) throws IOException {
@@ -67,9 +69,10 @@ public final class PeerSocket implements AutoCloseable {
     }
 
     public void listen(Listener listener) {
-        Thread reader = new Thread(null, () -> read(listener), "egoist live socket " + id, STACK_BYTES);
-        reader.setDaemon(true);
-        reader.start();
+        Thread thread = new Thread(null, () -> read(listener), "egoist live socket " + id, STACK_BYTES);
+        thread.setDaemon(true);
+        thread.start();
+        reader = thread;
     }
 
     private void read(Listener listener) {
@@ -107,10 +110,17 @@ public final class PeerSocket implements AutoCloseable {
         }
     }
 
+    /** The kernel keeps the port until the blocked thread has woken, and the next cell may need it at once. */
     @Override
     public void close() {
+        Thread thread = reader;
         try {
             channel.close();
+            if (thread != null) {
+                thread.join();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

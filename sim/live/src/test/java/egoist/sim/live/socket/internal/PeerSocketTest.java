@@ -63,6 +63,20 @@ class PeerSocketTest {
     }
 
     @Test
+    void thePortOfAClosedSocketIsFreeForTheNextCell() throws Exception {
+        for (int i = 0; i < 50; i++) {
+            try (PeerSocket socket = new PeerSocket(0, 2, addresses, key)) {
+                socket.listen(listener);
+                socket.send(0, 0, 0, 0, new byte[1]);
+                seen.take();
+            }
+            try (DatagramChannel next = PeerSocket.bind(addresses.of(0))) {
+                assertEquals(addresses.of(0), next.getLocalAddress());
+            }
+        }
+    }
+
+    @Test
     void whatAFullBufferLosesIsWhatTheKernelCounts() throws Exception {
         assumeTrue(Files.exists(Path.of("/proc/net/udp")));
         int sent = 200;
