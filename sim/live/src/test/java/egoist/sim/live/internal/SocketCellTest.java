@@ -65,6 +65,21 @@ class SocketCellTest {
     }
 
     @Test
+    @Tag("live")
+    void aCallThatFailsAfterTheEndFailsItsCell() throws IOException {
+        Files.writeString(folder.resolve("late.py"), """
+                import time
+                reads = []
+                def choose(problem):
+                    time.sleep(12)
+                    raise ValueError("no data")
+                """);
+        String output = Study.in(folder, SMALL)
+                .run(2, "--allow-programs", "--set", "mode=live", "--set", "policies=" + folder.resolve("late.py"));
+        assertTrue(output.contains("ValueError: no data"), output);
+    }
+
+    @Test
     void aCellBeyondTheLimitsOfTheProcessIsRefusedWithTheRemedy() throws IOException {
         String output = Study.in(
                         folder,
@@ -116,7 +131,7 @@ class SocketCellTest {
                         "--set",
                         "mode=live",
                         "--set",
-                        "policies=slow.py",
+                        "policies=" + folder.resolve("slow.py"),
                         "--set",
                         peers,
                         "--set",

@@ -28,7 +28,10 @@ public final class HostCell implements HostReport.Source, AutoCloseable {
     private static final long POLL_MILLIS = 100;
     private static final long LOOKAHEAD_MICROS = 2_000_000;
 
-    /** The time for the last calls of a policy to return, and again for the last datagrams to arrive. */
+    /** The time for the last calls of a policy to return. One that fails must still fail the cell. */
+    private static final long LAST_CALLS_MICROS = 30_000_000;
+
+    /** The time for the last datagrams to arrive, and for the calls of an abandoned cell to return. */
     private static final long LINGER_MICROS = 2_000_000;
 
     private static final long HEARTBEAT_MICROS = 200_000;
@@ -187,7 +190,7 @@ public final class HostCell implements HostReport.Source, AutoCloseable {
 
     /** Stops the peers, and lets their last datagrams arrive so that the counts add up. */
     private HostReport finish(long endMicros) throws InterruptedException {
-        stopLoops();
+        stopLoops(LAST_CALLS_MICROS);
         HostLog log = host.log;
         long deadline = host.clock.nowMicros() + LINGER_MICROS;
         while (host.clock.nowMicros() < deadline
@@ -200,9 +203,9 @@ public final class HostCell implements HostReport.Source, AutoCloseable {
         return log.report(endMicros, host.distortion.result());
     }
 
-    private void stopLoops() throws InterruptedException {
+    private void stopLoops(long waitMicros) throws InterruptedException {
         loops.forEach(EventLoop::stop);
-        long deadline = host.clock.nowMicros() + LINGER_MICROS;
+        long deadline = host.clock.nowMicros() + waitMicros;
         for (EventLoop loop : loops) {
             loop.await(deadline);
         }
@@ -212,7 +215,7 @@ public final class HostCell implements HostReport.Source, AutoCloseable {
     public void close() {
         schedule.interrupt();
         try {
-            stopLoops();
+            stopLoops(LINGER_MICROS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
