@@ -72,7 +72,9 @@ final class FirstHost implements Hosts.First {
         others.forEach(other -> other.send(
                 Frame.Kind.CELL,
                 out -> out.text(name.condition()).number(name.seed()).bytes(nonce)));
-        try (HostCell own = new HostCell(cell, addresses, key.derive("cell", nonce))) {
+        HostCell own = null;
+        try {
+            own = new HostCell(cell, addresses, key.derive("cell", nonce));
             others.forEach(other -> awaitReady(other, nonce));
             return follow(own, cell, watcher);
         } catch (LostHostException e) {
@@ -85,6 +87,10 @@ final class FirstHost implements Hosts.First {
         } finally {
             // The next cell follows this frame on each connection, so nobody has to wait for a confirmation.
             others.forEach(other -> other.send(Frame.Kind.STOP));
+            // Closing ends the heartbeats and may take seconds, which hosts that still run would take for a cut.
+            if (own != null) {
+                own.close();
+            }
         }
     }
 

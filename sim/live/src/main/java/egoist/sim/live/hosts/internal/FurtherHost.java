@@ -56,7 +56,9 @@ final class FurtherHost implements Hosts.Further {
 
     @Override
     public void run(LiveCell cell) {
-        try (HostCell own = new HostCell(cell, addresses, key.derive("cell", cellNonce))) {
+        HostCell own = null;
+        try {
+            own = new HostCell(cell, addresses, key.derive("cell", cellNonce));
             first.send(Frame.Kind.READY);
             Frame frame = nextOrder();
             if (frame.kind() == Frame.Kind.STOP) {
@@ -75,6 +77,11 @@ final class FurtherHost implements Hosts.Further {
             throw e;
         } catch (IllegalArgumentException e) {
             first.send(Frame.Kind.FAILED, out -> out.text(String.valueOf(e.getMessage())));
+        } finally {
+            // The first host must get the reason for a failure before it misses the heartbeats.
+            if (own != null) {
+                own.close();
+            }
         }
         first.fields(nextOrder(), Frame.Kind.STOP);
     }
