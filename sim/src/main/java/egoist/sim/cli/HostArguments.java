@@ -54,6 +54,16 @@ final class HostArguments {
         return file == null ? List.of() : Host.parseAll(file, text(file, "--hosts", ""));
     }
 
+    /** Checks the place and the key if they are given. A dry run needs neither. */
+    void checkGiven(List<Host> hosts) {
+        if (place != null) {
+            place(hosts);
+        }
+        if (keyFile != null) {
+            key();
+        }
+    }
+
     Hosts.Setup setup(List<Host> hosts, int peers, List<Hosts.Input> inputs, Consumer<String> progress) {
         try {
             Duration longest = Duration.ofMillis(Durations.micros(timeout) / 1000);
@@ -66,8 +76,7 @@ final class HostArguments {
     private int place(List<Host> hosts) {
         String given = place == null ? "" : place.strip();
         for (int i = 0; i < hosts.size(); i++) {
-            if (given.equals(Integer.toString(i))
-                    || given.equalsIgnoreCase(hosts.get(i).toString())) {
+            if (given.equals(Integer.toString(i)) || hosts.get(i).isWrittenAs(given)) {
                 return i;
             }
         }

@@ -221,6 +221,7 @@ final class RunCommand implements Callable<Integer> {
     private int meet(Job job, List<Host> listed, int threads) throws IOException {
         int peers = HostsRun.peers(job.grid, job.cells, listed.size());
         if (dryRun) {
+            hosts.checkGiven(listed);
             return prepare(job, ThreadPoolEngine.across(threads, listed.size(), null));
         }
         RunMessages messages = new RunMessages(spec.commandLine().getErr(), quiet);

@@ -68,6 +68,15 @@ public record Host(String name, int port) {
         return new Host(Objects.requireNonNullElse(parts.group(1), parts.group(2)), port);
     }
 
+    /** Returns whether a text is this host's entry, in any spelling that a list allows. */
+    public boolean isWrittenAs(String entry) {
+        try {
+            return equals(parse(entry.toLowerCase(Locale.ROOT), ""));
+        } catch (UserError e) {
+            return false;
+        }
+    }
+
     @Override
     public String toString() {
         return port == DEFAULT_PORT ? name : (name.contains(":") ? "[" + name + "]" : name) + ":" + port;

@@ -76,9 +76,10 @@ public final class HostsRun {
                         digest(Stream.concat(settings, cells.stream().map(Cell::condition))),
                         "copy the same file to all hosts, and give them the same options"),
                 new Hosts.Input(
-                        "script or data file",
+                        "script, data file or interpreter",
                         digest(LivePlan.keys(grid, cells, keys).stream()),
-                        "copy the files that the scenario names to all hosts"));
+                        "copy the scenario's files and the modules that they import to all hosts,"
+                                + " and install the same versions of Python and its packages"));
     }
 
     private static String digest(Stream<String> lines) {

@@ -107,6 +107,17 @@ class TwoHostsTest {
     }
 
     @Test
+    void aDryRunChecksAGivenPlaceAndKey() throws IOException {
+        Path list = Files.writeString(folder.resolve("hosts.txt"), "localhost:21000\n[::1]\n");
+        Study study = Study.in(folder, SCENARIO);
+        study.run(0, "--dry-run", "--hosts=" + list, "--place=localhost:21000");
+        study.run(0, "--dry-run", "--hosts=" + list, "--place=[::1]");
+        assertTrue(study.run(2, "--dry-run", "--hosts=" + list, "--place=2").contains("from 0 to 1"));
+        assertTrue(study.run(2, "--dry-run", "--hosts=" + list, "--key-file=" + list)
+                .contains("a key needs 32"));
+    }
+
+    @Test
     void theHostsDelaysAddToEveryCostBetweenThem() throws IOException {
         Study study = Study.in(folder, "{peers: 2, k: 1, seeds: 1, policies: k-random, mode: [game, protocol]}");
         study.run(0);

@@ -50,6 +50,10 @@ final class ListedAddresses implements Addresses {
                 .allMatch(other ->
                         other.isLoopbackAddress() == own.isLoopbackAddress() && other.getClass() == own.getClass());
         boolean oneMachine = resolved.stream().allMatch(InetAddress::isLoopbackAddress);
+        if (oneMachine && !reachesAll) {
+            throw new UserError("the list has loopback addresses of IPv4 and IPv6, which cannot reach each other;"
+                    + " use one kind, with another port for each host");
+        }
         this.listening = oneMachine || (reachesAll && isOnInterface(own)) ? own : null;
         if (listening == null) {
             resolved.set(place, InetAddress.getLoopbackAddress());

@@ -111,6 +111,15 @@ class MeetingTest {
     }
 
     @Test
+    void loopbackAddressesOfBothVersionsAreRefused() {
+        List<Host> mixed = List.of(hosts.get(0), new Host("::1", hosts.get(1).port()));
+        Hosts.Setup setup = new Hosts.Setup(mixed, 0, new byte[1], 6, List.of(), Duration.ZERO, progress::add);
+        assertHas(
+                "IPv4 and IPv6",
+                assertThrows(UserError.class, () -> Meeting.of(setup)).getMessage());
+    }
+
+    @Test
     void anOffsetOfAnHourIsFoundWithinItsStatedError() {
         SplittableRandom random = new SplittableRandom(3);
         long hour = Duration.ofHours(1).toNanos();
