@@ -179,7 +179,8 @@ final class RunMessages {
             info("stopped at the first failure (--fail-fast); the same command resumes the run");
         }
         if (interrupted) {
-            err.println("egoist sim: interrupted; finished results are written, and the same command resumes the run");
+            Terminal.say(
+                    err, "egoist sim: interrupted; finished results are written, and the same command resumes the run");
             err.flush();
         }
     }

@@ -15,6 +15,7 @@ import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.FolderModes;
 import egoist.sim.report.results.internal.ManifestPaths;
+import egoist.sim.report.results.internal.MessageAdvice;
 import egoist.sim.report.results.internal.ObservationTable;
 import egoist.sim.report.results.internal.RunPeriod;
 import egoist.sim.result.internal.Limit;
@@ -180,6 +181,7 @@ public final class Manifest {
         document.put("warmup_seconds", warmups());
         document.put(RunPeriod.FIELD, timings());
         document.put(ObservationTable.DEADLINES, deadlines());
+        document.put(MessageAdvice.FIELD, messageLoads());
         document.put("fault_seconds", faults());
         document.put("own_policies", ownPolicies());
         if (recorded || sweep.scenarios().values().stream().anyMatch(Scenario::keepsHistory)) {
@@ -279,6 +281,19 @@ public final class Manifest {
                                 "speed_up",
                                 scenario.speedUp().factor()))));
         return timings;
+    }
+
+    private Map<String, Map<String, Object>> messageLoads() {
+        Map<String, Map<String, Object>> loads = new LinkedHashMap<>();
+        sweep.scenarios().forEach((point, scenario) -> {
+            long duration = scenario.timing().durationMicros();
+            scenario.messages().published().forEach((name, load) -> {
+                Map<String, Number> values =
+                        Map.of("rate", load.rate(), "deadline_us", load.deadlineMicros(), "duration_us", duration);
+                loads.computeIfAbsent(point.toString(), key -> new TreeMap<>()).put(name, new TreeMap<>(values));
+            });
+        });
+        return loads;
     }
 
     private Map<String, Double> deadlines() {

@@ -4,9 +4,13 @@ import egoist.sim.application.graph.GraphMeasures;
 import egoist.sim.measure.Measured;
 import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.messages.internal.DeliveryLog;
+import egoist.sim.messages.internal.MessageLoad;
 import egoist.sim.report.MeasureSummary;
 import egoist.sim.report.internal.ResultNotes;
 import egoist.sim.report.results.ResultRows.MeasureMean;
+import egoist.sim.report.results.internal.MessageAdvice;
+import egoist.sim.scenario.Scenario;
+import egoist.sim.scenario.Sweep;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -55,7 +59,7 @@ final class MeasureNotes {
     }
 
     /** Returns a warning if messages ask more of some uplink than it can send, so that their times are not stable. */
-    static Optional<String> overload(List<MeasureSummary.Row> rows) {
+    static Optional<String> overload(List<MeasureSummary.Row> rows, Sweep sweep) {
         List<MeasureSummary.Row> overloaded = rows.stream()
                 .filter(row -> MeasureLabels.plain(row.measure()).equals(DeliveryLog.BUSIEST)
                         && row.value().mean() > 1)
@@ -66,10 +70,23 @@ final class MeasureNotes {
                         .thenComparing(MeasureSummary.Row::policy))
                 .map(row -> "an uplink cannot keep up in " + overloaded.size()
                         + (overloaded.size() == 1 ? " case" : " cases")
-                        + ", so times may grow with 'duration'; lower 'messages.rate'. It is asked for "
+                        + ", so times may grow with 'duration'; " + lowerRate(row, sweep) + ". It is asked for "
                         + Math.round(100 * row.value().mean()) + " % of its rate under " + row.policy()
                         + (row.point().values().isEmpty() ? "" : ", " + row.point()) + " (" + row.measure()
                         + " in measures.csv)");
+    }
+
+    private static String lowerRate(MeasureSummary.Row busiest, Sweep sweep) {
+        Scenario scenario = sweep.scenarios().getOrDefault(busiest.point(), sweep.base());
+        String className = MeasureLabels.label(busiest.measure());
+        MessageLoad load = scenario.messages().published().getOrDefault(className, scenario.messages());
+        return new MessageAdvice(
+                        className,
+                        load.rate(),
+                        load.deadlineMicros(),
+                        scenario.timing().durationMicros(),
+                        scenario.speedUp().factor())
+                .lowerRate(1 / busiest.value().mean());
     }
 
     /** Returns a note on the policies under which links stayed unopened because of link limits. */

@@ -454,7 +454,7 @@ public final class RunFolder implements AutoCloseable {
         MeasureNotes.limits(measures).forEach(this::note);
         ResultNotes.unequalTerms(rows, policy -> false).forEach(manifest::limitPolicies);
         manifest.note(MeasureNotes.of(measures));
-        MeasureNotes.overload(measures).ifPresent(manifest::limit);
+        MeasureNotes.overload(measures, sweep).ifPresent(manifest::limit);
         manifest.note(LiveNotes.of(finished));
         manifest.notes().stream().filter(LiveNotes::isWarning).forEach(manifest::limit);
         failures.forEach(failure -> manifest.failed(failure.cell()));

@@ -91,7 +91,8 @@ final class AnswerLimits {
             long nextSample = (fault.fromMicros() + sample - 1) / sample * sample;
             long start = Math.max(fault.fromMicros(), scenario.timing().warmupMicros());
             if (start < fault.untilMicros() && fault.untilMicros() <= nextSample) {
-                notes.add(subject + " falls between two samples of the cost, so shorten 'sample' to see it");
+                notes.add(subject + " falls between two samples of the cost; set 'sample: "
+                        + scenario.speedUp().written((fault.untilMicros() - start + 1) / 2) + "' to see it");
             }
         }
         return notes;

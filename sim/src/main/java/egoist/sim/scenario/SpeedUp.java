@@ -94,6 +94,11 @@ public record SpeedUp(double factor) {
         return micros == 0 || !shortens() ? micros : Math.max(1, (long) (micros / factor));
     }
 
+    /** Returns what a scenario must say to get a period on the shortened clock. */
+    String written(long micros) {
+        return text(Math.round(micros * factor));
+    }
+
     private String shorten(String duration) {
         return shortens() ? text(shorten(Durations.micros(duration))) : duration;
     }

@@ -38,19 +38,26 @@ final class SpeedUpNotes {
         if (linkPing > 0 && linkPing <= roundTrip) {
             notes.add("with speed-up " + factor + ", 'protocol.link-ping' is " + text(linkPing)
                     + ", but a round trip takes up to " + text(roundTrip)
-                    + ", so long links will seem to lose packets; lengthen 'protocol.link-ping'");
+                    + ", so long links will seem to lose packets; set 'protocol.link-ping: "
+                    + above(roundTrip, scenario) + "'");
         }
         long epoch = protocol.micros("epoch");
         long change = scenario.timing().decisionMicros() + ROUND_TRIPS_PER_CHANGE * roundTrip;
         if (epoch > 0 && epoch <= change) {
             notes.add(prefix + "'protocol.epoch' to " + text(epoch) + ", but a change of links takes up to "
-                    + text(change) + " to become known, so peers will decide on outdated links");
+                    + text(change) + " to become known, so peers will decide on outdated links; set 'protocol.epoch: "
+                    + above(change, scenario) + "'");
         }
         if (hasFailures(scenario)) {
             notes.add(prefix + "sessions and faults, but not 'protocol.ping-timeout', so failures stay undetected for"
                     + " a larger share of the run than without it");
         }
         return notes;
+    }
+
+    /** Returns the setting for the next whole second after a time on the shortened clock. */
+    private static String above(long micros, Scenario scenario) {
+        return scenario.speedUp().written((micros / 1_000_000 + 1) * 1_000_000);
     }
 
     private static boolean hasFailures(Scenario scenario) {

@@ -144,7 +144,7 @@ class FairComparisonsTest {
     void rulesThatCannotActWithTwoLinksAreNamed() throws IOException {
         Result result = run("two-links-leave-no-rule", "k=[4, 8]", "game.epochs=1", "seeds=1");
         result.assertSays(
-                "k = 4 is too small for scramble-1-block to work as designed; raise 'k'. A peer that opens 2 links keeps no scored link");
+                "k = 4 is too small for scramble-1-block to work as designed; set 'k: 6'. A peer that opens 2 links keeps no scored link");
         result.assertSays("k = 4 is too small for perigee-subset");
         assertFalse(result.text.contains("k = 8 is too small"), result.text);
         assertTrue(Files.readString(result.files.directory().resolve("report.html"))

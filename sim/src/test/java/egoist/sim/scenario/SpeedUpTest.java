@@ -14,6 +14,7 @@ import egoist.sim.experiment.Experiment;
 import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.Replication;
 import egoist.sim.random.SeedStreams;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -96,6 +97,20 @@ class SpeedUpTest {
         Scenario.Timing timing = read("mode=protocol", "speed-up=7").base().timing();
         assertEquals(60 * timing.sampleMicros(), timing.durationMicros());
         assertEquals(10 * timing.sampleMicros(), timing.warmupMicros());
+    }
+
+    @Test
+    void theAdvisedPeriodsEndTheirNotes() {
+        List<String> settings = new ArrayList<>(List.of(
+                "mode=protocol",
+                "protocol.defaults=node",
+                "speed-up=10",
+                "protocol.epoch=20s",
+                "network.latency={model: euclidean, side: 2s}"));
+        List<String> notes = SpeedUp.notes(read(settings.toArray(String[]::new)));
+        assertEquals(3, notes.size(), notes::toString);
+        notes.subList(1, 3).forEach(note -> settings.add(note.replaceFirst(".*; set '(.*): (.*)'", "$1=$2")));
+        assertEquals(notes.subList(0, 1), SpeedUp.notes(read(settings.toArray(String[]::new))));
     }
 
     @Test

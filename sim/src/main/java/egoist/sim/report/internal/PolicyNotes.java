@@ -1,5 +1,6 @@
 package egoist.sim.report.internal;
 
+import egoist.protocol.parameter.Durations;
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
@@ -177,7 +178,8 @@ public final class PolicyNotes {
             }
             if (limit != TwoWayLinks.ANY_LINKS && limit <= k) {
                 notes.add("at k = " + k + " the limit of " + limit + " links fills every peer of " + policy.label()
-                        + ", so links can hardly move from their random start; lower 'k' or raise the limit.");
+                        + ", so links can hardly move from their random start; raise the limit"
+                        + lowerDegree(policy.made(), k, peers) + ".");
             }
             if (limit != TwoWayLinks.ANY_LINKS
                     && scenario.simulated()
@@ -192,18 +194,40 @@ public final class PolicyNotes {
                     .forEach(opened -> policy.made()
                             .degreeWarning(opened)
                             .ifPresent(warning -> notes.add("k = " + k + " is too small for " + policy.label()
-                                    + " to work as designed; raise 'k'. A peer that opens " + opened
+                                    + " to work as designed; " + higherDegree(policy.made(), k, peers)
+                                    + ". A peer that opens " + opened
                                     + (opened == 1 ? " link " : " links ") + warning + ".")));
         }
+    }
+
+    /** Advises the nearest k that leaves room under a policy's limit, if there is one. */
+    private static String lowerDegree(WiringPolicy policy, int k, int peers) {
+        for (int lower = k - 1; lower > 1; lower--) {
+            if (policy.mostLinks(policy.degree(lower, peers, 1)) > lower) {
+                return ", or set 'k: " + lower + "'";
+            }
+        }
+        return "";
+    }
+
+    /** Advises the nearest k of which a policy does not warn. With an odd k, peers 0 and 1 may open different numbers of links. */
+    private static String higherDegree(WiringPolicy policy, int k, int peers) {
+        for (int higher = k + 1; higher < peers; higher++) {
+            if (policy.degreeWarning(policy.degree(higher, peers, 0)).isEmpty()
+                    && policy.degreeWarning(policy.degree(higher, peers, 1)).isEmpty()) {
+                return "set 'k: " + higher + "'";
+            }
+        }
+        return "with these parameters, so is every k among " + peers + " peers";
     }
 
     private static void addSkippedRounds(Scenario scenario, Scenario.Chosen<WiringPolicy> policy, List<String> notes) {
         if (scenario.simulated() && !scenario.partialViews() && Talk.isUsedBy(policy.made())) {
             long epoch = scenario.protocol().micros("epoch");
             if (epoch > 0 && scenario.timing().decisionMicros() >= epoch) {
-                notes.add(
-                        policy.label()
-                                + " misses rounds and letters, because each round takes the time of 'decision'; make that shorter than 'protocol.epoch'.");
+                notes.add(policy.label()
+                        + " misses rounds and letters, because each round takes the time of 'decision'; set 'decision: "
+                        + Durations.text(epoch / 10) + "', well within an epoch.");
             }
         }
     }

@@ -1,5 +1,6 @@
 package egoist.sim.report.compare.internal;
 
+import egoist.sim.report.results.internal.MessageAdvice;
 import egoist.sim.report.results.internal.Trend;
 import egoist.sim.result.ResultColumn;
 import java.util.ArrayList;
@@ -98,14 +99,33 @@ public record AnswerNotes(Answer answer) {
                 notes,
                 entry -> entry.candidate().mean(Beside.SKIPPED) > 0,
                 "sources skipped messages that they could not send in time, with ",
-                "; lower 'messages.rate'");
+                "; " + lowerRate());
         add(
                 notes,
                 entry -> entry.candidate().cutOff(),
                 "the deadline cut off the time, so the true one is longer with ",
-                "; raise 'messages.deadline'");
+                "; " + longerDeadline());
         SeedsNeeded.note(answer).ifPresent(notes::add);
         return notes;
+    }
+
+    private String lowerRate() {
+        return answer.entries()
+                .map(Answer.Entry::candidate)
+                .filter(each -> each.mean(Beside.SKIPPED) > 0)
+                .max(Comparator.comparingDouble(each -> each.mean(Beside.SKIPPED)))
+                .map(worst -> worst.advice().lowerRate(1 - worst.mean(Beside.SKIPPED) / 100))
+                .orElse("");
+    }
+
+    private String longerDeadline() {
+        return answer.entries()
+                .map(Answer.Entry::candidate)
+                .filter(Candidate::cutOff)
+                .map(Candidate::advice)
+                .max(Comparator.comparingLong(MessageAdvice::deadlineMicros))
+                .map(MessageAdvice::longerDeadline)
+                .orElse("");
     }
 
     private void addSettling(List<String> notes, Predicate<Answer.Entry> applies) {

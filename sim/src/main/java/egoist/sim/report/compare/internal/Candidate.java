@@ -1,6 +1,7 @@
 package egoist.sim.report.compare.internal;
 
 import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.MessageAdvice;
 import egoist.sim.report.results.internal.SeedValues;
 import egoist.sim.report.results.internal.Trend;
 import java.util.HashMap;
@@ -28,7 +29,8 @@ public record Candidate(
         boolean cutOff,
         String noEffect,
         Map<Double, Double> curve,
-        Paths paths) {
+        Paths paths,
+        MessageAdvice advice) {
     /**
      * The paths of the overlay, which matter whatever the outcome is.
      *
@@ -49,7 +51,8 @@ public record Candidate(
                 false,
                 "",
                 Map.of(),
-                Paths.UNKNOWN);
+                Paths.UNKNOWN,
+                MessageAdvice.UNKNOWN);
     }
 
     /** Returns the mean of a further column, or NaN if it does not apply. */
@@ -62,13 +65,13 @@ public record Candidate(
     }
 
     Candidate at(Treatment other) {
-        return new Candidate(other, values, planned, beside, missing, cutOff, noEffect, curve, paths);
+        return new Candidate(other, values, planned, beside, missing, cutOff, noEffect, curve, paths, advice);
     }
 
     /** Returns a copy that lacks a value for each seed that a rival has, and that its own run should have too. */
     Candidate among(Set<Integer> seedsOfRivals) {
         SeedValues required = values.requiring(seedsOfRivals.stream().filter(planned::contains));
-        return new Candidate(treatment, required, planned, beside, missing, cutOff, noEffect, curve, paths);
+        return new Candidate(treatment, required, planned, beside, missing, cutOff, noEffect, curve, paths, advice);
     }
 
     /** Returns a copy with only the given seeds. */
@@ -84,14 +87,15 @@ public record Candidate(
                 cutOff,
                 noEffect,
                 curve,
-                paths);
+                paths,
+                advice);
     }
 
     /** Returns a copy whose pairs without a path count as not delivered, as they must beside a run with a small penalty. */
     Candidate countingMissingPaths() {
         Map<Beside, SeedValues> more = new HashMap<>(beside);
         more.putIfAbsent(Beside.DELIVERED, of(Beside.NO_PATH).map(share -> 100 - share));
-        return new Candidate(treatment, values, planned, more, missing, cutOff, noEffect, curve, paths);
+        return new Candidate(treatment, values, planned, more, missing, cutOff, noEffect, curve, paths, advice);
     }
 
     boolean cannotDifferFrom(Candidate other) {

@@ -49,7 +49,7 @@ public final class ModeChoice {
             notes.add("the runs differ in 'speed-up', which multiplies traffic and other rates per second");
         }
         if (!defaults(a).equals(defaults(b))) {
-            notes.add("only one run has a node's defaults; set 'protocol.defaults' alike in both");
+            notes.add("only one run has a node's defaults; set 'protocol.defaults: node' in the other");
         }
         return notes;
     }

@@ -101,7 +101,8 @@ final class OutcomeValues {
                 isCutOff(plain),
                 noEffect,
                 curve(),
-                paths());
+                paths(),
+                observations.messageAdvice(treatment, label));
     }
 
     private Candidate.Paths paths() {

@@ -202,6 +202,10 @@ public final class ObservationTable {
         return manifest.path(DEADLINES).path(treatment.point().toString()).asDouble(Double.NaN);
     }
 
+    public MessageAdvice messageAdvice(Treatment treatment, String className) {
+        return MessageAdvice.of(manifest, treatment.point().toString(), className);
+    }
+
     /** Returns the trend of an outcome, or that of the cost if the outcome has no samples. */
     public Trend trend(Treatment treatment, String outcome) {
         return trends.of(treatment, outcome);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.report.Interval;
 import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.MessageAdvice;
 import egoist.sim.report.results.internal.SeedValues;
 import egoist.sim.result.ResultColumn;
 import java.util.List;
@@ -61,7 +62,8 @@ class JudgeTest {
                     cutOff,
                     "",
                     Map.of(),
-                    Candidate.Paths.UNKNOWN);
+                    Candidate.Paths.UNKNOWN,
+                    MessageAdvice.UNKNOWN);
             List<Judge.Pair> pairs = List.of(new Judge.Pair(reference, slow));
             assertEquals(
                     cutOff ? Difference.Verdict.CUT_OFF : Difference.Verdict.WORSE,

@@ -8,6 +8,7 @@ import egoist.protocol.metric.Metrics;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.Effort;
 import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.MessageAdvice;
 import egoist.sim.report.results.internal.RunPeriod;
 import egoist.sim.report.results.internal.SeedValues;
 import egoist.sim.report.results.internal.Series;
@@ -52,7 +53,8 @@ class SentenceTest {
                 false,
                 "",
                 Map.of(),
-                new Candidate.Paths(paths, missing, trend));
+                new Candidate.Paths(paths, missing, trend),
+                MessageAdvice.UNKNOWN);
     }
 
     private static Answer answer(List<Candidate> candidates, ResultColumn outcome) {
