@@ -5,8 +5,10 @@ import egoist.protocol.annotation.Internal;
 import egoist.sim.messages.internal.DeliveryLog;
 import egoist.sim.report.internal.Table;
 import egoist.sim.report.results.Treatment;
+import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -58,8 +60,8 @@ public final class MeasureTable {
         table.add(
                 "mean",
                 row -> (cutOff.contains(Map.entry(MeasureSummary.treatment(row), row.measure())) ? "over " : "")
-                        + Numbers.fixed(row.value().mean(), decimals.apply(row)));
-        table.add("+-95 %", row -> Numbers.fixed(row.value().halfWidth(), decimals.apply(row)));
+                        + format(row.value().mean(), decimals.apply(row)));
+        table.add("+-95 %", row -> format(row.value().halfWidth(), decimals.apply(row)));
         table.add("ratio to BR", row -> Numbers.fixed(row.ratio().mean(), 3));
         table.add("+-95 %", row -> Numbers.fixed(row.ratio().halfWidth(), 3));
         return shown.isEmpty()
@@ -70,7 +72,15 @@ public final class MeasureTable {
     /** Returns the number of decimals that gives the largest mean of a measure four significant digits. */
     private static int decimals(double greatest) {
         int before = greatest == 0 ? 0 : (int) Math.floor(Math.log10(greatest));
-        return Math.max(0, Math.min(MAX_DECIMALS, DIGITS - 1 - before));
+        return Math.max(0, DIGITS - 1 - before);
+    }
+
+    /** Uses an exponent for a measure so small that its decimals would all be zero, such as the error of an estimate. */
+    private static String format(double value, int decimals) {
+        if (decimals < MAX_DECIMALS + DIGITS || !Double.isFinite(value)) {
+            return Numbers.fixed(value, Math.min(MAX_DECIMALS, decimals));
+        }
+        return String.format(Locale.ROOT, "%." + (DIGITS - 1) + "e", new BigDecimal(value));
     }
 
     private static String policy(MeasureSummary.Row row) {

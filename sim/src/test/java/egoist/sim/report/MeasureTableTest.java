@@ -23,6 +23,15 @@ class MeasureTableTest {
     }
 
     @Test
+    void aTinyMeasureIsNotShownAsZero() {
+        String table = MeasureTable.of(
+                List.of(row("error", 3.5e-12, 2e-13), row("drift", -4e-7, Double.NaN), row("lost", 2e-6, 0)));
+        for (String shown : List.of(" 3.500e-12 | 2.000e-13 |", " -4.000e-07 |", " 0.000002 |")) {
+            assertTrue(table.contains(shown), table);
+        }
+    }
+
+    @Test
     void variantsAreShownOnlyIfASettingWouldOtherwisePrintNothing() {
         Interval value = new Interval(10, 2, 1);
         for (String measure : List.of("large/broadcast-finish-s", "newcomer-cost-ratio", "stretch")) {
