@@ -39,8 +39,10 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The overlays that versions 0.4 (c128a94), 0.5 (1feff4f7) and 0.8 (482cc6a0) founded keep working. */
+/** The overlays that versions 0.4 (c128a94), 0.5 (1feff4f7), 0.8 (482cc6a0) and 0.9 (4d590983) founded keep working. */
 @Timeout(600)
 class StoredFleetTest {
     @TempDir
@@ -120,9 +122,10 @@ class StoredFleetTest {
         }
     }
 
-    @Test
-    void theStoreOfTheServerKeepsItsRetainedMessage() throws Exception {
-        StoredNode.copy("482cc6a0", folder);
+    @ParameterizedTest
+    @ValueSource(strings = {"482cc6a0", "4d590983"})
+    void theStoreOfTheServerKeepsItsRetainedMessage(String commit) throws Exception {
+        StoredNode.copy(commit, folder);
         try (Node server = start("server", address)) {
             server.follow(TopicRules.parse("meter/# from all"));
             try (Subscription units = server.topics().subscribe(List.of("meter/unit"), CatchUp.RETAINED)) {

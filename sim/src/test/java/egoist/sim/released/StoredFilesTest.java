@@ -121,6 +121,15 @@ class StoredFilesTest {
         assertTrue(Files.readString(results.resolve("report.html")).contains("lowest-degree"));
     }
 
+    @Test
+    void resultsOfTalkingPoliciesAreComparedAndReported() throws IOException {
+        Path results = copy("4d590983/results-talking");
+        String out = egoist("compare", results.toString(), "--against", "cyclon.py");
+        assertTrue(out.contains("hyparview"), out);
+        egoist("report", results.toString());
+        assertTrue(Files.readString(results.resolve("report.html")).contains("hyparview"));
+    }
+
     /** Returns the mean cost in milliseconds by policy and k. */
     private static Map<String, Double> costs(Path results) throws IOException {
         return ResultFolder.open(results).summary().stream()
