@@ -110,7 +110,7 @@ public final class Replay {
             recorded = recorded.withPolicy(new WithoutHealing(recorded.policy()), recorded.degree());
         }
         if (!replay.skip(JournaledPeer.LETTER_RULES_LINE) && Talk.isUsedBy(recorded.policy())) {
-            recorded = recorded.withPolicy(new FirstLetterRules(recorded.policy()), recorded.degree());
+            recorded = recorded.withPolicy(FirstLetterRules.of(recorded.policy()), recorded.degree());
         }
         return replay.run(new JournaledPeer(id, seed, recorded, world, replay::write), world, recorded);
     }
@@ -280,7 +280,7 @@ public final class Replay {
             made = new WithoutHealing(made);
         }
         if (!header.containsKey(JournaledPeer.LETTER_RULES) && Talk.isUsedBy(made)) {
-            made = new FirstLetterRules(made);
+            made = FirstLetterRules.of(made);
         }
         return new PeerRecipe(
                 Integer.parseInt(required(header, "degree")),

@@ -44,7 +44,7 @@ class JournalOfLettersTest {
         WiringPolicy policy = DeclaredPolicy.of(new LinkingBack());
         List<String> lines = new ArrayList<>();
         JournaledPeer peer = new JournaledPeer(
-                0, 5, config(asksAgain ? policy : new FirstLetterRules(policy)), new StillWorld(), lines::add);
+                0, 5, config(asksAgain ? policy : FirstLetterRules.of(policy)), new StillWorld(), lines::add);
         peer.start();
         for (int i = 0; i < 2; i++) {
             peer.receive(1, Letter.of(null));
