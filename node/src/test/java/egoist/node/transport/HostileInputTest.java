@@ -113,6 +113,14 @@ class HostileInputTest {
         return node.traffic().rejected().getOrDefault(reason, 0L);
     }
 
+    /** Leaves out the node's own frames for the members of earlier tests, which it can no longer reach. */
+    private long rejectedInputs() {
+        return node.traffic().rejected().keySet().stream()
+                .filter(reason -> !reason.startsWith("queue-"))
+                .mapToLong(this::rejected)
+                .sum();
+    }
+
     private void await(String what, Await.Condition condition) throws Exception {
         Await.until(what, condition, node::traffic);
     }
@@ -190,7 +198,7 @@ class HostileInputTest {
         Credentials credentials = Credentials.sharedKey(identity, KEY, DenyList.empty());
         try (BadPeer lost = new BadPeer(credentials, "elsewhere", attackerAddress, victimAddress)) {
             assertThrows(IOException.class, lost::connect);
-            await("a refusal", () -> !node.traffic().rejected().isEmpty());
+            await("a refusal", () -> rejectedInputs() > 0);
             assertEquals(0, node.traffic().handshakes().getOrDefault("ok", 0L));
         }
     }
@@ -370,12 +378,7 @@ class HostileInputTest {
             }
         }
         // Each connection is counted once, when it is refused or when its handshake fails.
-        await(
-                "their end",
-                () -> node.traffic().rejected().values().stream()
-                                .mapToLong(Long::longValue)
-                                .sum()
-                        == sockets.length);
+        await("their end", () -> rejectedInputs() == sockets.length);
         await("room for another", () -> {
             try (BadPeer next = attacker(KEY)) {
                 next.connect();

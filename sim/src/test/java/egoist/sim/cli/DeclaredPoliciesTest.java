@@ -222,7 +222,7 @@ class DeclaredPoliciesTest {
         runs.write("p.py", "reads = []\nring = False\ndef choose(problem):\n    return []\n");
         String text =
                 PolicyRuns.text(runs.run(Kind.GAME, "p.py, k-random, direct").expect(0));
-        assertTrue(text.contains("over 5 % fewer with p.py."), text);
+        assertTrue(text.contains("over 5 % fewer links with p.py than"), text);
     }
 
     @Test

@@ -67,10 +67,7 @@ class EntryLimitsTest {
                 .expect(0));
         assertEquals(List.of(0L, 0L), List.of(ringLinks("close-random"), ringLinks("t-man")));
         assertTrue(ringLinks("ringed") > 0 && ringLinks("closest") > 0);
-        assertTrue(
-                text.matches(
-                        ".*a ring [a-z ]+ takes up to [0-9.]+ % of the links of (closest|ringed), [0-9.]+ % of the links of (ringed|closest)\\. .*"),
-                text);
+        assertTrue(text.matches(".*a ring [a-z ]+ takes up to [0-9.]+ % of the links of closest, ringed; .*"), text);
     }
 
     @Test

@@ -143,6 +143,6 @@ class LargeGamesRunTest {
         Files.writeString(runs, Files.readString(runs).replace(",5,40,", ",5," + (Topology.MAX_PEERS + 1) + ","));
         Files.writeString(out.resolve("wirings.csv"), "policy\nmust not be read\n");
         String page = HtmlReport.of(ResultFolder.open(out));
-        assertTrue(page.contains("\"topologies\":[]") && page.contains("all are in wirings.csv"));
+        assertTrue(page.contains("\"topologies\":[]") && page.contains("--format graphml"));
     }
 }

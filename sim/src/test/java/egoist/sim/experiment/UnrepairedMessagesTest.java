@@ -254,8 +254,8 @@ class UnrepairedMessagesTest {
         messages.repair=true; messages.forwarding=gossipsub              | with 'repair: true' cannot run in mode game
         messages.forwarding="{rule: turbine}"                            | quotes only in a sweep
         mode=protocol; sample=1m                                         | set 'sample' to at most 30s
-        mode=live                                                        | real nodes always repair
-        mode=live; messages.repair=true; messages.deliveries=true        | nodes do not report the path of a message
+        mode=live                                                        | live peers always repair
+        mode=live; messages.repair=true; messages.deliveries=true        | live peers do not report the path of a message
         messages.classes.a.repair=true                                   | repair
         peers=9000; messages.forwarding=turbine; messages.kbytes=1000    | would not fit in memory
         warmup=55s                                                       | no message would be measured
