@@ -79,10 +79,14 @@ class AdviceTest {
                 "joined earlier|peers: 40; mode: protocol; protocol.view: partial; warmup: 1m; duration: 2m",
                 "is too small|k: 2; game.epochs: 2; policies: [close-random]",
                 "fills every peer|k: 6; game.epochs: 2; policies: [{policy: close-random, most-links: 5}]",
-                "between two samples|peers: 5; mode: protocol; speed-up: 2; warmup: 1m; duration: 3m; faults: [{fault: slow, peers: 0-2, by: 1ms, from: 122s, until: 128s}]",
-                "cannot keep up|peers: 5; k: 2; warmup: 10s; duration: 13s; sample: 1s; messages: {repair: false, deadline: 1s, kbytes: 50, uplink-mbps: 1}; messages.classes.big.rate: 20",
-                "deadline cut off the|peers: 5; k: 2; warmup: 10s; duration: 13s; sample: 1s; messages: {repair: false, rate: 2}; messages.deadline: 50ms; compare.by: messages-p90-ms",
-                "sources skipped|peers: 5; k: 2; warmup: 10s; duration: 13s; sample: 1s; mode: protocol; join-over: 1s; messages: {sources: 1, deadline: 1s, kbytes: 500}; messages.rate: 40; compare.by: messages-delivered-share",
+                "between two samples|peers: 5; mode: protocol; speed-up: 2; warmup: 1m; duration: 3m; "
+                        + "faults: [{fault: slow, peers: 0-2, by: 1ms, from: 122s, until: 128s}]",
+                "cannot keep up|peers: 5; k: 2; warmup: 10s; duration: 13s; sample: 1s; "
+                        + "messages: {repair: false, deadline: 1s, kbytes: 50, uplink-mbps: 1}; messages.classes.big.rate: 20",
+                "deadline cut off the|peers: 5; k: 2; warmup: 10s; duration: 13s; sample: 1s; "
+                        + "messages: {repair: false, rate: 2}; messages.deadline: 50ms; compare.by: messages-p90-ms",
+                "sources skipped|peers: 5; k: 2; warmup: 10s; duration: 13s; sample: 1s; mode: protocol; join-over: 1s; "
+                        + "messages: {sources: 1, deadline: 1s, kbytes: 500}; messages.rate: 40; compare.by: messages-delivered-share",
                 "verdict is on the cost|applications: [propagation]"
             })
     void followingTheAdviceEndsTheNote(String words, String start) throws IOException {
