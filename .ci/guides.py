@@ -165,7 +165,7 @@ class Reader:
             elif mark.startswith("$ "):
                 printed = self.run("server", mark[2:] + " 2>&1")
                 require(content == f"{mark}\n{printed}", f"the page shows another output; run scenarios/readme.sh\n{printed}")
-            elif language == "sh":
+            elif language == "sh" and mark != "needs machines":
                 for command in content.splitlines():
                     self.run("server", command)
             elif mark != "needs machines":
