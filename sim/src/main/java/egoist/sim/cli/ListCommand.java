@@ -22,10 +22,12 @@ import egoist.sim.scenario.ScenarioRegistries;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -48,6 +50,22 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:listed", "1:a bug in Egoist", "2:there is no such list"})
 final class ListCommand implements Callable<Integer> {
+    /** The policies with which the table begins: two baselines, best response, and its main rivals. */
+    static final List<String> FIRST_POLICIES = List.of(
+            "k-random",
+            "k-closest",
+            "best-response",
+            "bounded-best-response",
+            "close-random",
+            "perigee-subset",
+            "gossipsub",
+            "full-mesh");
+
+    private static final List<String> FIRST_SCENARIOS = Stream.of(
+                    "quickstart", "rivals", "planetlab", "what-if", "churn", "forwarding", "thousands", "sockets")
+            .map(name -> "scenarios/" + name + ".yaml")
+            .toList();
+
     /** The kinds of item that the command can list. */
     enum Kind {
         policies,
@@ -87,9 +105,26 @@ final class ListCommand implements Callable<Integer> {
                         .map(line -> List.of(line.kind, line.name, line.description))
                         .toList());
         PrintWriter out = spec.commandLine().getOut();
-        out.print(listing.as(output.format(), table(lines, Terminal.columns(out))));
+        out.print(
+                listing.as(output.format(), table(file == null ? forNewcomers(lines) : lines, Terminal.columns(out))));
         out.flush();
         return ExitCodes.OK;
+    }
+
+    /** Divides a long list into the few entries that a newcomer needs and the others, with a heading as each line's kind. */
+    private List<Line> forNewcomers(List<Line> lines) {
+        if (kind != Kind.policies && kind != Kind.scenarios) {
+            return lines;
+        }
+        List<String> first = kind == Kind.policies ? FIRST_POLICIES : FIRST_SCENARIOS;
+        return lines.stream()
+                .sorted(Comparator.comparingInt(
+                        line -> first.contains(line.name) ? first.indexOf(line.name) : first.size()))
+                .map(line -> new Line(
+                        first.contains(line.name) ? "start with these" : "further " + kind,
+                        line.name,
+                        line.description))
+                .toList();
     }
 
     /** Formats one entry per line, with a heading for each kind if there are several kinds. */

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Generates the reference of the built-in policies, on which a passage that several policies share stands only once. */
 final class PolicyPage {
@@ -54,12 +55,24 @@ final class PolicyPage {
     }
 
     private void addOverview() {
-        paragraphs.add("## Overview\n");
-        paragraphs.add(policies.stream()
-                .map(policy -> KeyRow.line(link(policy), policy.description().replace(BOTH_WAYS, "")))
-                .collect(Collectors.joining("", KeyRow.header("policy", "rule"), "")));
+        List<String> first = ListCommand.FIRST_POLICIES;
+        addTable(
+                "Start with these",
+                first.stream().map(ScenarioRegistries.standard().policies()::get));
+        addTable("Further policies", policies.stream().filter(policy -> !first.contains(policy.name())));
         paragraphs.add("The links of these policies carry traffic in both directions: "
                 + names(policy -> policy.description().contains(BOTH_WAYS)) + ".\n");
+        paragraphs.add("""
+            `k-regular` rounds its offsets to the nearest peer, because rounding down would make pairs link to each other.
+            Under the metric `load`, all links of a peer cost the same, so `k-closest` prefers the candidates with the cheapest outgoing link.
+            """);
+    }
+
+    private void addTable(String heading, Stream<Registry.Entry<?>> entries) {
+        paragraphs.add("## " + heading + "\n");
+        paragraphs.add(entries.map(
+                        policy -> KeyRow.line(link(policy), policy.description().replace(BOTH_WAYS, "")))
+                .collect(Collectors.joining("", KeyRow.header("policy", "rule"), "")));
     }
 
     private void addKnowledge() {

@@ -154,6 +154,37 @@ class RunCommandTest {
     }
 
     @Test
+    void longListsBeginWithEightEntriesAndLoseNone() {
+        String home = System.setProperty("egoist.home", "..");
+        try {
+            assertBeginsWithEight("policies", "k-random");
+            assertBeginsWithEight("scenarios", "scenarios/quickstart.yaml");
+        } finally {
+            if (home == null) {
+                System.clearProperty("egoist.home");
+            } else {
+                System.setProperty("egoist.home", home);
+            }
+        }
+    }
+
+    private static void assertBeginsWithEight(String kind, String first) {
+        List<String> table = egoist("list", kind).out().lines().toList();
+        assertEquals("start with these", table.get(0));
+        assertTrue(table.get(1).startsWith("  " + first + " "), table.get(1));
+        assertEquals(List.of("", "further " + kind), table.subList(9, 11));
+        String csv = egoist("list", kind, "--format", "csv").out();
+        assertFalse(csv.contains("start with these"), csv);
+        assertEquals(
+                csv.lines().skip(1).map(row -> row.split(",", 3)[1]).sorted().toList(),
+                table.stream()
+                        .filter(row -> row.startsWith(" "))
+                        .map(row -> row.strip().split(" ", 2)[0])
+                        .sorted()
+                        .toList());
+    }
+
+    @Test
     void listsEveryRegistry() {
         assertTrue(egoist("list", "policies").out().contains("hybrid-best-response"));
         assertTrue(egoist("list", "models").out().contains("heavy-tailed"));
