@@ -184,7 +184,7 @@ final class ProtocolKeys {
                         "full",
                         List.of("full", "partial"),
                         "full: a peer knows all members and their links; partial: only a sample of the members, for"
-                                + " simulations of up to a million peers. Real nodes keep full views"),
+                                + " studies of up to a million peers"),
                 Parameter.choice(
                         "upkeep",
                         "all",

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.parallel.Resources;
 /** Follows the guides in an empty folder, as their readers do. {@code scenarios/readme.sh} regenerates the output that they show. */
 @ResourceLock(Resources.SYSTEM_PROPERTIES)
 class GuidesTest {
-    private static final String PIPE = " \\| head -n ";
+    private static final String PIPE = " \\| (head|tail) -n ";
     private static final Pattern WORD = Pattern.compile("'[^']*'|\\S+");
     private static final String PLANETLAB =
             "public-data/uofa-rzhu3/NetLatency-Data/a5845579654bf3b7f191d2697c0de24ec485b8e9/PlanetLab/PlanetLabData_1.gz";
@@ -55,10 +55,20 @@ class GuidesTest {
     @Test
     void ownPolicyPrintsWhatIsShown() throws IOException {
         Programs.assumeInstalled("python3");
-        for (ManualPage.Block block : prepare("write-a-policy.md", 4).blocks()) {
-            boolean beaten = block.command().contains("--fail-on better");
-            assertShown(block, run(block.command(), beaten ? 3 : 0));
+        follow("write-a-policy.md", 3);
+        String differences = run("egoist sim compare results/contest --against spread --fail-on better", 3);
+        for (String row : List.of("k-random .* worse", "perigee-subset .* better", "best-response .* better")) {
+            assertTrue(Pattern.compile(row).matcher(differences).find(), differences);
         }
+    }
+
+    @Test
+    void ownDataPrintsWhatIsShown() throws IOException {
+        follow("measured-data.md", 1);
+        prepare("first-study.md", 2);
+        String output =
+                run("egoist sim run study.yaml --set network.latency.file=rtt.csv --set k=2 --out results/mine", 0);
+        assertTrue(output.contains("5 peers, 5 seeds"), output);
     }
 
     @Test
@@ -112,12 +122,12 @@ class GuidesTest {
      */
     @Test
     void firstStudyRunsOnAGeneratedMatrix() throws IOException {
-        ManualPage guide = prepare("first-study.md", 4);
+        ManualPage guide = prepare("first-study.md", 2);
         new GeneratedDelays(30).write(study.folder.resolve("generated.csv"));
         study.write("study.yaml", guide.files().get("study.yaml").replace("data: planetlab", "file: generated.csv"));
         for (ManualPage.Block block : guide.blocks()) {
             String output = run(block.command(), 0);
-            if (block.command().contains("rtt.csv") || block.command().contains(" plot ")) {
+            if (block.command().contains(" plot ")) {
                 assertShown(block, output);
             } else {
                 assertTrue(output.contains("| k-closest "), output);
@@ -137,7 +147,7 @@ class GuidesTest {
         try (InputStream in = new GZIPInputStream(Files.newInputStream(PublicData.path(PLANETLAB)))) {
             Files.copy(in, cached.resolve("PlanetLabData_1"));
         }
-        for (ManualPage.Block block : prepare("first-study.md", 4).blocks()) {
+        for (ManualPage.Block block : prepare("first-study.md", 2).blocks()) {
             ProcessBuilder builder = new ProcessBuilder(
                             SimProcess.command(arguments(block.command()).toArray(String[]::new)))
                     .directory(study.folder.toFile())
@@ -194,7 +204,12 @@ class GuidesTest {
     private static void assertShown(ManualPage.Block block, String output) {
         String[] pipe = block.command().split(PIPE, -1);
         int count = pipe.length > 1 ? Integer.parseInt(pipe[1]) : Integer.MAX_VALUE;
-        String visible = output.lines().limit(count).map(line -> line + "\n").collect(Collectors.joining());
+        long skipped = block.command().contains("| tail ") ? output.lines().count() - count : 0;
+        String visible = output.lines()
+                .skip(skipped)
+                .limit(count)
+                .map(line -> line + "\n")
+                .collect(Collectors.joining());
         assertEquals(block.output(), visible, block.command() + ": run scenarios/readme.sh");
     }
 }
