@@ -79,7 +79,7 @@ final class NodeOverlay implements Overlay {
     }
 
     @Override
-    public boolean isApart(GlobalId member) {
+    public boolean cannotConnect(GlobalId member) {
         return ground.legs().reach().isApart(member);
     }
 

@@ -75,10 +75,13 @@ public final class Reach {
         return directory.self().isHidden() && isHidden(member) && isApart(member);
     }
 
-    /** Returns whether the latest attempts to connect to a member failed both ways. It may also have stopped. */
+    /**
+     * Returns whether the latest attempts to connect to a member failed both ways. It may also have stopped. Despite this
+     * method's released name, a path of links may still lead to the member.
+     */
     public boolean isApart(GlobalId member) {
         KnownNode node = directory.record(member);
-        return node != null && pairs.areApart(directory.self(), node) && !isConnected(node);
+        return node != null && pairs.neitherCanDial(directory.self(), node) && !isConnected(node);
     }
 
     /** Returns whether a relay can connect to an exit. A relay of an older version cannot ask for a call-back. */

@@ -122,16 +122,16 @@ final class Surroundings {
         LongSummaryStatistics ahead = links.health().stream()
                 .mapToLong(link -> link.clockAheadMillis() / 1000)
                 .summaryStatistics();
-        boolean apart = ahead.getCount() > 1
+        boolean skewed = ahead.getCount() > 1
                 && (ahead.getMin() > LinkTransport.SKEW_SECONDS || ahead.getMax() < -LinkTransport.SKEW_SECONDS);
-        if (apart) {
+        if (skewed) {
             text = "this machine's clock is more than a minute " + (ahead.getMin() > 0 ? "behind" : "ahead of")
                     + " those of all connected members";
         }
         context.reporter()
                 .problems(
                         "skew",
-                        refused || apart ? List.of(NodeProblem.warning(NodeProblem.Cause.CLOCK, text)) : List.of());
+                        refused || skewed ? List.of(NodeProblem.warning(NodeProblem.Cause.CLOCK, text)) : List.of());
     }
 
     private void happened(NodeEvent.Kind kind, String text) {

@@ -118,7 +118,7 @@ final class History {
                 .filter(second -> second != BEFORE && second != NEVER)
                 .forEach(second -> events.add(new Event(second, Action.CHANGE_CUTS, 0)));
         events.sort(Comparator.comparingInt(Event::second));
-        // If some pairs stay apart, one member may need a link to every other.
+        // If some pairs cannot connect, one member may need a link to every other.
         boolean allConnect = members().stream().allMatch(a -> members().stream().allMatch(b -> connects(a, b)));
         k = !allConnect ? 6 : bothWays ? 4 : 2;
         incident = Incident.values()[Math.floorMod(seed, Incident.values().length)];

@@ -30,7 +30,7 @@ public interface Overlay {
     long relayRate(GlobalId member);
 
     /** Returns whether the latest attempts to connect to that member directly have failed, whoever dialled. */
-    default boolean isApart(GlobalId member) {
+    default boolean cannotConnect(GlobalId member) {
         return needsRelay(member);
     }
 

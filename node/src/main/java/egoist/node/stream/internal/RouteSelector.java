@@ -133,7 +133,7 @@ final class RouteSelector implements CircuitPool.Listener {
         long now = overlay.nanos();
         markInUse(id, now);
         markActive(id, now);
-        if (overlay.isApart(id)) {
+        if (overlay.cannotConnect(id)) {
             // The direct route comes last, because it will probably fail again.
             return Stream.concat(relayedRoutes(id, now).stream(), Stream.of(Way.DIRECT))
                     .map(route -> attempt(id, route))

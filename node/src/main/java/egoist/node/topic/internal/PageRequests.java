@@ -59,7 +59,8 @@ final class PageRequests {
     Ask sending(Ask.Builder ask, long nowMillis) {
         if (referral != null && ask.getAfter() >= referral.getUntil()) {
             referral = null;
-            // A busy source always has new messages, and the last page must eventually take them.
+            // A busy source builds up a new backlog during each direct fetch, and would refer this node forever.
+            // So raise the size up to which it answers with the last page instead.
             directAboveBytes = Math.min(MAX_PAGE_BYTES, 4 * directAboveBytes);
         }
         askedMillis = nowMillis;

@@ -67,7 +67,8 @@ final class Replay {
     }
 
     /**
-     * Reports the page's gaps to the subscribers, and then delivers each message that was published since its rule began.
+     * Reports the page's gaps to the subscribers, and then delivers its messages. It skips those that were published before
+     * this node's setting {@code topics} accepted them, and reports a gap where that order is in doubt.
      *
      * @param items the page's messages, without the invalid ones and those that this node has had before
      */

@@ -4,7 +4,10 @@ import egoist.protocol.policy.Reads.Input;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Describes an input for the drivers, for the line protocol and for its Python side, which has no list of its own. */
+/**
+ * Says where one of a policy's inputs comes from, and how the line protocol writes it. The drivers and the Python code all
+ * rely on these traits, so that none needs its own list of inputs.
+ */
 public record InputTraits(Source source, Format format) {
     /** Where an input comes from. */
     public enum Source {

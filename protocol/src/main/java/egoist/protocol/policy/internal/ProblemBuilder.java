@@ -38,7 +38,11 @@ public final class ProblemBuilder {
         this.ties = self;
     }
 
-    /** Returns the brief problem of a request for a link. The requester must be among the partners. */
+    /**
+     * Returns the problem from which a policy decides whether to accept a link. It has no candidates or matrix of costs.
+     *
+     * @param facts must list the requesting peer as well as the partners
+     */
     public static WiringProblem request(
             int self, int degree, PathAlgebra algebra, LinkFacts facts, Wiring current, long seed, Memory memory) {
         return new ProblemBuilder(self, degree, algebra, union(facts.peers(), self))

@@ -1,6 +1,6 @@
 package egoist.node.stream.way.internal;
 
-/** The protocol that a measurement used. The two are kept apart, because networks often police or block only UDP. */
+/** The protocol that a measurement used. The two are kept separate, because networks often police or block only UDP. */
 public enum Transport {
     TCP,
     UDP

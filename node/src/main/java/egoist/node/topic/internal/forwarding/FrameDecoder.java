@@ -67,7 +67,7 @@ final class FrameDecoder {
         /** Sees a chunk before any check. */
         default void preview(BatchHeader header, ChunkFrame frame) {}
 
-        /** Sees each frame, for the fields that concern the connection rather than the core. */
+        /** Called with each frame before it becomes a packet, so that the connection can note requests and deliver parcels. */
         default void read(MessageFrame frame) {}
     }
 

@@ -140,7 +140,7 @@ public record LinkContext(
         }
     }
 
-    /** Counts a frame that a queue has dropped. Letters are counted apart, because nobody resends them. */
+    /** Counts a frame that a queue has dropped. Letters are counted separately, because nobody resends them. */
     public void frameDropped(Outgoing frame, String reason) {
         boolean letter = frame.kind().equals("letter");
         counters.rejected(letter ? "letter-unsent" : reason);

@@ -78,7 +78,8 @@ public final class LostMembers {
         try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
             lines.filter(line -> line.matches("[0-9a-f]{32}( [0-9]{1,12})?")).forEach(this::load);
         } catch (IOException | UncheckedIOException e) {
-            // As at a first start, members are expected from when they are seen. Stored records are dialled anyway.
+            // Without the file, a member can be reported as lost only after this run has seen it.
+            // The node still dials the members whose records it has stored.
         }
         this.saved = text();
     }

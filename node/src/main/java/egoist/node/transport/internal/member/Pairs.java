@@ -152,7 +152,7 @@ public final class Pairs {
     }
 
     /** Returns whether neither node can dial the other, judging by the latest attempts. */
-    public synchronized boolean areApart(KnownNode self, KnownNode node) {
+    public synchronized boolean neitherCanDial(KnownNode self, KnownNode node) {
         Pair pair = pair(self, node);
         return pair.pauseNanos > 0 && !pair.dialsIn && (pair.callFailed || areHidden(self, node));
     }

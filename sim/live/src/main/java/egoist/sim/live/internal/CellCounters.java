@@ -17,7 +17,7 @@ final class CellCounters {
     /** The measure that counts, by reason, the input that the nodes' transports rejected. */
     static final String REJECTED = "node-rejections";
 
-    /** The traffic of the roster and then of each peer, apart so that the peers' threads do not wait for each other. */
+    /** The traffic of the roster and then of each peer, separate so that the peers' threads do not wait for each other. */
     private final Traffic[] sent;
 
     final LetterLedger letters = new LetterLedger();
