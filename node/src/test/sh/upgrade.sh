@@ -32,6 +32,8 @@ found() {
 }
 
 step 'an upgrade'
+# dpkg -i installs any version, but apt upgrades only to a later one.
+dpkg --compare-versions "$(dpkg-deb -f "$1" Version)" gt "$(dpkg-deb -f "$2" Version)"
 as 'dpkg -i /old.deb'
 found
 change new

@@ -51,7 +51,8 @@ class VersionTest {
         "0.1.0, bdcdcf145f54, 0.3",
         "0.1.0, bdcdcf145f54-dirty, before 0.4",
         "0.1.0, unknown, before 0.4",
-        "0.4.0, 0123456789ab, 0.4.0"
+        "0.4.0, 0123456789ab, 0.4.0",
+        "0.10.0, 0123456789ab, 0.10.0"
     })
     void versionsThatRecordedTheSameNumberAreDistinguished(String text, String commit, String version) {
         assertEquals(version, Version.recorded(text, commit));

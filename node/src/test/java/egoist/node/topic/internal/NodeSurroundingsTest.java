@@ -14,7 +14,26 @@ class NodeSurroundingsTest {
     @CsvSource({"0.5.0, false", "0.6.0, true"})
     void theRecordOfAnUpgradedMemberIsNoRunOfItsEarlierVersion(String version, boolean hasStore) {
         GlobalId id = new GlobalId(1, 2);
-        List<Member> listed = List.of(new Member(
+        List<Member> listed = listed(id, version);
+        assertEquals(
+                Map.of(id, new Surroundings.LegacyRun(7, hasStore)),
+                NodeSurroundings.legacyRuns(listed, unused -> 7, unused -> version));
+        assertEquals(Map.of(), NodeSurroundings.legacyRuns(listed, unused -> 8, unused -> "0.7.0"));
+    }
+
+    /** As text, 0.10 starts like 0.1 and sorts before 0.6. */
+    @ParameterizedTest
+    @CsvSource({"0.1, true", "0.1 or 0.2, true", "0.9.0, false", "0.10.0, false", "0.60.0, false"})
+    void aTwoDigitVersionIsNotTakenForAnEarlyOne(String version, boolean legacy) {
+        GlobalId id = new GlobalId(1, 2);
+        assertEquals(
+                legacy,
+                NodeSurroundings.legacyRuns(listed(id, version), unused -> 7, unused -> version)
+                        .containsKey(id));
+    }
+
+    private static List<Member> listed(GlobalId id, String version) {
+        return List.of(new Member(
                 id.toString(),
                 "n",
                 "",
@@ -27,9 +46,5 @@ class NodeSurroundingsTest {
                 List.of(),
                 Member.Reach.DIRECT,
                 version));
-        assertEquals(
-                Map.of(id, new Surroundings.LegacyRun(7, hasStore)),
-                NodeSurroundings.legacyRuns(listed, unused -> 7, unused -> version));
-        assertEquals(Map.of(), NodeSurroundings.legacyRuns(listed, unused -> 8, unused -> "0.7.0"));
     }
 }

@@ -50,6 +50,7 @@ class MemberVersionsTest {
         assertEquals(Set.of("0.1 or 0.2"), storedBy("915b121/node/data-n1"));
         assertEquals("0.2", versions.of(node(NodeRecord.newBuilder().setCarries(Legs.EXITS), 0)));
         assertEquals(Set.of("0.3"), storedBy("bdcdcf1/node/key/server/egoist-data"));
+        assertEquals(Set.of("0.9.0"), storedBy("4d590983/node/server/egoist-data"));
     }
 
     @Test
