@@ -212,8 +212,8 @@ def first_overlay(reader: Reader, text: str) -> None:
     reader.run("desktop", "ssh -p 2222")
 
 
-def first_sensor(reader: Reader, text: str) -> None:
-    reader.follow(text)
+def mqtt(reader: Reader, text: str) -> None:
+    reader.follow(text.split("\n## ")[1])  # the later sections are for reference
     reader.prints("sensors/garden/temperature 21.7")
 
 
@@ -254,7 +254,7 @@ def to_real_machines(reader: Reader, text: str) -> None:
 GUIDES: dict[str, tuple[Callable[[Reader, str], None], list[str]]] = {
     "README.md": (readme, ["server"]),
     "node/docs/first-overlay.md": (first_overlay, ["server", "laptop", "desktop"]),
-    "node/docs/first-sensor.md": (first_sensor, ["server", "garden"]),
+    "node/docs/mqtt.md": (mqtt, ["server", "garden"]),
     "sim/docs/to-real-machines.md": (to_real_machines, ["server", "laptop", "desktop", "garden"]),
 }
 

@@ -134,7 +134,7 @@ class MqttClientsTest {
                 .filter(one -> succeeds(one, "-c", "import paho.mqtt"))
                 .findFirst();
         assumeTrue(python.isPresent(), "Python's Paho is not installed");
-        String program = Files.readString(Path.of("docs/first-sensor.md"))
+        String program = Files.readString(Path.of("docs/mqtt.md"))
                 .split("```python\n", -1)[1]
                 .split("```", -1)[0];
         Files.writeString(

@@ -1,10 +1,10 @@
 #!/bin/sh
-# Runs the commands of docs/first-sensor.md as printed, as an ordinary user on two machines. Then the server's node becomes a service and is rebooted.
-# Usage, as root: first-sensor.sh target/egoist-0.10.0.tar.gz. Needs python3-paho-mqtt, mosquitto-clients and what machines.sh needs.
+# Runs the commands of docs/mqtt.md as printed, as an ordinary user on two machines. Then the server's node becomes a service and is rebooted.
+# Usage, as root: mqtt.sh target/egoist-0.10.0.tar.gz. Needs python3-paho-mqtt, mosquitto-clients and what machines.sh needs.
 set -eu
 archive=$(realpath "$1")
 here=$(realpath "$(dirname "$0")")
-guide=$here/../../../docs/first-sensor.md
+guide=$here/../../../docs/mqtt.md
 if [ -z "${OWN_MOUNTS:-}" ]; then OWN_MOUNTS=private exec unshare --mount sh "$0" "$archive"; fi
 # shellcheck source=SCRIPTDIR/machines.sh
 . "$here/machines.sh"
