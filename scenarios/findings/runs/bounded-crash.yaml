@@ -1,0 +1,20 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: bounded-crash
+description: How does bounded best response recover when a tenth of the peers crash?
+mode: protocol
+peers: 100
+k: 4
+metric: delay
+policies:
+  - {policy: epsilon-best-response, epsilon: 0.001, swaps: block, links: both-ways, most-links: 7, as: exact}
+  - {policy: bounded-best-response, most-links: 7}
+  - {policy: bounded-best-response, most-links: 7, redundancy: 0.02, as: bounded-redundant}
+  - {policy: close-random, most-links: 7}
+seeds: 3
+seed: 1
+network:
+  latency: geographic
+game: {epochs: 40}
+duration: 12m
+sample: 2s
+churn: {model: trace, file: ../../examples/tenth-crashes.csv, crashes: 1}
