@@ -13,8 +13,8 @@ final class RealSizes {
             List.of(Kind.SHUFFLE, Kind.SURVEY, Kind.SURVEY_REPLY, Kind.PING, Kind.PONG);
     /** IPv4 and UDP. */
     private static final int DATAGRAM_HEADERS = 20 + 8;
-    /** A TLS record, IPv4 and TCP with timestamps, and an acknowledgement. */
-    private static final int FRAME_HEADERS = 22 + 52 + 52;
+    /** A TLS 1.3 record with the padding that Java adds, IPv4 and TCP with timestamps, and an acknowledgement. */
+    private static final int FRAME_HEADERS = 38 + 52 + 52;
     /** A signed record in an overlay with a shared key, as the node's {@code NodeRecordsTest} measures it. */
     private static final int KEY_RECORD = 223;
     /** The same in an overlay with certificates. */
