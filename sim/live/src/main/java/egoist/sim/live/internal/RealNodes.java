@@ -20,7 +20,6 @@ public final class RealNodes implements LiveDriver {
     private final Semaphore handshakes = new HandshakeTurns(Runtime.getRuntime().availableProcessors());
 
     private boolean rehearsed;
-    private boolean compilerLimited;
 
     @Override
     public Class<?> nodeClass() {
@@ -29,7 +28,7 @@ public final class RealNodes implements LiveDriver {
 
     @Override
     public Hosts meet(Hosts.Setup setup) throws IOException {
-        limitCompiler();
+        HeapLimit.apply();
         return Meeting.of(setup);
     }
 
@@ -37,7 +36,7 @@ public final class RealNodes implements LiveDriver {
     public synchronized void rehearse(BooleanSupplier stopped) throws IOException {
         try {
             if (!rehearsed) {
-                limitCompiler();
+                CompilerLimit.apply();
                 new Rehearsal(stopped).run();
                 rehearsed = true;
             }
@@ -52,18 +51,11 @@ public final class RealNodes implements LiveDriver {
             if (!cell.scenario().partialViews()) {
                 return runNodes(cell, watcher);
             }
-            limitCompiler();
+            HeapLimit.apply();
             return SocketCell.run(cell, watcher);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return null;
-        }
-    }
-
-    private synchronized void limitCompiler() throws IOException {
-        if (!compilerLimited) {
-            CompilerLimit.apply();
-            compilerLimited = true;
         }
     }
 
