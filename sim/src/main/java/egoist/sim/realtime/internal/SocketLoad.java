@@ -7,7 +7,7 @@ public final class SocketLoad {
     /** The share of the processors that peers may use on average. Beyond it, their bursts delay each other. */
     private static final double CPU_SHARE = 0.35;
 
-    private static final double DATAGRAM_CPU_SECONDS = 100e-6;
+    private static final double DATAGRAM_CPU_SECONDS = 65e-6;
 
     /** The surveys, distances and handshakes of a peer in a busy epoch, for each of its links. */
     private static final double EPOCH_DATAGRAMS = 20;
