@@ -7,6 +7,7 @@ peers: 1000
 k: 8
 policies: [{policy: bounded-best-response, budget-kbps: 2}, close-random]
 seeds: 1
+join-over: 1m
 duration: 5m
 warmup: 4m
 compare: {by: path-cost}

@@ -5,12 +5,12 @@ import egoist.sim.scenario.Scenario;
 /** Estimates the CPU time of live peers with partial views. Nearly all of it goes into datagrams. The constants are rough figures for Linux. */
 public final class SocketLoad {
     /** The share of the processors that peers may use on average. Beyond it, their bursts delay each other. */
-    private static final double CPU_SHARE = 0.35;
+    private static final double CPU_SHARE = 0.45;
 
     private static final double DATAGRAM_CPU_SECONDS = 65e-6;
 
     /** The surveys, distances and handshakes of a peer in a busy epoch, for each of its links. */
-    private static final double EPOCH_DATAGRAMS = 20;
+    private static final double EPOCH_DATAGRAMS = 38;
 
     /** A copy, a notice and its acknowledgement. */
     private static final double MESSAGE_DATAGRAMS = 3;
