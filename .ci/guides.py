@@ -39,6 +39,7 @@ SHORTENED = {
     "--for 30m": "--for 5s",
     "mode=game,protocol,live": "mode=game,protocol,live --set policies=spread.py --set seeds=1 --set duration=2m --set warmup=1m",
     "--set seeds=30": "--set seeds=3",
+    "study.yaml --set mode=protocol,live": "study.yaml --set mode=protocol,live --set peers=40 --set seeds=1 --set speed-up=10 --out live",
 }
 
 # Stands in for ssh: succeeds if the service behind the port greets it.
@@ -183,9 +184,20 @@ class Reader:
 def readme(reader: Reader, text: str) -> None:
     _, study, policy, deployment = re.split(r"(?m)^## [123]\. ", text)
     reader.follow(study + policy)
-    require("| mine.py " in reader.read("output"), "the answer does not rank the policy")
+    ranking = reader.read("output")
+    mean = re.findall(r"With ([\d.]+) ms", policy)[0]
+    require(re.search(rf"\| mine\.py +\| +{mean} ", ranking) is not None, f"the policy does not reach {mean} ms:\n{ranking}")
+    require("choose each other" not in ranking and "fewer links" not in ranking, f"the policy loses links:\n{ranking}")
+    tests = reader.run("server", "egoist sim compare results/study --against mine.py")
+    verdicts = dict(re.findall(r"\| (x-bot|close-random) .*\| (\w+) +\|\n", tests))
+    require(verdicts == {"x-bot": "worse", "close-random": "unclear"}, f"the policy ranks otherwise:\n{tests}")
 
-    command = BLOCK.findall(deployment)[0][2].strip()
+    live, command = (line.partition("#")[0] for line in BLOCK.findall(deployment)[0][2].splitlines())
+    require("live / protocol" in reader.run("server", live), "the study does not compare sockets with their simulation")
+    benchmark = re.findall(r"`java -jar (.*?)`", deployment)[0]
+    timing = reader.run("server", f"java -Djmh.ignoreLock=true -jar {ROOT}/{benchmark} -p peers=50 -p metric=delay -wi 0 -i 1 -r 100ms")
+    require("us/op" in timing, f"the benchmark measures nothing:\n{timing}")
+
     nodes = reader.start("server", command + " --api-port 61224", "printed")
     reader.running.append(nodes)
     eventually("the address of the map", lambda: "live map" in reader.read("printed"))
@@ -195,7 +207,8 @@ def readme(reader: Reader, text: str) -> None:
 
     def has_chosen() -> bool:
         status = json.loads(get("v1/status"))
-        return status["ready"] and status["members"] == 8 and status["outLinks"] == 3 and '"choice"' in get("v1/events")
+        linked = min(3, 7 - status["inLinks"]) <= status["outLinks"] <= 3  # the policy skips the peers that have chosen this one
+        return status["ready"] and status["members"] == 8 and linked and '"choice"' in get("v1/events")
 
     eventually("the links that the policy chooses", has_chosen)
     status = get("v1/status")

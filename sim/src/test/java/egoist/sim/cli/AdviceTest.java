@@ -104,7 +104,13 @@ class AdviceTest {
     @Test
     void skippingInLinksKeepsTwoWayLinks() throws IOException {
         Programs.assumeInstalled("python3");
-        String script = ManualPage.read("README.md").files().get("mine.py");
+        String script = """
+                reads = ["costs"]
+                both_ways = True
+                def choose(problem):
+                    peers = problem.nearest()
+                    return (peers[-1:] + peers[:-1])[:problem.k]
+                """;
         List<String> lines = List.of("k: 6", "game.epochs: 2", "policies: [mine.py, close-random]");
         Files.writeString(folder.resolve("mine.py"), script);
         String note = note(lines, "choose each other");

@@ -24,10 +24,10 @@ class ReadmeTest {
         Matcher entry = Pattern.compile("`\\{(policy: [^}]+)}`").matcher(readme.text());
         assertTrue(entry.find());
         Path scenario =
-                Files.writeString(folder.resolve("study.yaml"), readme.files().get("study.yaml"));
+                Files.writeString(folder.resolve("study.yaml"), "peers: 12\nk: 6\nseeds: 3\ncompare: {by: cost}\n");
         String policies = "policies=[best-response, {" + entry.group(1) + ", as: plain}]";
         String out = folder.resolve("results").toString();
-        Run run = Run.egoist("run", scenario.toString(), "--set", "peers=12", "--set", policies, "--out", out)
+        Run run = Run.egoist("run", scenario.toString(), "--set", policies, "--out", out)
                 .expect(0);
         assertTrue(run.out().contains("best-response and plain are tied"), run.out());
     }
