@@ -243,7 +243,8 @@ final class MergeCommand implements Callable<Integer> {
             List<Summary.Row> rows = folder.summary(reference);
             folder.finish(reference, rows, 0, false);
             RunMessages messages = new RunMessages(err, quiet);
-            messages.info(cells.size() + " cells of " + byIndex.size() + " parts; results in " + out + otherBuild);
+            messages.info(RunMessages.cells(cells.size()) + " of " + byIndex.size() + " parts; results in " + out
+                    + otherBuild);
             details.print(
                     folder,
                     reference,

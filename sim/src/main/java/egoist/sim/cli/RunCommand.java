@@ -301,7 +301,7 @@ final class RunCommand implements Callable<Integer> {
             folder.ranOn(engine.place());
             messages.introduce(
                     job.sweep, job.cells.size(), folder.known(job.cells), earlier, engine.place(), job.directory);
-            before.notes().forEach(note -> messages.info("note: " + note));
+            messages.announce(before);
             if (engine.liveHosts() > 1) {
                 messages.info("note: " + HostsRun.write(job.directory, job.asked, job.sweep.base(), job.programs)
                         + " simulates this run, with the measured delays between the hosts");

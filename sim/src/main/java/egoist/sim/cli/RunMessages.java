@@ -10,10 +10,12 @@ import egoist.sim.report.figure.Figures;
 import egoist.sim.report.html.HtmlReport;
 import egoist.sim.report.internal.CommaNotes;
 import egoist.sim.report.internal.GroupNotes;
+import egoist.sim.run.DryRun;
 import egoist.sim.run.RunFolder;
 import egoist.sim.run.Stopwatch;
 import egoist.sim.run.SweepRun;
 import egoist.sim.run.internal.LiveNotes;
+import egoist.sim.run.internal.LivePlan;
 import egoist.sim.scenario.Engines;
 import egoist.sim.scenario.Mode;
 import egoist.sim.scenario.OtherWorlds;
@@ -38,6 +40,7 @@ final class RunMessages {
     private final PrintWriter err;
     private final boolean quiet;
     private final Set<String> shown = new HashSet<>();
+    private boolean liveSideBySide;
 
     /**
      * Creates the printer.
@@ -47,6 +50,10 @@ final class RunMessages {
     RunMessages(PrintWriter err, boolean quiet) {
         this.err = err;
         this.quiet = quiet;
+    }
+
+    static String cells(long count) {
+        return count + (count == 1 ? " cell" : " cells");
     }
 
     /** Prints a line unless {@code --quiet} was given. */
@@ -97,14 +104,25 @@ final class RunMessages {
     void introduce(Sweep sweep, int cells, int known, boolean earlier, String place, Path directory) {
         Scenario scenario = sweep.base();
         if (known > 0) {
-            info(known + " of " + cells + " cells are already finished in " + directory + "; --force runs them again");
+            info(
+                    cells == 1
+                            ? "the cell is already finished in " + directory + "; --force runs it again"
+                            : known + " of " + cells + " cells are already finished in " + directory
+                                    + "; --force runs them again");
         } else if (earlier) {
             info("replacing the results of an earlier run in " + directory);
         }
         info("egoist " + Version.text() + " (commit " + Version.commit() + "), scenario " + scenario.name() + ", seed "
-                + scenario.seed() + ", " + cells + " cells " + place);
+                + scenario.seed() + ", " + cells(cells) + " " + place);
         data(sweep).forEach(this::info);
         notes(sweep).forEach(this::info);
+    }
+
+    /** Prints the notes on the live cells that are about to run. */
+    void announce(DryRun plan) {
+        plan.notes().forEach(this::note);
+        LivePlan live = plan.live();
+        liveSideBySide = live != null && live.atOnce() > 1;
     }
 
     /** Returns notes on settings that have no effect, or an effect that the user may not expect. */
@@ -155,7 +173,7 @@ final class RunMessages {
     void printNotes(RunFolder folder, boolean brief) {
         for (String note : folder.notes()) {
             if (LiveNotes.isWarning(note)) {
-                err.println("warning: " + note);
+                Terminal.say(err, "warning: " + (liveSideBySide ? LiveNotes.sideBySide(note) : note));
                 err.flush();
             } else if (!brief) {
                 note(note);
@@ -170,7 +188,7 @@ final class RunMessages {
         }
         int failed = folder.failures().size();
         int total = run.cells().size();
-        String counts = total + " cells: " + folder.finished() + " ok, " + failed + " failed, "
+        String counts = cells(total) + ": " + folder.finished() + " ok, " + failed + " failed, "
                 + (total - folder.finished() - failed) + " skipped";
         String plain = ofEachMode(sweep).map(Engines::plain).collect(Collectors.joining());
         info(counts + " in " + Stopwatch.text(seconds) + (plain.isEmpty() ? "" : ", " + plain) + "; results in "

@@ -175,7 +175,7 @@ final class VerifyCommand implements Callable<Integer> {
             throws IOException {
         PrintWriter out = spec.commandLine().getOut();
         if (differences.isEmpty()) {
-            out.println("same: " + cells + " cells, every fingerprint and every "
+            out.println("same: " + RunMessages.cells(cells) + ", every fingerprint and every "
                     + (extended.isEmpty() ? "CSV file" : "stored field") + " of " + directory);
             if (!extended.isEmpty()) {
                 out.println(recorded.otherBuild() + "; this one writes more columns or measures in "

@@ -131,8 +131,9 @@ public record DryRun(
                 "peers     " + values(Cell::peers),
                 "k         " + values(Cell::degree),
                 "seeds     " + cells.stream().map(Cell::seed).distinct().count(),
-                "memory    about " + MemoryEstimate.mebibytes(memory.bytes()) + biggest + "; " + fits
-                        + " into the heap of " + MemoryEstimate.mebibytes(heapBytes),
+                "memory    " + (live == null ? "" : "without live cells, ") + "about "
+                        + MemoryEstimate.mebibytes(memory.bytes()) + biggest + "; " + fits + " into the heap of "
+                        + MemoryEstimate.mebibytes(heapBytes),
                 "time      " + needs(),
                 "");
     }
@@ -140,7 +141,10 @@ public record DryRun(
     /** Returns the part of the report that {@code validate} prints. */
     public String brief() {
         int finished = cells.size() - left.size();
-        return cells.size() + " cells, " + (finished == 0 ? "" : finished + " of them finished, ") + needs();
+        return cells.size()
+                + (cells.size() == 1 ? " cell, " : " cells, ")
+                + (finished == 0 ? "" : finished + " of them finished, ")
+                + needs();
     }
 
     private String needs() {
@@ -156,7 +160,7 @@ public record DryRun(
 
     private String withLive(LivePlan plan) {
         String simulated = time.seconds() == 0 ? "" : "simulated: " + time(time, engine.atOnce()) + "; then ";
-        return simulated + liveTime(plan) + System.lineSeparator() + "nodes     " + plan.fit();
+        return simulated + liveTime(plan) + System.lineSeparator() + "live      " + plan.fit();
     }
 
     private static String liveTime(LivePlan plan) {
@@ -180,7 +184,8 @@ public record DryRun(
         String about = "about " + Stopwatch.text(time.seconds() / atOnce) + " on " + atOnce
                 + (atOnce == 1 ? " core" : " cores");
         return time.known() > 0
-                ? about + ", estimated from " + time.known() + " finished cells"
+                ? about + ", estimated from " + time.known()
+                        + (time.known() == 1 ? " finished cell" : " finished cells")
                 : about + " from a rough model, which may be wrong by a factor of five";
     }
 

@@ -182,7 +182,8 @@ public final class Progress implements AutoCloseable {
 
     private void printLines(double now, double left) {
         if (!status.isTerminal()) {
-            say(done + " of " + total + " cells after " + Stopwatch.text(now) + details(left, underway.text(now)));
+            say(done + " of " + total + (total == 1 ? " cell after " : " cells after ") + Stopwatch.text(now)
+                    + details(left, underway.text(now)));
         }
         List<String> lines = values.lines();
         if (now >= WARM_SECONDS && now + left > PROVISIONAL_SECONDS && !lines.equals(shownValues)) {

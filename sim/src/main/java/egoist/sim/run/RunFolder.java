@@ -455,8 +455,8 @@ public final class RunFolder implements AutoCloseable {
         ResultNotes.unequalTerms(rows, policy -> false).forEach(manifest::limitPolicies);
         manifest.note(MeasureNotes.of(measures));
         MeasureNotes.overload(measures, sweep).ifPresent(manifest::limit);
-        manifest.note(LiveNotes.of(finished));
-        manifest.notes().stream().filter(LiveNotes::isWarning).forEach(manifest::limit);
+        manifest.note(LiveNotes.of(finished, grid));
+        LiveNotes.limits(finished).forEach(manifest::limit);
         failures.forEach(failure -> manifest.failed(failure.cell()));
         own.describeIn(manifest);
         noteUnlistedMeshes();

@@ -134,10 +134,12 @@ public final class ScenarioCodes {
         estimate.\
         """);
 
-    static final Code NOT_LIVE = new Code("E128", "a setting that cannot work on real nodes", """
-        Mode live runs real nodes on this machine. They cannot follow a policy that needs knowledge which no node has, they
-        cannot measure an emulated bandwidth, and their connections neither reorder nor repeat messages. The error gives the
-        reason. Remove the setting, or remove live from 'mode'. 'egoist sim list policies' marks the policies that cannot run live.\
+    static final Code NOT_LIVE = new Code("E128", "a setting that cannot work in mode live", """
+        With full views, mode live runs real nodes. They cannot follow a policy that needs knowledge which no node has, they
+        cannot measure an emulated bandwidth, and their connections neither reorder nor repeat messages. With partial views,
+        each peer has a UDP socket. It cannot be hidden or have a limited rate, it drops repeated datagrams, and a published
+        message must fit into one datagram. The error gives the reason. Remove the setting, or remove live from 'mode'.
+        'egoist sim list policies' marks the policies that cannot run live.\
         """);
 
     /** The code for a live cell whose nodes need more threads, descriptors or memory than the process may have. */

@@ -230,7 +230,7 @@ class SweepTest {
         String condition = "policy=BR,k=2,n=12,metric=delay,seed=1,game.epochs=3,eps=0";
         assertTrue(partial.err().contains("alone: egoist sim run " + file + " --only " + condition), partial.err());
         assertTrue(Files.readString(out.resolve("manifest.json")).contains("\"status\" : \"partial\""));
-        assertTrue(run("alone", "--only", condition).err().contains("1 cells: 1 ok"));
+        assertTrue(run("alone", "--only", condition).err().contains("1 cell: 1 ok"));
         run("partial", "--only", "k=2,eps=0,game.epochs=3").expect(ExitCodes.OK);
         run("whole", "--only", "k=2,eps=0,game.epochs=3").expect(ExitCodes.OK);
         assertSameCsv(folder.resolve("whole"), out);

@@ -81,9 +81,11 @@ public record Distortion(double timerMillis, double worstTimerMillis, double del
                 .toList();
     }
 
+    public boolean hasLateTimers() {
+        return timerMillis > MAX_TIMER_MILLIS || worstTimerMillis > MAX_WORST_TIMER_MILLIS;
+    }
+
     public boolean exceedsBounds() {
-        return timerMillis > MAX_TIMER_MILLIS
-                || worstTimerMillis > MAX_WORST_TIMER_MILLIS
-                || delayShare > MAX_DELAY_SHARE;
+        return hasLateTimers() || delayShare > MAX_DELAY_SHARE;
     }
 }

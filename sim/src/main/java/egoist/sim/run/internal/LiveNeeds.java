@@ -23,6 +23,7 @@ record LiveNeeds(Scenario scenario, int peers, int links) {
 
     private static final int NODE_THREADS = 12;
     private static final int NODE_DESCRIPTORS = 8;
+    private static final int SCRIPT_DESCRIPTORS = 3;
     private static final double NODE_HEAP_BYTES = 1.5e6;
     private static final double SOCKET_HEAP_BYTES = 200e3;
     private static final double MEMBER_HEAP_BYTES = 6e3;
@@ -72,7 +73,10 @@ record LiveNeeds(Scenario scenario, int peers, int links) {
                         .anyMatch(policy -> policy.selection().program() != null)
                 || scenario.messages().rule() instanceof CheckedRule;
         double cpu = peers / SocketLoad.peersOn(room.cores(), scenario, links);
-        return shares(room, (own ? 2.0 : 1.0) * peers, peers, peers * (SOCKET_HEAP_BYTES + retainedBytes()), cpu);
+        // Up to two calls for each processor run at once, each in a process of its own.
+        double pipes = own ? SCRIPT_DESCRIPTORS * Math.min(peers, 2.0 * room.cores()) : 0;
+        return shares(
+                room, (own ? 2.0 : 1.0) * peers, peers + pipes, peers * (SOCKET_HEAP_BYTES + retainedBytes()), cpu);
     }
 
     private Map<Resource, Double> nodeShares(MachineRoom room) {

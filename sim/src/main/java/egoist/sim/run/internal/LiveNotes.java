@@ -1,26 +1,31 @@
 package egoist.sim.run.internal;
 
+import egoist.sim.experiment.Cell;
+import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.Replication;
 import egoist.sim.realtime.internal.Distortion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalDouble;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /** Writes the notes on how much the machine distorted a run's live cells. */
 public final class LiveNotes {
-    private static final String DISTORTED = "this machine distorted ";
+    private static final String DISTORTED = "distorted: ";
     private static final String LOST = "the kernel or the network lost up to ";
+    private static final String REPEAT = ", and repeat the run with --force";
     private static final int MAX_LISTED = 3;
+
+    /** Sockets round each delay to a millisecond, so shorter delays exceed the bound even on an idle machine. */
+    private static final double MIN_SOCKET_DELAY_MILLIS = 10;
 
     private LiveNotes() {}
 
     /** Returns a note on the worst distortion, and a warning if a cell exceeds the bounds; empty without live cells. */
-    public static List<String> of(List<Replication> finished) {
-        List<Replication> live = finished.stream()
-                .filter(run -> !Double.isNaN(distortion(run).timerMillis()))
-                .toList();
+    public static List<String> of(List<Replication> finished, Grid grid) {
+        List<Replication> live = live(finished);
         if (live.isEmpty()) {
             return List.of();
         }
@@ -41,16 +46,12 @@ public final class LiveNotes {
                                 worst(live, Distortion::delayMillis),
                                 100 * share,
                                 100 * Distortion.MAX_DELAY_SHARE));
-        List<Replication> distorted =
-                live.stream().filter(run -> distortion(run).exceedsBounds()).toList();
+        List<Replication> distorted = distorted(live);
         List<String> notes = new ArrayList<>(List.of(figures));
         if (!distorted.isEmpty()) {
-            notes.add(warning(distorted, live.size()));
+            notes.add(warning(distorted, grid));
         }
-        live.stream()
-                .mapToDouble(run -> Distortion.lostShare(run.measures()))
-                .filter(lost -> lost > Distortion.MAX_LOST_SHARE)
-                .max()
+        worstLoss(live)
                 .ifPresent(lost -> notes.add(String.format(
                         Locale.ROOT,
                         "%s%.1f %% of a live cell's datagrams, which a simulation does not; if measures.csv counts them as kernel-dropped, send less at once"
@@ -60,15 +61,90 @@ public final class LiveNotes {
         return notes;
     }
 
-    private static String warning(List<Replication> distorted, int cells) {
+    /** Returns the short notes that stand beside every answer. The warnings have the details and the remedies. */
+    public static List<String> limits(List<Replication> finished) {
+        List<Replication> live = live(finished);
+        int distorted = distorted(live).size();
+        List<String> limits = new ArrayList<>();
+        if (distorted > 0) {
+            limits.add("this machine distorted "
+                    + (live.size() == 1 ? "the live cell" : distorted + " of " + live.size() + " live cells") + "; see "
+                    + Distortion.TIMERS + " and " + Distortion.DELAYS + " in measures.csv");
+        }
+        if (worstLoss(live).isPresent()) {
+            limits.add("a live cell lost datagrams; see " + Distortion.DATAGRAMS + " in measures.csv");
+        }
+        return limits;
+    }
+
+    private static List<Replication> live(List<Replication> finished) {
+        return finished.stream()
+                .filter(run -> !Double.isNaN(distortion(run).timerMillis()))
+                .toList();
+    }
+
+    private static List<Replication> distorted(List<Replication> live) {
+        return live.stream().filter(run -> distortion(run).exceedsBounds()).toList();
+    }
+
+    private static OptionalDouble worstLoss(List<Replication> live) {
+        return live.stream()
+                .mapToDouble(run -> Distortion.lostShare(run.measures()))
+                .filter(lost -> lost > Distortion.MAX_LOST_SHARE)
+                .max();
+    }
+
+    private static String warning(List<Replication> distorted, Grid grid) {
         String named = distorted.stream()
                 .limit(MAX_LISTED)
                 .map(run -> run.cell().toString())
                 .collect(Collectors.joining("; ", "", distorted.size() > MAX_LISTED ? "; ..." : ""));
-        return DISTORTED + distorted.size() + " of " + cells + " live cells beyond the bounds (" + named + "; see "
-                + Distortion.TIMERS + " and " + Distortion.DELAYS
-                + " in measures.csv). Stop other programs, or use -j 1,"
-                + " a lower 'speed-up' or fewer peers, and run them again with --force";
+        List<String> sentences = new ArrayList<>(List.of(DISTORTED + named, symptom(distorted)));
+        if (distorted.stream().anyMatch(run -> hasShortDelays(run, grid))) {
+            sentences.add("Use delays that average at least " + Math.round(MIN_SOCKET_DELAY_MILLIS)
+                    + " ms, because sockets round them to 1 ms");
+        }
+        List<Cell> slow = distorted.stream()
+                .filter(run -> distortion(run).hasLateTimers() || !hasShortDelays(run, grid))
+                .map(Replication::cell)
+                .toList();
+        if (!slow.isEmpty()) {
+            sentences.add(remedies(slow, grid));
+        }
+        return String.join(". ", sentences);
+    }
+
+    private static String symptom(List<Replication> distorted) {
+        double usual = worst(distorted, Distortion::timerMillis);
+        double latest = worst(distorted, Distortion::worstTimerMillis);
+        if (latest > Distortion.MAX_WORST_TIMER_MILLIS) {
+            return String.format(Locale.ROOT, "Timers were up to %.1f s late", latest / 1000);
+        }
+        return usual > Distortion.MAX_TIMER_MILLIS
+                ? String.format(Locale.ROOT, "One timer in 100 was %.0f ms late", usual)
+                : String.format(Locale.ROOT, "Delays were %.1f %% off", 100 * worst(distorted, Distortion::delayShare));
+    }
+
+    private static boolean hasShortDelays(Replication run, Grid grid) {
+        Distortion distortion = distortion(run);
+        return grid.scenario(run.cell()).partialViews()
+                && distortion.delayMillis() / distortion.delayShare() < MIN_SOCKET_DELAY_MILLIS;
+    }
+
+    private static String remedies(List<Cell> slow, Grid grid) {
+        StringBuilder text = new StringBuilder("Stop other programs, or use fewer peers");
+        if (slow.stream().anyMatch(cell -> grid.scenario(cell).speedUp().factor() > 1)) {
+            text.append(" or a lower 'speed-up'");
+        }
+        if (slow.stream().anyMatch(grid::hasScript)) {
+            text.append(" or a faster script");
+        }
+        return text + REPEAT;
+    }
+
+    /** Returns a warning for a run whose live cells ran side by side. A stored note cannot say this, because parts of a run may differ. */
+    public static String sideBySide(String warning) {
+        return warning.endsWith(REPEAT) ? warning + " -j 1" : warning;
     }
 
     /** Returns whether a note says that results are distorted. */

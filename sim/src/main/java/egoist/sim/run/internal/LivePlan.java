@@ -184,7 +184,8 @@ public final class LivePlan {
                     throw new UserError(code + ": " + cell + " needs " + cell.peers()
                             + " real " + needs(cell).noun() + ", but this process has "
                             + resource.label + " for about " + needs(cell).mostNodes(room, resource)
-                            + ", so they do not fit; use fewer peers or links, or " + resource.remedy
+                            + ", so they do not fit; use fewer peers"
+                            + (grid.scenario(cell).partialViews() ? "" : " or links") + ", or " + resource.remedy
                             + "; see 'egoist sim explain "
                             + code + "'");
                 }

@@ -4,6 +4,8 @@ import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,14 +24,16 @@ public record MachineRoom(int cores, long threads, long descriptors, long heapBy
     private static final long USUAL_DESCRIPTORS = 10_240;
     private static final Path CGROUPS = Path.of("/sys/fs/cgroup");
 
-    /** Reads the limits of this process. */
+    /** Reads the limits of this process, less the threads and descriptors that are in use. */
     public static MachineRoom ofProcess() {
         java.lang.management.OperatingSystemMXBean system = ManagementFactory.getOperatingSystemMXBean();
         long heap = Runtime.getRuntime().maxMemory();
         return new MachineRoom(
                 Runtime.getRuntime().availableProcessors(),
-                threadLimit(),
-                system instanceof UnixOperatingSystemMXBean unix ? unix.getMaxFileDescriptorCount() : USUAL_DESCRIPTORS,
+                Math.max(1, threadLimit()),
+                system instanceof UnixOperatingSystemMXBean unix
+                        ? unix.getMaxFileDescriptorCount() - unix.getOpenFileDescriptorCount()
+                        : USUAL_DESCRIPTORS,
                 heap,
                 system instanceof OperatingSystemMXBean sized ? sized.getTotalMemorySize() : heap);
     }
@@ -49,19 +53,45 @@ public record MachineRoom(int cores, long threads, long descriptors, long heapBy
             return USUAL_THREADS;
         }
         least = Math.min(least, number(Path.of("/proc/sys/kernel/pid_max"), "(\\d+)"));
-        least = Math.min(least, number(Path.of("/proc/self/limits"), "Max processes +(\\d+).*"));
+        least = Math.min(least, userThreadsLeft(Path.of("/proc")));
         // A thread has two memory mappings: its stack and the guard below it.
         least = Math.min(least, number(Path.of("/proc/sys/vm/max_map_count"), "(\\d+)") / 2);
-        least = Math.min(least, number(CGROUPS.resolve("pids/pids.max"), "(\\d+)"));
+        least = Math.min(least, groupThreadsLeft(CGROUPS.resolve("pids")));
         for (String line : lines(Path.of("/proc/self/cgroup"))) {
             if (line.startsWith("0::/")) {
                 Path group = CGROUPS.resolve(line.substring("0::/".length()));
                 for (; group != null && group.startsWith(CGROUPS); group = group.getParent()) {
-                    least = Math.min(least, number(group.resolve("pids.max"), "(\\d+)"));
+                    least = Math.min(least, groupThreadsLeft(group));
                 }
             }
         }
         return least;
+    }
+
+    /** Returns what is left of {@code ulimit -u}, which counts the threads of all processes of the user. */
+    static long userThreadsLeft(Path proc) {
+        String owner = "Uid:\\s+(\\d+).*";
+        long user = number(proc.resolve("self/status"), owner);
+        long limit = number(proc.resolve("self/limits"), "Max processes +(\\d+).*");
+        long left = limit;
+        try (DirectoryStream<Path> processes = Files.newDirectoryStream(proc, "[0-9]*")) {
+            for (Path process : processes) {
+                Path status = process.resolve("status");
+                left -= number(status, owner) == user ? used(status, "Threads:\\s+(\\d+)") : 0;
+            }
+            return left;
+        } catch (IOException | DirectoryIteratorException e) {
+            return limit;
+        }
+    }
+
+    static long groupThreadsLeft(Path group) {
+        return number(group.resolve("pids.max"), "(\\d+)") - used(group.resolve("pids.current"), "(\\d+)");
+    }
+
+    private static long used(Path file, String line) {
+        long count = number(file, line);
+        return count == Long.MAX_VALUE ? 0 : count;
     }
 
     /** Returns the number in the first line of a file that matches, or the greatest long if there is none. */

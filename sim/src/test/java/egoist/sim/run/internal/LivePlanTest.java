@@ -14,6 +14,8 @@ import egoist.sim.experiment.Replication;
 import egoist.sim.realtime.internal.Distortion;
 import egoist.sim.scenario.ScenarioReader;
 import egoist.sim.scenario.Sweep;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -154,11 +157,46 @@ class LivePlanTest {
         Replication simulated = new Replication(cells.get(0), Map.of(), 0, List.of());
         Replication good = new Replication(cells.get(3), Map.of(), 0, new Distortion(2, 9, 0.2, 0.004).measures());
         Replication bad = new Replication(cells.get(4), Map.of(), 0, new Distortion(2, 9, 2, 0.04).measures());
-        assertEquals(List.of(), LiveNotes.of(List.of(simulated)));
-        assertFalse(LiveNotes.of(List.of(simulated, good)).stream().anyMatch(LiveNotes::isWarning));
-        List<String> notes = LiveNotes.of(List.of(simulated, good, bad));
+        assertEquals(List.of(), LiveNotes.of(List.of(simulated), grid()));
+        assertFalse(LiveNotes.of(List.of(simulated, good), grid()).stream().anyMatch(LiveNotes::isWarning));
+        List<String> notes = LiveNotes.of(List.of(simulated, good, bad), grid());
         assertTrue(notes.get(0).contains("at most 2.00 ms and 4.0 % (bound 3 %)"), notes.get(0));
         assertTrue(LiveNotes.isWarning(notes.get(1)));
-        assertTrue(notes.get(1).contains("1 of 2 live cells beyond the bounds (" + bad.cell()), notes.get(1));
+        assertEquals(
+                "distorted: " + bad.cell()
+                        + ". Delays were 4.0 % off. Stop other programs, or use fewer peers, and repeat the run with --force",
+                notes.get(1));
+        assertEquals(List.of(), LiveNotes.limits(List.of(simulated, good)));
+        assertEquals(
+                List.of("this machine distorted 1 of 2 live cells; see late-timers-ms and delay-error in measures.csv"),
+                LiveNotes.limits(List.of(simulated, good, bad)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        speed-up=2            | 9    | peers or a lower 'speed-up', and repeat the run with --force -j 1
+        protocol.view=partial | 9    | 30.0 % off. Use delays that average at least 10 ms, because sockets round them to 1 ms
+        protocol.view=partial | 4000 | to 1 ms. Stop other programs, or use fewer peers, and repeat the run with --force -j 1
+        """)
+    void aWarningHasOnlyRemediesThatCanHelp(String setting, double latestMillis, String end) {
+        Grid grid = grid("mode=live", setting);
+        Replication run =
+                new Replication(grid.cells().get(0), Map.of(), 0, new Distortion(2, latestMillis, 0.3, 0.3).measures());
+        String warning = LiveNotes.sideBySide(LiveNotes.of(List.of(run), grid).get(1));
+        assertTrue(warning.endsWith(end), warning);
+    }
+
+    @Test
+    void theThreadsOfOtherProcessesCountTowardTheLimits(@TempDir Path system) throws IOException {
+        for (String process : List.of("self", "1", "2", "3")) {
+            Files.writeString(
+                    Files.createDirectory(system.resolve(process)).resolve("status"),
+                    "Uid:\t" + (process.equals("1") ? 0 : 1000) + "\t0\nThreads:\t300\n");
+        }
+        Files.writeString(system.resolve("self/limits"), "Max processes   800   900   processes\n");
+        assertEquals(200, MachineRoom.userThreadsLeft(system));
+        Files.writeString(system.resolve("pids.max"), "500\n");
+        Files.writeString(system.resolve("pids.current"), "420\n");
+        assertEquals(80, MachineRoom.groupThreadsLeft(system));
     }
 }

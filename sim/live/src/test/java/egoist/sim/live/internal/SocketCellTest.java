@@ -48,6 +48,10 @@ class SocketCellTest {
     void aStudyRunsAsUsualAndItsDatagramsAddUp() throws Exception {
         Study study = Study.in(folder, SMALL);
         String output = study.run(0);
+        // A stall of seconds can take all the time that the peers have for linking and publishing.
+        for (int repeats = 0; repeats < 5 && measure(study, "live", "late-timers-ms", "max") > 1500; repeats++) {
+            output = study.run(0, "--force");
+        }
         assertTrue(output.contains("live / protocol"), output);
         double sent = measure(study, "live", "datagrams", "sent");
         assertTrue(sent > 12, "sent " + sent);
@@ -62,6 +66,25 @@ class SocketCellTest {
         String verified = study.verify(0);
         assertTrue(verified.contains("write no journals"), verified);
         Study.awaitNoThreads();
+    }
+
+    @Test
+    void aReceiverHoldsEachDatagramForItsDelay() throws IOException {
+        Study study = Study.in(folder, """
+                mode: [protocol, live]
+                protocol: {view: partial, boot-delay: 100ms, epoch: 1s}
+                peers: 6
+                k: 2
+                seeds: 1
+                policies: k-random
+                duration: 3s
+                warmup: 1s
+                sample: 1s
+                join-over: 200ms
+                faults: {fault: slow, by: 10m}
+                """);
+        study.run(0);
+        assertEquals(0, measure(study, "live", "directed-links", "all"), "no request arrives before the end");
     }
 
     @Test

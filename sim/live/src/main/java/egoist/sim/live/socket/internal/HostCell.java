@@ -77,7 +77,12 @@ public final class HostCell implements HostReport.Source, AutoCloseable {
             }
         } catch (IOException | OutOfMemoryError e) {
             close();
-            throw new IllegalArgumentException("only " + stations.size() + " peers could start: " + e.getMessage(), e);
+            throw new IllegalArgumentException(
+                    "only " + stations.size() + " peers could start: " + e.getMessage()
+                            + (e instanceof OutOfMemoryError
+                                    ? "; use fewer peers, or raise 'ulimit -u' or systemd's TasksMax"
+                                    : ""),
+                    e);
         }
     }
 
@@ -158,13 +163,14 @@ public final class HostCell implements HostReport.Source, AutoCloseable {
             throw new IllegalArgumentException(String.format(
                     Locale.ROOT,
                     "%s cannot keep up: after %d s its peers are %.1f s behind, and get %.2f cores. About %d peers would fit instead of %d;"
-                            + " use fewer peers or a lower 'speed-up', or stop other programs%s",
+                            + " use fewer peers%s, or stop other programs%s",
                     addresses.name(addresses.place()),
                     now / 1_000_000,
                     backlog / 1e6,
                     overload.cores(),
                     (long) Math.max(2, Math.min(fit, peers / 2.0)),
                     peers,
+                    host.cell.scenario().speedUp().factor() > 1 ? " or a lower 'speed-up'" : "",
                     runsOwnCode ? ". The time that your own code takes counts too" : ""));
         }
     }
