@@ -1,5 +1,6 @@
 package egoist.sim.experiment;
 
+import egoist.config.InvalidProgramException;
 import egoist.protocol.annotation.Internal;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -140,6 +141,9 @@ public final class ExperimentRunner {
         try {
             Replication replication = stopped.get() ? null : cellRun.run(cell, stopped::get);
             return new Outcome(cell.index(), replication, null);
+        } catch (InvalidProgramException e) {
+            // The signal that stops a run may also have ended the user's program. A real error recurs on resuming.
+            return new Outcome(cell.index(), null, stopped.get() ? null : e);
         } catch (RuntimeException e) {
             return new Outcome(cell.index(), null, e);
         }

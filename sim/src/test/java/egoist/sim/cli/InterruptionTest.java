@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import egoist.protocol.parameter.Durations;
+import egoist.sim.Programs;
 import egoist.sim.SimProcess;
 import egoist.sim.report.html.HtmlReport;
 import egoist.sim.report.results.ResultFolder;
@@ -46,6 +47,10 @@ class InterruptionTest {
     private Process start(Path out, String text, String... options) throws IOException {
         assumeTrue(Files.isExecutable(Path.of("/bin/kill")), "no /bin/kill");
         assumeTrue(!isIgnored(), "whoever started the tests has them ignore Ctrl-C, and every process they start");
+        return launch(out, text, options);
+    }
+
+    private Process launch(Path out, String text, String... options) throws IOException {
         Path scenario = Files.writeString(folder.resolve("long.yaml"), text);
         List<String> command = SimProcess.command("run", scenario.toString(), "--out", out.toString());
         command.addAll(List.of(options));
@@ -91,6 +96,27 @@ class InterruptionTest {
             assertTrue(
                     Files.readString(out.resolve(HtmlReport.FILE)).equals(HtmlReport.of(ResultFolder.open(out))),
                     "another process writes another report of the same results");
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    @Test
+    void aSignalThatAlsoEndsTheScriptFailsNoCell() throws IOException, InterruptedException {
+        Programs.assumeInstalled("python3");
+        Files.writeString(folder.resolve("signals.py"), """
+                import os, signal
+                def choose(problem):
+                    for process in (os.getppid(), os.getpid()):
+                        os.kill(process, signal.SIGTERM)
+                """);
+        Path out = folder.resolve("out");
+        Process process = launch(out, "{peers: 4, k: 1, seeds: 1, policies: signals.py}", "--allow-programs");
+        try {
+            assertTrue(process.waitFor(5, TimeUnit.MINUTES), "still running after SIGTERM");
+            String log = Files.readString(folder.resolve("log"));
+            assertTrue(log.contains("interrupted; finished results are written"), log);
+            assertTrue(log.contains("0 ok, 0 failed, 1 skipped"), log);
         } finally {
             process.destroyForcibly();
         }

@@ -35,6 +35,12 @@ final class ScriptProcess {
     /** How long to wait for the exit code of a script that has closed its standard output. */
     private static final int EXIT_SECONDS = 10;
 
+    /** The exit codes after SIGHUP, SIGINT and SIGTERM, which are often sent to a whole process group. */
+    private static final List<Integer> SIGNAL_EXIT_CODES = List.of(129, 130, 143);
+
+    /** How long the simulator gets to handle the same signal, so that the cell counts as interrupted, not failed. */
+    private static final int SIGNAL_SECONDS = 2;
+
     /** How often the guard looks for new children of a script that is busy. */
     private static final int SEARCH_TICKS = 1000 / ScriptPool.TICK_MILLIS;
 
@@ -321,6 +327,9 @@ final class ScriptProcess {
         try {
             if (process.waitFor(EXIT_SECONDS, TimeUnit.SECONDS)) {
                 code = " with code " + process.exitValue();
+                if (guard == null && SIGNAL_EXIT_CODES.contains(process.exitValue())) {
+                    TimeUnit.SECONDS.sleep(SIGNAL_SECONDS);
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
