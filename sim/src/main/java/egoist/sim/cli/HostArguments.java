@@ -17,6 +17,7 @@ import picocli.CommandLine.Option;
 /** The options that spread the live cells of a run over several machines. */
 final class HostArguments {
     private static final int MIN_KEY_CHARACTERS = 32;
+    private static final String DEFAULT_TIMEOUT = "5m";
     private static final String NEW_KEY = "create one with: head -c 32 /dev/urandom | base64 > run.key";
 
     @Option(
@@ -42,9 +43,9 @@ final class HostArguments {
     @Option(
             names = "--wait",
             paramLabel = "TIME",
-            defaultValue = "5m",
+            defaultValue = DEFAULT_TIMEOUT,
             description = "how long to wait for the other --hosts to start; default ${DEFAULT-VALUE}")
-    private String timeout = "5m";
+    private String timeout = DEFAULT_TIMEOUT;
 
     /** Reads the list; empty if the run has only this machine. */
     List<Host> hosts() {
@@ -62,6 +63,17 @@ final class HostArguments {
         if (keyFile != null) {
             key();
         }
+    }
+
+    /** Returns these options as text to append to a shell command; empty if the run has only this machine. */
+    String options() {
+        if (file == null || keyFile == null || place == null) {
+            return "";
+        }
+        return " --hosts " + ScenarioArguments.quoted(file.toString())
+                + " --key-file " + ScenarioArguments.quoted(keyFile.toString())
+                + " --place " + ScenarioArguments.quoted(place)
+                + (timeout.equals(DEFAULT_TIMEOUT) ? "" : " --wait " + ScenarioArguments.quoted(timeout));
     }
 
     Hosts.Setup setup(List<Host> hosts, int peers, List<Hosts.Input> inputs, Consumer<String> progress) {

@@ -15,4 +15,9 @@ final class ProgramArguments {
     OwnPrograms programs() {
         return all ? OwnPrograms.all() : OwnPrograms.allowed();
     }
+
+    /** Returns this option as text to append to a shell command; empty if it was not given. */
+    String options() {
+        return all ? " --allow-programs" : "";
+    }
 }

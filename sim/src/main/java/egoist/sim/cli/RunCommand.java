@@ -346,14 +346,14 @@ final class RunCommand implements Callable<Integer> {
             messages.printNotes(folder, details.isBrief(output.format()));
             boolean holds = messages.check(Assertions.check(job.sweep.base(), new ResultFolder(job.directory)));
             messages.report(folder);
-            int outcome = interrupted ? ExitCodes.INTERRUPTED : outcome(folder, run.complete(), messages);
+            int outcome = interrupted ? ExitCodes.INTERRUPTED : outcome(job.grid, folder, run.complete(), messages);
             return outcome == ExitCodes.OK && !holds ? SimExitCodes.FAILED : outcome;
         } finally {
             interruption.allowExit();
         }
     }
 
-    private int outcome(RunFolder folder, boolean all, RunMessages messages) {
+    private int outcome(Grid grid, RunFolder folder, boolean all, RunMessages messages) {
         messages.failedMeasures(folder.failedMeasures());
         if (folder.failures().isEmpty()) {
             if (!all) {
@@ -365,7 +365,9 @@ final class RunCommand implements Callable<Integer> {
             }
             return folder.lacksAskedMeasure() ? ExitCodes.USAGE : ExitCodes.OK;
         }
-        boolean bug = messages.failures(folder, arguments.command());
+        String command = arguments.command() + programs.options();
+        // --hosts is refused without a live cell.
+        boolean bug = messages.failures(folder, cell -> command + (LivePlan.isLive(grid, cell) ? hosts.options() : ""));
         return folder.finished() > 0 ? SimExitCodes.PARTIAL : bug ? ExitCodes.ERROR : ExitCodes.USAGE;
     }
 }

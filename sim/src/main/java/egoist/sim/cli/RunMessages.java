@@ -5,6 +5,7 @@ import egoist.cli.internal.Terminal;
 import egoist.config.InvalidProgramException;
 import egoist.sim.check.Assertion;
 import egoist.sim.data.FileSummary;
+import egoist.sim.experiment.Cell;
 import egoist.sim.report.compare.internal.AnswerTable;
 import egoist.sim.report.figure.Figures;
 import egoist.sim.report.html.HtmlReport;
@@ -32,6 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -225,10 +227,10 @@ final class RunMessages {
     /**
      * Prints the failed cells. A user error gets one message; any other failure is a bug and gets a stack trace.
      *
-     * @param command the command that runs all cells; each failure shows how to run its cell alone
+     * @param command gives the command that runs a cell, without the options that select the cell and its folder
      * @return whether there was a bug
      */
-    boolean failures(RunFolder folder, String command) {
+    boolean failures(RunFolder folder, Function<Cell, String> command) {
         boolean bug = false;
         Map<String, Integer> again = new LinkedHashMap<>();
         for (RunFolder.Failure failure : folder.failures()) {
@@ -245,7 +247,7 @@ final class RunMessages {
             if (!refusal) {
                 failure.cause().printStackTrace(err);
             }
-            err.println("  alone: " + command + " --only "
+            err.println("  alone: " + command.apply(failure.cell()) + " --only "
                     + ScenarioArguments.quoted(failure.cell().condition()) + " --out "
                     + ScenarioArguments.quoted(folder.directory() + ".alone"));
         }

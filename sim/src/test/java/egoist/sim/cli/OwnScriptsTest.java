@@ -301,10 +301,11 @@ class OwnScriptsTest {
     @Test
     void theSameErrorInEveryCellIsReportedOnce() throws IOException {
         own.write("broken.py", "def choose(problem):\n    return problem.neerest()\n");
-        Run run = run("k-closest, broken.py, {policy: broken.py, as: again}", "-j", "2")
+        Run run = run("k-closest, broken.py, {policy: broken.py, as: again}", "-j", "2", "--allow-programs")
                 .expect(4);
         assertEquals(2, run.err().split("no attribute 'neerest'", -1).length - 1, run.err());
         assertTrue(run.err().contains("3 more failed in the same way: broken.py line 2: AttributeError"), run.err());
+        assertTrue(run.err().contains(" --allow-programs --only policy=broken.py"), run.err());
     }
 
     @Test

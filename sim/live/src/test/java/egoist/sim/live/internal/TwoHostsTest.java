@@ -85,6 +85,7 @@ class TwoHostsTest {
                 .start();
         String failed = study.run(4, options(0));
         assertTrue(failed.contains("seed 1 failed: the host " + hosts.get(1) + " has ended"), failed);
+        assertTrue(failed.replace("'", "").contains(String.join(" ", options(0)) + " --only "), failed);
         List<Study.Row> finished = study.rows("runs.csv");
         assertEquals(1, finished.size());
 
