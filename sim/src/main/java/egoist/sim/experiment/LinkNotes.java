@@ -2,6 +2,7 @@ package egoist.sim.experiment;
 
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.Budgeted;
 import egoist.sim.engine.internal.JoinTimes;
 import egoist.sim.scenario.Scenario;
 import java.util.List;
@@ -29,7 +30,9 @@ final class LinkNotes {
         }
         Optional<String> order = scenario.simulated()
                 ? joinOrder(
-                        run, new JoinTimes(world.get().seeds, scenario.timing().joinOverMicros()))
+                        scenario,
+                        run,
+                        new JoinTimes(world.get().seeds, scenario.timing().joinOverMicros()))
                 : Optional.empty();
         return Stream.concat(lost(scenario, run).stream(), order.stream()).toList();
     }
@@ -56,7 +59,7 @@ final class LinkNotes {
     }
 
     /** Returns a note if most links lead to peers that joined before their opener. */
-    private static Optional<String> joinOrder(Replication run, JoinTimes joins) {
+    private static Optional<String> joinOrder(Scenario scenario, Replication run, JoinTimes joins) {
         Wiring[] wirings = run.wirings();
         long[] times =
                 IntStream.range(0, wirings.length).mapToLong(joins::micros).toArray();
@@ -66,10 +69,23 @@ final class LinkNotes {
         if (earlier <= MIN_EARLIER_SHARE * chosen || 2 * earlier - chosen < MIN_DEVIATIONS * Math.sqrt(chosen)) {
             return Optional.empty();
         }
-        return Optional.of(
-                Math.round(100 * earlier / chosen) + " % of the links of "
-                        + run.cell().label()
-                        + " lead to peers that joined earlier, because a newcomer finds only those; set 'mode: game' to let all choose among all");
+        return Optional.of(Math.round(100 * earlier / chosen) + " % of the links of "
+                + run.cell().label()
+                + " lead to peers that joined earlier, because a newcomer finds only those; "
+                + (suitsGames(scenario)
+                        ? "set 'mode: game' to let all choose among all"
+                        : "that is part of this study"));
+    }
+
+    /** Returns whether a scenario has none of the events, messages and budgets that a game refuses or leaves out. */
+    private static boolean suitsGames(Scenario scenario) {
+        return scenario.setting("churn.model").equals("none")
+                && scenario.faults().stream().noneMatch(fault -> fault.fromMicros() < fault.untilMicros())
+                && !scenario.publishes()
+                && !scenario.misbehaviour().happens()
+                && scenario.groups().all().stream()
+                        .allMatch(group -> group.churn() == null && group.misbehaviour() == null)
+                && scenario.everyPolicy().stream().allMatch(policy -> Budgeted.kbpsOf(policy.made()) == 0);
     }
 
     /** Counts the chosen links that pass a test of their opener and their far end. */

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The settings that notes advise can be pasted into a scenario, and then help. */
 class AdviceTest {
@@ -99,6 +100,22 @@ class AdviceTest {
             note = note(lines, words);
         }
         assertEquals("", note, lines::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "churn: {model: exponential, session: 5h}",
+                "groups: {few: {count: 2, churn: exponential}}",
+                "faults: {fault: loss, probability: 0.01}",
+                "policies: [{policy: k-random, budget-kbps: 2}]"
+            })
+    void aGameIsNotAdvisedWhereItIsRefused(String setting) throws IOException {
+        List<String> lines =
+                List.of("peers: 40", "mode: protocol", "protocol.view: partial", "warmup: 1m", "duration: 2m", setting);
+        Run.egoist("validate", scenario(lines), "--set=mode=game").expect(2);
+        String note = note(lines, "joined earlier");
+        assertTrue(note.endsWith("part of this study"), note);
     }
 
     @Test
