@@ -22,10 +22,12 @@ public final class SocketLoad {
 
     /** Returns how many peers run undistorted on a number of cores, if each opens the given number of links. */
     public static double peersOn(double cores, Scenario scenario, int links) {
-        double perLink = rate(scenario, "keep-alive")
-                + EPOCH_DATAGRAMS * rate(scenario, "epoch")
-                + MESSAGE_DATAGRAMS * scenario.messages().rate();
-        double datagrams = 2 * rate(scenario, "shuffle") + 2 * links * perLink;
+        double control = scenario.protocol().choice("upkeep").equals("none")
+                ? 2 * links * rate(scenario, "epoch") // a letter to each neighbour in each round, and its reply
+                : 2 * rate(scenario, "shuffle")
+                        + 2 * links * (rate(scenario, "keep-alive") + EPOCH_DATAGRAMS * rate(scenario, "epoch"));
+        double datagrams =
+                control + 2 * links * MESSAGE_DATAGRAMS * scenario.messages().rate();
         double steady = CPU_SHARE * cores / (datagrams * DATAGRAM_CPU_SECONDS);
         return scenario.publishes()
                 ? Math.min(steady, BURST_SECONDS * cores / (2 * links * DATAGRAM_CPU_SECONDS))

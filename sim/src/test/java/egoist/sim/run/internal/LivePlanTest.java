@@ -199,4 +199,13 @@ class LivePlanTest {
         Files.writeString(system.resolve("pids.current"), "420\n");
         assertEquals(80, MachineRoom.groupThreadsLeft(system));
     }
+
+    @Test
+    void theLoadOfSocketsAgreesWithMeasuredRuns() {
+        String partial = "protocol.view=partial";
+        assertFalse(plan(LAPTOP, 1, partial, "k=4", "peers=2000").overloads());
+        assertTrue(plan(LAPTOP, 1, partial, "k=4", "peers=5000").overloads());
+        assertTrue(plan(LAPTOP, 1, partial, "k=4", "peers=1000", "messages={rate: 0.1, kbytes: 1, forwarding: flood}")
+                .overloads());
+    }
 }
