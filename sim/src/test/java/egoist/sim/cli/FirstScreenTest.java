@@ -85,4 +85,20 @@ class FirstScreenTest {
                 .out()
                 .startsWith(Run.egoist(json).expect(0).out()));
     }
+
+    @Test
+    void onePolicyInTwoModesIsNoContest(@TempDir Path out) {
+        String text = Run.inTerminal(
+                        80,
+                        "run",
+                        "../scenarios/quickstart.yaml",
+                        "--set=peers=8",
+                        "--set=seeds=1",
+                        "--set=k=2",
+                        "--set=policies=k-random",
+                        "--set=mode=game,protocol",
+                        "--out=" + out)
+                .out();
+        assertTrue(text.contains("With mode = protocol, k-random") && !text.contains("winner"), text);
+    }
 }

@@ -23,12 +23,15 @@ public final class AnswerSummary {
 
     /**
      * Returns the lines with which a run ends: the summary if it fits into the given number, or else the count of winners. A terminal
-     * gets that count for every sweep, and not the smallest lead.
+     * gets that count for every sweep with rivals, and not the smallest lead.
      */
     String closing(int room, int columns) {
         String summary = Paragraphs.fitted(sentences(), columns);
         boolean piped = columns == Terminal.NONE;
-        return answer.settings().size() == 1 || (piped && summary.lines().count() <= room)
+        boolean unrivalled =
+                answer.settings().stream().allMatch(setting -> setting.entries().size() == 1);
+        return answer.settings().size() == 1
+                        || ((piped || unrivalled) && summary.lines().count() <= room)
                 ? summary
                 : Paragraphs.fitted(List.of(piped ? winners() : leaders() + firstDoubts()), columns);
     }
