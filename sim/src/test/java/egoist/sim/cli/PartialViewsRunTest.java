@@ -102,7 +102,7 @@ class PartialViewsRunTest {
         Run run = command("run", "protocol.real-sizes=true", "policies=bitcoin", "peers=60")
                 .expect(ExitCodes.OK);
         double links = figures(ResultColumn.DIRECTED_LINKS).get(0) / 60;
-        double headers = figures(ResultColumn.BITS).get(0) * 10 / 8 + 2 * links * 126 + 2 * 28;
+        double headers = figures(ResultColumn.BITS).get(0) * 10 / 8 + 2 * links * 142 + 2 * 28;
         Map<String, Double> expected = Map.of(
                 "headers", headers,
                 "key", headers + 15 * (223 - 22),
