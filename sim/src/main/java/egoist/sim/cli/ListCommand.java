@@ -50,16 +50,6 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:listed", "1:a bug in Egoist", "2:there is no such list"})
 final class ListCommand implements Callable<Integer> {
-    /** The policies with which the table begins: two baselines, best response, and its main rivals. */
-    static final List<String> FIRST_POLICIES = List.of(
-            "k-random",
-            "k-closest",
-            "best-response",
-            "bounded-best-response",
-            "close-random",
-            "perigee-subset",
-            "gossipsub",
-            "full-mesh");
 
     private static final List<String> FIRST_SCENARIOS = Stream.of(
                     "quickstart", "rivals", "planetlab", "what-if", "churn", "forwarding", "thousands", "sockets")
@@ -111,12 +101,19 @@ final class ListCommand implements Callable<Integer> {
         return ExitCodes.OK;
     }
 
+    /** Returns the policies with which the table and the manual's page begin. */
+    static List<String> firstPolicies() {
+        return ScenarioRegistries.standard().policies().names().stream()
+                .filter(name -> PolicyProfile.orOwn(name).has(PolicyProfile.Trait.LISTED_FIRST))
+                .toList();
+    }
+
     /** Divides a long list into the few entries that a newcomer needs and the others, with a heading as each line's kind. */
     private List<Line> forNewcomers(List<Line> lines) {
         if (kind != Kind.policies && kind != Kind.scenarios) {
             return lines;
         }
-        List<String> first = kind == Kind.policies ? FIRST_POLICIES : FIRST_SCENARIOS;
+        List<String> first = kind == Kind.policies ? firstPolicies() : FIRST_SCENARIOS;
         return lines.stream()
                 .sorted(Comparator.comparingInt(
                         line -> first.contains(line.name) ? first.indexOf(line.name) : first.size()))

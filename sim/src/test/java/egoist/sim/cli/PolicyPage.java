@@ -55,7 +55,7 @@ final class PolicyPage {
     }
 
     private void addOverview() {
-        List<String> first = ListCommand.FIRST_POLICIES;
+        List<String> first = ListCommand.firstPolicies();
         addTable(
                 "Start with these",
                 first.stream().map(ScenarioRegistries.standard().policies()::get));

@@ -26,13 +26,15 @@ final class EgoistProfiles {
                                 Knowledge.MEMBERS,
                                 "The paper leaves open which link the ring takes; here, the costliest.")
                         .style(1)
+                        .has(Trait.LISTED_FIRST)
                         .has(Trait.FLOOD_WORKLOAD),
                 profile(
                                 "k-closest",
                                 EGOIST,
                                 Knowledge.OWN_COSTS,
                                 "The paper leaves open which link the ring takes; here, the costliest.")
-                        .style(2),
+                        .style(2)
+                        .has(Trait.LISTED_FIRST),
                 profile("k-regular", EGOIST, Knowledge.MEMBERS, "None known.").style(3),
                 profile(
                                 "best-response",
@@ -40,6 +42,7 @@ final class EgoistProfiles {
                                 Knowledge.LINK_STATE,
                                 "It swaps one link at a time and stops at a local optimum. Two-way links and limits on links are additions.")
                         .style(0)
+                        .has(Trait.LISTED_FIRST)
                         .decision(Decision.EXACT)
                         .referenceRank(1)
                         .fasterVariant(
@@ -82,7 +85,8 @@ final class EgoistProfiles {
                                 EGOIST,
                                 Knowledge.MESH,
                                 "None known. It ignores k, so it is a bound and not a competitor.")
-                        .has(Trait.BOUND),
+                        .has(Trait.BOUND)
+                        .has(Trait.LISTED_FIRST),
                 profile(
                                 "one-relay",
                                 "RON (Andersen et al., SOSP 2001)",
@@ -121,6 +125,7 @@ final class EgoistProfiles {
                                         + "peer computes the distances from its link state, so it sends as much as under best-response. All targets have "
                                         + "the same weight. Under the metric bandwidth, it minimises sums of inverse bandwidths.")
                         .style(37)
+                        .has(Trait.LISTED_FIRST)
                         .has(Trait.FASTEST_SUBSTITUTE)
                         .decision(Decision.SAMPLED)
                         .has(Trait.IGNORES_PREFERENCES),

@@ -80,6 +80,8 @@ public record PolicyProfile(
         BOUND,
         /** A long game of exact best response offers it as the fastest substitute. */
         FASTEST_SUBSTITUTE,
+        /** A newcomer needs it, so lists of policies begin with it. */
+        LISTED_FIRST,
         /** Its links are those of the flood workload. */
         FLOOD_WORKLOAD
     }

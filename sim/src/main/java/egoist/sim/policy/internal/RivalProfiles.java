@@ -42,6 +42,7 @@ final class RivalProfiles {
                                 "It is based on the paper's abstract and on later descriptions. Here, a peer knows the closest of all members; "
                                         + "the original finds them in a sample.")
                         .style(10)
+                        .has(Trait.LISTED_FIRST)
                         .knowsOnlyMembersIf(
                                 values -> values.get("close") instanceof Number close && close.doubleValue() == 0),
                 profile(
@@ -71,6 +72,7 @@ final class RivalProfiles {
                         .decision(Decision.SAMPLED),
                 profile("perigee-subset", PERIGEE, Knowledge.DELIVERIES, ROUNDS)
                         .style(9)
+                        .has(Trait.LISTED_FIRST)
                         .decision(Decision.SAMPLED),
                 profile(
                                 "perigee-ucb",
@@ -96,6 +98,7 @@ final class RivalProfiles {
                                         + " peers whose score is above the median, and remove neighbours only above the maximum mesh size D_hi. This"
                                         + " model adds random peers, removes surplus neighbours at once, and has neither gossip nor flood publishing.")
                         .style(11)
+                        .has(Trait.LISTED_FIRST)
                         .decision(Decision.SAMPLED)
                         .note(values ->
                                 "is a tuned GossipSub with scores (threshold " + values.getOrDefault("threshold", 0.1)
