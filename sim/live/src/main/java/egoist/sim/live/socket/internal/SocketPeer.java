@@ -100,7 +100,10 @@ final class SocketPeer implements Environment {
             }
         }
         machine.receive(from, message);
-        reportLinks();
+        // Surveys and distances change no link, and are too frequent to list the links after each.
+        if (message.kind() != Message.Kind.SURVEY && message.kind() != Message.Kind.DISTANCES) {
+            reportLinks();
+        }
     }
 
     void receive(int from, Packet packet) {
