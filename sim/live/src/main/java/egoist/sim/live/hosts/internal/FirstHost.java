@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,13 +32,16 @@ final class FirstHost implements Hosts.First {
     private final int peers;
     private final RunKey key;
     private final List<Connection> others;
+    private final Consumer<String> progress;
+    private final DistortedHosts distorted = new DistortedHosts();
     private @Nullable LostHostException lost;
 
-    FirstHost(ListedAddresses addresses, int peers, RunKey key, List<Connection> others) {
+    FirstHost(ListedAddresses addresses, int peers, RunKey key, List<Connection> others, Consumer<String> progress) {
         this.addresses = addresses;
         this.peers = peers;
         this.key = key;
         this.others = others;
+        this.progress = progress;
     }
 
     @Override
@@ -119,7 +123,7 @@ final class FirstHost implements Hosts.First {
             });
         }
         own.startAt(start);
-        Moment end = SocketCell.follow(cell, hosts, watcher);
+        Moment end = SocketCell.follow(cell, distorted.watch(hosts), watcher);
         if (end == null) {
             return null;
         }
@@ -160,5 +164,6 @@ final class FirstHost implements Hosts.First {
         String reason = lost == null ? failure : String.valueOf(lost.getMessage());
         others.forEach(other -> other.end(reason));
         others.forEach(Connection::close);
+        distorted.warning(addresses::name).ifPresent(progress);
     }
 }

@@ -57,7 +57,7 @@ public final class Meeting {
     public static Hosts of(Hosts.Setup setup) {
         Meeting meeting = new Meeting(setup);
         return setup.place() == 0
-                ? new FirstHost(meeting.addresses, setup.peers(), meeting.key, meeting.gather())
+                ? new FirstHost(meeting.addresses, setup.peers(), meeting.key, meeting.gather(), setup.progress())
                 : new FurtherHost(meeting.addresses, setup.peers(), meeting.key, meeting.join());
     }
 

@@ -40,6 +40,11 @@ public final class HostReport {
         this.distortion = distortion;
     }
 
+    /** Returns whether this is the last report of a cell, and its host has exceeded the bounds on distortion. */
+    public boolean isDistorted() {
+        return distortion != null && distortion.exceedsBounds();
+    }
+
     public void write(WireWriter out) {
         out.number(events.size());
         events.forEach(event -> event.write(out));
