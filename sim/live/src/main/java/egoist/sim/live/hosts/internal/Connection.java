@@ -70,7 +70,8 @@ final class Connection implements AutoCloseable {
     /**
      * Makes the first host's handshake. Returns null, without having sent anything, if the caller lacks the key.
      *
-     * @param seen the nonces of earlier calls, whose replays get no answer either
+     * @param seen the nonces of this run's calls, whose replays get no answer either. A replay from an earlier run gets one, because
+     *     hosts share no clock or state that would show its age, but its sender cannot produce a valid frame
      */
     static @Nullable Connection answer(Socket socket, RunKey key, Set<String> seen) throws IOException {
         byte[] call = readNonce(socket, key);
