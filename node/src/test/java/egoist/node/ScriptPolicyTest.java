@@ -21,15 +21,20 @@ import egoist.node.view.NodeProblem;
 import egoist.program.CheckedPolicy;
 import egoist.program.internal.AllowList;
 import egoist.program.internal.NodePrograms;
+import egoist.protocol.Environment;
 import egoist.protocol.PeerRecipe;
+import egoist.protocol.Timer;
 import egoist.protocol.forwarding.Forwarding;
 import egoist.protocol.forwarding.ForwardingProblem;
 import egoist.protocol.policy.internal.ForwardingPolicy;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -213,10 +218,21 @@ class ScriptPolicyTest {
             Subscription news = open.subscribe("news");
             // Otherwise the open member may dial first, and the journal lacks the input 'reached'.
             overlay.lans.put(overlay.endpoint(2), "home");
-            Node node = overlay.start(scripted(overlay, 2).withHidden(NodeSettings.Hidden.TRUE));
+            // A place is written only when it is first read, so the message must read it before any input does.
+            overlay.cut(overlay.endpoint(0), overlay.endpoint(2));
+            AtomicBoolean placed = new AtomicBoolean();
+            Node node = overlay.start(
+                    scripted(overlay, 2).withHidden(NodeSettings.Hidden.TRUE),
+                    world -> onlyJoiningUntil(placed, world));
             program = ForwardingPolicy.find(node.settings().peer().own(), CheckedPolicy.class)
                     .program();
             node.publish("news", new byte[1]);
+            Await.until(
+                    "a place",
+                    () -> Files.readString(directory.resolve("journal")).contains("\nplace "),
+                    overlay::picture);
+            placed.set(true);
+            overlay.heal();
             assertTrue(node.awaitReady(Await.DEADLINE));
             assertNotNull(news.poll(Await.DEADLINE));
         }
@@ -224,6 +240,23 @@ class ScriptPolicyTest {
         assertTrue(String.join("\n", lines).matches("(?s).*\n(begin|  \\d+ \\w+)\nplace .*"), "a place between inputs");
         assertTrue(lines.stream().anyMatch(line -> line.contains(" reached ")));
         assertNull(Replay.of(lines.iterator(), own -> CheckedPolicy.in(program)).difference());
+    }
+
+    /** Holds back all timers but that for joining, and sets them at the peer's first call after the release. */
+    private static Environment onlyJoiningUntil(AtomicBoolean released, Environment world) {
+        Map<Timer, Long> held = new EnumMap<>(Timer.class);
+        return (Environment) Proxy.newProxyInstance(
+                Environment.class.getClassLoader(), new Class<?>[] {Environment.class}, (self, method, arguments) -> {
+                    if (!released.get() && method.getName().equals("wake") && arguments[0] != Timer.JOIN) {
+                        held.put((Timer) arguments[0], (Long) arguments[1]);
+                        return null;
+                    }
+                    if (released.get()) {
+                        held.forEach(world::wake);
+                        held.clear();
+                    }
+                    return method.invoke(world, arguments);
+                });
     }
 
     /** In a journal, the line after an input gives the number and the hash of the peer's outputs. */
