@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -154,7 +155,7 @@ class PublishedDataSetsTest {
                         "run",
                         "planetlab",
                         "--set",
-                        "k=2",
+                        "k=2,8",
                         "--out",
                         results.toString())
                 .redirectErrorStream(true);
@@ -167,18 +168,34 @@ class PublishedDataSetsTest {
         List<List<String>> summary = Files.readAllLines(results.resolve("summary.csv")).stream()
                 .map(line -> List.of(line.split(",", -1)))
                 .toList();
-        int column = summary.get(0).indexOf("ratio_to_br");
+        String finding = Files.readString(Path.of("../scenarios/findings/papers.md"));
         for (String policy : List.of("k-random", "k-closest", "full-mesh")) {
-            double ratio = summary.stream()
-                    .filter(row -> row.contains(policy))
-                    .mapToDouble(row -> Double.parseDouble(row.get(column)))
-                    .findFirst()
-                    .orElseThrow();
-            String figure = String.format(Locale.ROOT, "| %s | %.2f |", policy, ratio);
-            assertTrue(Files.readString(Path.of("../README.md")).contains(figure), figure);
+            String row = String.format(
+                    Locale.ROOT,
+                    "`%s` .* %.2f ± .* %.2f ± ",
+                    policy,
+                    ratio(summary, policy, 2),
+                    ratio(summary, policy, 8));
+            assertTrue(Pattern.compile(row).matcher(finding).find(), row);
+        }
+        String readme = Files.readString(Path.of("../README.md"));
+        for (String figure : List.of(
+                "a full mesh has [" + Math.round(100 * (1 - ratio(summary, "full-mesh", 8))) + " % shorter",
+                "Random links have " + Math.round(100 * (ratio(summary, "k-random", 8) - 1)) + " % longer")) {
+            assertTrue(readme.contains(figure), figure);
         }
         for (String file : List.of("manifest.json", "report.html")) {
             assertTrue(Files.readString(results.resolve(file)).contains("R. Zhu"), file);
         }
+    }
+
+    private static double ratio(List<List<String>> summary, String policy, int degree) {
+        List<String> header = summary.get(0);
+        return summary.stream()
+                .filter(row ->
+                        row.contains(policy) && row.get(header.indexOf("k")).equals(Integer.toString(degree)))
+                .mapToDouble(row -> Double.parseDouble(row.get(header.indexOf("ratio_to_br"))))
+                .findFirst()
+                .orElseThrow();
     }
 }
