@@ -58,7 +58,9 @@ final class DetailsArgument {
         List<String> hint = AnswerText.hint(folder).stream().toList();
         messages.shown(limits);
         int columns = Terminal.columns(out);
-        if (isBrief(format) && asked.isPresent()) {
+        if (rows.isEmpty() && format == ResultTable.Format.TABLE && columns != Terminal.NONE) {
+            out.print(BriefNotes.of(limits, columns));
+        } else if (isBrief(format) && asked.isPresent()) {
             out.print(table.orElseThrow().brief(false, columns)
                     + ModeTables.ofLive(run.modes(), asked.get().question().by(), columns)
                     + table.orElseThrow().closing(List.of(), columns));

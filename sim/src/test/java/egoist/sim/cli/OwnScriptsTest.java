@@ -299,6 +299,17 @@ class OwnScriptsTest {
     }
 
     @Test
+    void aTerminalGetsNoTableIfAllCellsFail() throws IOException {
+        own.write("broken.py", "def choose(problem):\n    return problem.neerest()\n");
+        own.write("small.yaml", "peers: 12\nk: 2\nseeds: 1\npolicies: [broken.py]\n");
+        String screen = Run.inTerminal(
+                        80, "run", own.folder.resolve("small.yaml").toString(), "--out=" + results())
+                .expect(2)
+                .out();
+        assertTrue(screen.contains("no attribute 'neerest'") && !screen.contains("+---"), screen);
+    }
+
+    @Test
     void theSameErrorInEveryCellIsReportedOnce() throws IOException {
         own.write("broken.py", "def choose(problem):\n    return problem.neerest()\n");
         Run run = run("k-closest, broken.py, {policy: broken.py, as: again}", "-j", "2", "--allow-programs")
