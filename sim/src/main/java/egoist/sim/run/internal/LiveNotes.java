@@ -67,9 +67,9 @@ public final class LiveNotes {
         int distorted = distorted(live).size();
         List<String> limits = new ArrayList<>();
         if (distorted > 0) {
-            limits.add("this machine distorted "
-                    + (live.size() == 1 ? "the live cell" : distorted + " of " + live.size() + " live cells") + "; see "
-                    + Distortion.TIMERS + " and " + Distortion.DELAYS + " in measures.csv");
+            limits.add((live.size() == 1 ? "the live cell" : distorted + " of " + live.size() + " live cells")
+                    + (distorted == 1 ? " is" : " are") + " distorted; see " + Distortion.TIMERS + " and "
+                    + Distortion.DELAYS + " in measures.csv");
         }
         if (worstLoss(live).isPresent()) {
             limits.add("a live cell lost datagrams; see " + Distortion.DATAGRAMS + " in measures.csv");

@@ -168,7 +168,7 @@ class LivePlanTest {
                 notes.get(1));
         assertEquals(List.of(), LiveNotes.limits(List.of(simulated, good)));
         assertEquals(
-                List.of("this machine distorted 1 of 2 live cells; see late-timers-ms and delay-error in measures.csv"),
+                List.of("1 of 2 live cells is distorted; see late-timers-ms and delay-error in measures.csv"),
                 LiveNotes.limits(List.of(simulated, good, bad)));
     }
 
