@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.sim.report.Numbers;
 import egoist.sim.report.Summary;
+import egoist.sim.report.compare.internal.BriefNotes;
 import egoist.sim.report.results.ResultFolder;
 import java.nio.file.Path;
 import java.util.List;
@@ -100,5 +101,36 @@ class FirstScreenTest {
                         "--out=" + out)
                 .out();
         assertTrue(text.contains("With mode = protocol, k-random") && !text.contains("winner"), text);
+    }
+
+    @Test
+    void notesThatDifferOnlyInAShareTakeOneLine() {
+        assertEquals(
+                List.of(
+                        "note: 61 to 70 % of the links of a are old",
+                        "note: 65 % of the links of b are old", "note: a loses 9 to 16 % of its links"),
+                BriefNotes.lines(List.of(
+                        "62 to 70 % of the links of a are old",
+                        "65 % of the links of b are old",
+                        "a loses 16 % of its links",
+                        "61 % of the links of a are old",
+                        "a loses 9 % of its links")));
+    }
+
+    @Test
+    void oneLinkCannotBeHalved(@TempDir Path out) {
+        for (int k = 1; k <= 2; k++) {
+            String text = Run.inTerminal(
+                            80,
+                            "run",
+                            "../scenarios/quickstart.yaml",
+                            "--set=peers=8",
+                            "--set=seeds=1",
+                            "--set=k=" + k,
+                            "--set=policies=k-random,x-bot",
+                            "--out=" + out)
+                    .out();
+            assertTrue(text.contains(k == 1 ? "half as many, which it cannot at k = 1" : "half as many\n"), text);
+        }
     }
 }

@@ -49,9 +49,10 @@ public final class PolicyNotes {
         String bothWays = labels(scenario, policy -> policy.made().linkUse() == WiringPolicy.LinkUse.BOTH_WAYS);
         if (!bothWays.isEmpty()
                 && !labels(scenario, PolicyNotes::competesOneWay).isEmpty()) {
-            notes.add(
-                    "links carry traffic both ways only with " + bothWays
-                            + "; to keep that fair, such a peer opens half as many. The others open k links and use them one way.");
+            notes.add("links carry traffic both ways only with " + bothWays
+                    + "; to keep that fair, such a peer opens half as many"
+                    + (scenario.degrees().contains(1) ? ", which it cannot at k = 1" : "")
+                    + ". The others open k links and use them one way.");
         }
         String choosing = labels(
                 scenario, policy -> knowledge(policy) != Knowledge.MESH && choosesStart(scenario, policy.made()));

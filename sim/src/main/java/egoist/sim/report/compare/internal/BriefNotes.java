@@ -6,6 +6,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,6 +18,10 @@ public final class BriefNotes {
 
     private static final String PREFIX = "note: ";
     private static final Pattern DEGREE = Pattern.compile("((?:at )?k = )(\\d+)( .*)");
+
+    /** A share of a policy's links, which differs between the settings of a sweep. */
+    private static final Pattern SHARE =
+            Pattern.compile("(|.* loses )(\\d{1,3})(?: to (\\d{1,3}))?( % of (?:the|its) links.*)");
 
     private BriefNotes() {}
 
@@ -31,7 +37,7 @@ public final class BriefNotes {
     /** Returns a line for the first sentence of each note, which must therefore stand alone. Warnings that differ only in k share one. */
     public static List<String> lines(List<String> notes) {
         Map<String, Set<String>> degrees = new LinkedHashMap<>();
-        for (String note : notes) {
+        for (String note : withSharesMerged(notes)) {
             String sentence = note.lines().findFirst().orElse("").replaceFirst("\\.( .*|$)", "");
             Matcher warning = DEGREE.matcher(sentence);
             if (warning.matches()) {
@@ -45,5 +51,28 @@ public final class BriefNotes {
                 .map(each -> PREFIX + each.getKey().replace("\n", String.join(", ", each.getValue())))
                 .distinct()
                 .toList();
+    }
+
+    /** Replaces notes that differ only in a share by one note with the range of the shares. */
+    private static List<String> withSharesMerged(List<String> notes) {
+        Map<List<String>, SortedSet<Integer>> shares = new LinkedHashMap<>();
+        for (String note : notes) {
+            Matcher share = SHARE.matcher(note);
+            if (share.matches()) {
+                Set<Integer> values =
+                        shares.computeIfAbsent(List.of(share.group(1), share.group(4)), words -> new TreeSet<>());
+                values.add(Integer.valueOf(share.group(2)));
+                values.add(Integer.valueOf(share.group(share.group(3) == null ? 2 : 3)));
+            } else {
+                shares.put(List.of(note), new TreeSet<>());
+            }
+        }
+        return shares.entrySet().stream()
+                .map(each -> String.join(range(each.getValue()), each.getKey()))
+                .toList();
+    }
+
+    private static String range(SortedSet<Integer> values) {
+        return values.isEmpty() ? "" : values.first() + (values.size() > 1 ? " to " + values.last() : "");
     }
 }
