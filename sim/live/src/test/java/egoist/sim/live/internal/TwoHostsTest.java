@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -69,6 +70,14 @@ class TwoHostsTest {
         return process;
     }
 
+    /** A cell ends on time even if a host has stalled, so its peers may have had no time to join and to link. */
+    private static boolean hasStalled(Study study) throws IOException {
+        return study.rows("measures.csv").stream()
+                .filter(row -> row.text("measure").equals("late-timers-ms")
+                        && row.text("at").equals("max"))
+                .anyMatch(row -> row.number("value") > 1500);
+    }
+
     @Test
     void aHostThatDiesFailsItsCellAndTheSameCommandResumes() throws Exception {
         List<Host> hosts = LoopbackHosts.two();
@@ -94,6 +103,13 @@ class TwoHostsTest {
         assertEquals(0, again.waitFor());
         assertEquals(2, study.rows("runs.csv").size());
         assertEquals(finished.get(0), study.rows("runs.csv").get(0));
+        for (int repeats = 0; repeats < 5 && hasStalled(study); repeats++) {
+            Process repeated = second();
+            study.run(
+                    0,
+                    Stream.concat(Stream.of(options(0)), Stream.of("--force")).toArray(String[]::new));
+            assertEquals(0, repeated.waitFor());
+        }
         assertTrue(study.rows("wirings.csv").stream()
                 .anyMatch(row -> row.number("peer") % 2 != row.number("neighbour") % 2));
         assertFalse(Files.exists(folder.resolve("second/results")));
