@@ -35,6 +35,7 @@ import egoist.protocol.message.MessageCodec;
 import egoist.protocol.message.RttVectorRequest;
 import egoist.protocol.message.Signatures;
 import egoist.protocol.message.SyncRequest;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -162,8 +163,11 @@ class HostileMembersTest {
                     .map(number -> known.admit(new GlobalId(number, number)))
                     .toArray();
             sender.send(new SyncRequest(invented));
-            sender.send(new RttVectorRequest(new int[] {known.admit(real.id())}));
-            sender.raw(LinkFrames.records(List.of(real)).get(0).frame());
+            // A frame waits only for seconds, so its record follows in the same write.
+            ByteArrayOutputStream frames = new ByteArrayOutputStream();
+            frames.write(Frames.of(sender.codec().encode(new RttVectorRequest(new int[] {known.admit(real.id())}))));
+            frames.write(LinkFrames.records(List.of(real)).get(0).frame());
+            sender.raw(frames.toByteArray());
 
             await(
                     "the answer about the real peer",
