@@ -18,13 +18,16 @@ public final class HistoryWriter implements Consumer<OverlayEvent>, AutoCloseabl
     public static final String FILE = "history.csv.gz";
 
     /**
-     * The name of a second file of a simulated cell with two-way links. Its events say when a peer can send to one whose links are
+     * The name of a second file of a cell with two-way links. Its events say when a peer can send to one whose links are
      * two-way, which the first file cannot show, because it follows only the end that chose a link.
      */
     static final String BACK_FILE = "back.csv.gz";
 
     /** The name of the file with the numbers that policies have recorded. It exists only if there are any. */
     public static final String RECORDS_FILE = "records.csv.gz";
+
+    /** The names of all files that a history may have. */
+    public static final List<String> FILES = List.of(FILE, BACK_FILE, RECORDS_FILE);
 
     static final String HEADER = "time_s,event,peer,other,cause";
     static final List<String> KINDS = labels(OverlayEvent.Kind.values());
@@ -103,7 +106,7 @@ public final class HistoryWriter implements Consumer<OverlayEvent>, AutoCloseabl
     /** Returns whether the history in a folder exists and passes its checksums. */
     public static boolean isIntact(Path folder) {
         try {
-            for (String name : List.of(FILE, BACK_FILE, RECORDS_FILE)) {
+            for (String name : FILES) {
                 Path file = folder.resolve(name);
                 if ((name.equals(FILE) || Files.exists(file)) && !GzipMembers.areIntact(file, Files.size(file))) {
                     return false;

@@ -4,6 +4,7 @@ import egoist.cli.UserError;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Experiment;
 import egoist.sim.experiment.Grid;
+import egoist.sim.history.internal.HistoryWriter;
 import egoist.sim.realtime.internal.Journals;
 import egoist.sim.store.CellCodec;
 import egoist.sim.store.CellKeys;
@@ -80,10 +81,12 @@ public final class LiveVerification {
             throw new UserError(
                     "cannot verify the live cell " + cell + ": " + stored.history(key) + " is missing or damaged");
         }
-        for (String name : record.historyFiles()) {
-            Files.copy(
-                    stored.history(key).resolve(name),
-                    Files.createDirectories(repetition.history(key)).resolve(name));
+        for (String name : HistoryWriter.FILES) {
+            Path file = stored.history(key).resolve(name);
+            if (Files.exists(file)) {
+                Files.copy(
+                        file, Files.createDirectories(repetition.history(key)).resolve(name));
+            }
         }
     }
 
