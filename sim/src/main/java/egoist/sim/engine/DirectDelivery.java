@@ -5,8 +5,6 @@ import egoist.protocol.OverlayPeer;
 import egoist.protocol.Timer;
 import egoist.protocol.message.Letter;
 import egoist.protocol.message.Message;
-import egoist.protocol.message.MessageCodec;
-import egoist.protocol.message.ViewMessage;
 import egoist.protocol.partial.internal.Roster;
 import java.util.Arrays;
 import java.util.Objects;
@@ -74,12 +72,7 @@ final class DirectDelivery implements Delivery {
     public void send(int sender, int to, Message message) {
         int from = sender == ROSTER ? Bootstrap.ID : sender;
         int kind = message.kind().ordinal();
-        traffic.add(kind, false, Byte.SIZE * MessageCodec.wireBytes(message));
-        if (message instanceof ViewMessage partial) {
-            traffic.addNamedPeers(partial.namedPeers());
-        } else if (message instanceof Letter letter) {
-            traffic.addNamedPeers(letter.peers().length);
-        }
+        traffic.sent(message, false);
         long now = queue.nowMicros();
         long delay = message instanceof Letter
                 ? network.letterDelayMicros(from, to, now, population.size(), population::present)

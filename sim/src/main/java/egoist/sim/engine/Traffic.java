@@ -47,7 +47,7 @@ public final class Traffic {
         plus(other, 1);
     }
 
-    /** Counts a message that a peer sends, as the simulator does. */
+    /** Counts a message that a peer sends. */
     public void sent(Message message, boolean forwarded) {
         add(message.kind().ordinal(), forwarded, MessageCodec.wireBytes(message) * Byte.SIZE);
         if (message instanceof ViewMessage partial) {
@@ -90,10 +90,6 @@ public final class Traffic {
         }
         namedPeers += sign * other.namedPeers;
         return this;
-    }
-
-    void addNamedPeers(int count) {
-        namedPeers += count;
     }
 
     /** Returns the number of peers that the messages of partial views have named. */
