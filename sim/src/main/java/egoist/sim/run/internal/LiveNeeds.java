@@ -67,9 +67,7 @@ record LiveNeeds(Scenario scenario, int peers, int links) {
 
     private Map<Resource, Double> socketShares(MachineRoom room) {
         // A peer has a thread for its socket, and another if it runs a user's code.
-        boolean own = scenario.policies().stream()
-                        .anyMatch(policy -> policy.selection().program() != null)
-                || scenario.groups().policies().stream()
+        boolean own = scenario.everyPolicy().stream()
                         .anyMatch(policy -> policy.selection().program() != null)
                 || scenario.messages().rule() instanceof CheckedRule;
         double cpu = peers / SocketLoad.peersOn(room.cores(), scenario, links);
