@@ -68,6 +68,11 @@ class EntryLimitsTest {
         assertEquals(List.of(0L, 0L), List.of(ringLinks("close-random"), ringLinks("t-man")));
         assertTrue(ringLinks("ringed") > 0 && ringLinks("closest") > 0);
         assertTrue(text.matches(".*a ring [a-z ]+ takes up to [0-9.]+ % of the links of closest, ringed; .*"), text);
+        String manifest = runs.manifest();
+        assertTrue(
+                manifest.matches(
+                        "(?s).*it takes [0-9.]+ % of the links of (closest|ringed), [0-9.]+ % of the links of (ringed|closest); .*"),
+                manifest);
     }
 
     @Test
