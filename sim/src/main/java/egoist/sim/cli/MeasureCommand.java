@@ -2,6 +2,7 @@ package egoist.sim.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.sim.report.results.InvalidResultsException;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.internal.FolderModes;
@@ -54,7 +55,8 @@ final class MeasureCommand implements Callable<Integer> {
             List<Path> absolute = files.stream()
                     .map(file -> file.toAbsolutePath().normalize())
                     .toList();
-            List<RunFolder.Failure> failures = RunFolder.measureRecording(directory, absolute, out::print);
+            List<RunFolder.Failure> failures =
+                    RunFolder.measureRecording(directory, absolute, out::print, Terminal.columns(out));
             out.flush();
             RunMessages messages = new RunMessages(spec.commandLine().getErr(), false);
             messages.failedMeasures(failures);

@@ -1,6 +1,7 @@
 package egoist.sim.run;
 
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.config.Checked;
 import egoist.config.Problem;
 import egoist.sim.experiment.Cell;
@@ -80,7 +81,8 @@ final class RecordingFolder {
     }
 
     /** Runs measures, and prints their numbers. If one fails, the result files stay as they were. */
-    static List<RunFolder.Failure> measure(Path directory, List<Path> files, Consumer<String> out) throws IOException {
+    static List<RunFolder.Failure> measure(Path directory, List<Path> files, Consumer<String> out, int columns)
+            throws IOException {
         ResultFolder before = new ResultFolder(directory);
         if (!HistoryWriter.isIntact(history(directory))) {
             throw new UserError(
@@ -121,8 +123,8 @@ final class RecordingFolder {
                     manifest,
                     before.manifest().path("status").asString(""),
                     sweep);
-            out.accept(MeasureTable.of(MeasureSummary.of(List.of(record.figures()), "")));
-            notes.forEach(note -> out.accept("note: " + note + "\n"));
+            out.accept(MeasureTable.of(MeasureSummary.of(List.of(record.figures()), ""), columns));
+            notes.forEach(note -> out.accept(Terminal.fitted("note: " + note, columns, 2) + "\n"));
         }
         return own.failures();
     }

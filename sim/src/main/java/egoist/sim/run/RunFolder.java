@@ -1,6 +1,7 @@
 package egoist.sim.run;
 
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.ExperimentRunner;
@@ -197,7 +198,13 @@ public final class RunFolder implements AutoCloseable {
     /** Replaces the user's measures of a recording by those in the given files, and returns the failures. */
     public static List<Failure> measureRecording(Path directory, List<Path> files, Consumer<String> out)
             throws IOException {
-        return RecordingFolder.measure(directory, files, out);
+        return measureRecording(directory, files, out, Terminal.NONE);
+    }
+
+    /** Replaces a recording's measures, and fits the printed results to a terminal's width. */
+    public static List<Failure> measureRecording(Path directory, List<Path> files, Consumer<String> out, int columns)
+            throws IOException {
+        return RecordingFolder.measure(directory, files, out, columns);
     }
 
     /** Describes the cells and checkpoints that another build of Egoist left in a folder; empty if there are none. */

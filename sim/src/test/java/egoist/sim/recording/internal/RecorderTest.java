@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.protocol.PeerConfig;
 import egoist.sim.Programs;
 import egoist.sim.cli.SimCli;
@@ -220,7 +221,19 @@ class RecorderTest {
                 return {"left": left[0], "far": history.cost(0, 2, 0), "key": history.peers[1].key == 0x11111111111111, "b": history.peers[1].place == "b"}
             """);
         sim(0, "measure", "DIR/moved", "DIR/mine.py");
-        sim(0, "measure", "DIR/moved", "DIR/mine.py");
+        StringWriter screen = new StringWriter();
+        assertEquals(
+                0,
+                SimCli.commandLine()
+                        .setOut(new Terminal(screen, 40))
+                        .setErr(new PrintWriter(new StringWriter()))
+                        .execute(
+                                "measure",
+                                moved.toString(),
+                                folder.resolve("mine.py").toString()));
+        assertTrue(
+                screen.toString().contains("far") && screen.toString().lines().allMatch(line -> line.length() <= 40),
+                screen::toString);
 
         String added = Files.readString(moved.resolve("measures.csv"))
                 .replace(before, "")
