@@ -43,7 +43,9 @@ class FirstScreenTest {
 
     @BeforeAll
     static void run() {
-        screen = shown(80, quickstart());
+        // A slow machine adds lines of progress. A resumed run has none, and differs only by its first sentence.
+        Run.egoist(quickstart()).expect(0);
+        screen = shown(80, quickstart()).replaceFirst("(?s)^70 of 70 cells are already.*?again\n", "");
     }
 
     @Test
