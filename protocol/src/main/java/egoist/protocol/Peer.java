@@ -1,6 +1,7 @@
 package egoist.protocol;
 
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.forwarding.Topology;
 import egoist.protocol.forwarding.internal.PartnerSet;
 import egoist.protocol.message.Announcement;
@@ -88,7 +89,7 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
             throw new IllegalArgumentException("peer id " + id);
         }
         if (config.viewing().partial()) {
-            throw new IllegalArgumentException("this peer keeps a full view; 'view: partial' needs the simulator");
+            throw new RefusalException("this peer keeps a full view; 'view: partial' needs the simulator");
         }
         this.id = id;
         this.environment = environment;

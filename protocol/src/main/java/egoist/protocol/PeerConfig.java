@@ -1,5 +1,6 @@
 package egoist.protocol;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
@@ -476,7 +477,7 @@ public record PeerConfig(
     public static PeerConfig from(
             Parameters protocol, int degree, WiringPolicy policy, Metric metric, Preference preference) {
         if (degree < 1) {
-            throw new IllegalArgumentException("k must be at least 1, not " + degree);
+            throw new RefusalException("k must be at least 1, not " + degree);
         }
         Joining joining = new Joining(
                 List.of(Bootstrap.ID),
@@ -498,7 +499,7 @@ public record PeerConfig(
                 protocol.flag("smoothing-reset"),
                 protocol.flag("steady-costs"));
         if (probing.periodMicros > 0 && probing.timeoutMicros > probing.periodMicros) {
-            throw new IllegalArgumentException("'ping-timeout' must not be longer than 'ping'");
+            throw new RefusalException("'ping-timeout' must not be longer than 'ping'");
         }
         Partnership partnership = new Partnership(
                 protocol.micros("keep-alive"),
@@ -534,7 +535,7 @@ public record PeerConfig(
         Coordinates coordinates =
                 new Coordinates(protocol.choice("source").equals("coordinates"), protocol.integer("filter"));
         if ((coordinates.decides || coordinates.filter > 0) && !metric.name().equals("delay")) {
-            throw new IllegalArgumentException("'" + (coordinates.decides ? "source" : "filter")
+            throw new RefusalException("'" + (coordinates.decides ? "source" : "filter")
                     + "' needs the metric delay: coordinates predict only delays");
         }
         return coordinates;
@@ -557,7 +558,7 @@ public record PeerConfig(
         boolean periodic = announcing.when == Announce.PERIODIC;
         long repeat = periodic ? announcing.periodMicros : announcing.refreshMicros;
         if (announcing.expiryMicros < 3 * repeat) {
-            throw new IllegalArgumentException("'expiry' must be at least three times '"
+            throw new RefusalException("'expiry' must be at least three times '"
                     + (periodic ? "announce-period" : "refresh") + "', or live peers are forgotten");
         }
         return announcing;

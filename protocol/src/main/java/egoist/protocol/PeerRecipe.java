@@ -1,5 +1,6 @@
 package egoist.protocol;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.metric.Metrics;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.policy.Preference;
@@ -67,19 +68,19 @@ public record PeerRecipe(
         boolean countTwo = wiring.linkUse() == WiringPolicy.LinkUse.BOTH_WAYS;
         Parameters keys = new Parameters(PeerConfig.parameters(), protocol);
         if (keys.choice("view").equals("partial")) {
-            throw new IllegalArgumentException("'view' must be full: real nodes keep full views, and partial views"
+            throw new RefusalException("'view' must be full: real nodes keep full views, and partial views"
                     + " exist only in the scenarios of 'egoist sim'");
         }
         if (keys.choice("upkeep").equals("none")) {
-            throw new IllegalArgumentException(
+            throw new RefusalException(
                     "'upkeep: none' is only for scenarios with partial views; a node opens and checks its links");
         }
         if (Budgeted.kbpsOf(wiring) > 0) {
-            throw new IllegalArgumentException("'budget-kbps' must be 0: only peers with partial views keep a budget,"
+            throw new RefusalException("'budget-kbps' must be 0: only peers with partial views keep a budget,"
                     + " and they exist only in simulations with 'mode: protocol'");
         }
         if (wiring.reads(degree).has(Input.GROUPS)) {
-            throw new IllegalArgumentException(
+            throw new RefusalException(
                     "the policy reads 'groups', which exist only in simulations; 'keys' identify the members of a real overlay");
         }
         return PeerConfig.from(

@@ -1,6 +1,7 @@
 package egoist.config;
 
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.error.internal.RefusalException;
 import java.util.List;
 
 /**
@@ -9,7 +10,7 @@ import java.util.List;
  * @hidden
  */
 @Internal
-public final class InvalidProgramException extends IllegalArgumentException {
+public final class InvalidProgramException extends RefusalException {
     private static final long serialVersionUID = 1;
 
     private final transient Code code;

@@ -2,6 +2,7 @@ package egoist.program;
 
 import egoist.config.InvalidProgramException;
 import egoist.config.Nearest;
+import egoist.protocol.error.internal.RefusalException;
 import java.lang.reflect.Modifier;
 import java.net.MalformedURLException;
 import java.net.URL;
@@ -26,7 +27,7 @@ final class ClassChoice {
         private final Map<String, byte[]> classes;
 
         Loader(Map<String, byte[]> classes, List<Path> jars, ClassLoader parent) {
-            super(urls(jars), parent);
+            super(RefusalException.USER_CODE, urls(jars), parent);
             this.classes = classes;
         }
 
@@ -36,7 +37,7 @@ final class ClassChoice {
                 try {
                     urls[i] = jars.get(i).toUri().toURL();
                 } catch (MalformedURLException e) {
-                    throw new IllegalArgumentException("invalid jar path: " + jars.get(i), e);
+                    throw new RefusalException("invalid jar path: " + jars.get(i), e);
                 }
             }
             return urls;

@@ -1,6 +1,7 @@
 package egoist.program;
 
 import egoist.config.InvalidProgramException;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.Registry;
@@ -139,13 +140,13 @@ final class RecordEntry {
             return constructor.newInstance(values);
         } catch (InvocationTargetException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
-            throw new IllegalArgumentException(
+            throw new RefusalException(
                     cause instanceof IllegalArgumentException && cause.getMessage() != null
                             ? cause.getMessage()
                             : "its constructor failed: " + cause,
                     cause);
         } catch (ReflectiveOperationException | LinkageError e) {
-            throw new IllegalArgumentException("its constructor cannot be called: " + e, e);
+            throw new RefusalException("its constructor cannot be called: " + e, e);
         }
     }
 }

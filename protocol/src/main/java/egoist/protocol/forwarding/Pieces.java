@@ -1,5 +1,6 @@
 package egoist.protocol.forwarding;
 
+import egoist.protocol.error.internal.RefusalException;
 import org.immutables.value.Value;
 
 /**
@@ -77,7 +78,7 @@ public record Pieces(
 
     private static void require(boolean condition, String rule) {
         if (!condition) {
-            throw new IllegalArgumentException(rule);
+            throw new RefusalException(rule);
         }
     }
 

@@ -2,6 +2,7 @@ package egoist.protocol.message;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.wire.Envelope;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -60,7 +61,7 @@ public final class MessageCodec {
         }
         byte[] bytes = encoder.encode(message).toByteArray();
         if (bytes.length > Limits.FRAME) {
-            throw new IllegalArgumentException(message.kind() + " of " + bytes.length + " bytes");
+            throw new RefusalException(message.kind() + " of " + bytes.length + " bytes");
         }
         return bytes;
     }

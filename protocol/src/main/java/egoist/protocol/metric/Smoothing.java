@@ -1,5 +1,7 @@
 package egoist.protocol.metric;
 
+import egoist.protocol.error.internal.RefusalException;
+
 /**
  * An exponentially weighted moving average in integer arithmetic, which gives the same results in the simulator and in
  * a live node. The state of one series is a single int, so that a peer can keep one per member. It is {@link #NONE} or
@@ -20,7 +22,7 @@ public final class Smoothing {
      */
     public Smoothing(double weight) {
         if (!(weight > 0 && weight <= 1)) {
-            throw new IllegalArgumentException("smoothing weight " + weight + " is not above 0 and at most 1");
+            throw new RefusalException("smoothing weight " + weight + " is not above 0 and at most 1");
         }
         this.weight = Math.max(1, Math.round(weight * (1 << WEIGHT_BITS)));
     }

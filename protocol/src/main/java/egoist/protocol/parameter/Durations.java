@@ -1,5 +1,6 @@
 package egoist.protocol.parameter;
 
+import egoist.protocol.error.internal.RefusalException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -20,7 +21,7 @@ public final class Durations {
     public static long micros(String text) {
         Matcher matcher = COMPILED.matcher(text);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException("'" + text
+            throw new RefusalException("'" + text
                     + "' is not a duration: write a number and a unit, like 500us, 20ms, 35s, 10m, 2h or 1d");
         }
         String unit = matcher.group(2);

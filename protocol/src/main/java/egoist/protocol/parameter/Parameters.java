@@ -1,5 +1,6 @@
 package egoist.protocol.parameter;
 
+import egoist.protocol.error.internal.RefusalException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,13 +30,13 @@ public final class Parameters {
         Set<String> unknown = new TreeSet<>(given.keySet());
         unknown.removeAll(described.keySet());
         if (!unknown.isEmpty()) {
-            throw new IllegalArgumentException("unknown key " + unknown + "; allowed are " + described.keySet());
+            throw new RefusalException("unknown key " + unknown + "; allowed are " + described.keySet());
         }
         for (Parameter parameter : parameters) {
             Object value = given.containsKey(parameter.name()) ? given.get(parameter.name()) : parameter.defaultValue();
             if (value == null) {
                 if (parameter.defaultValue() == null && parameter.kind() != Parameter.Kind.FILE) {
-                    throw new IllegalArgumentException("'" + parameter.name() + "' must be given");
+                    throw new RefusalException("'" + parameter.name() + "' must be given");
                 }
                 continue;
             }
@@ -59,9 +60,9 @@ public final class Parameters {
                 case FLAG -> flag(value);
             };
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("'" + parameter.name() + "' must be a number, not '" + value + "'", e);
+            throw new RefusalException("'" + parameter.name() + "' must be a number, not '" + value + "'", e);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("'" + parameter.name() + "': " + e.getMessage(), e);
+            throw new RefusalException("'" + parameter.name() + "': " + e.getMessage(), e);
         }
     }
 
@@ -81,14 +82,14 @@ public final class Parameters {
     private static Boolean flag(Object value) {
         String text = value.toString();
         if (!text.equals("true") && !text.equals("false")) {
-            throw new IllegalArgumentException("must be true or false, not '" + text + "'");
+            throw new RefusalException("must be true or false, not '" + text + "'");
         }
         return Boolean.valueOf(text);
     }
 
     private static String choice(Parameter parameter, String value) {
         if (!parameter.allowed().contains(value)) {
-            throw new IllegalArgumentException("'" + value + "' is not one of " + parameter.allowed());
+            throw new RefusalException("'" + value + "' is not one of " + parameter.allowed());
         }
         return value;
     }
@@ -96,7 +97,7 @@ public final class Parameters {
     private static <T extends Number> T range(Parameter parameter, T value) {
         double number = value.doubleValue();
         if (!(number >= parameter.min() && number <= parameter.max())) {
-            throw new IllegalArgumentException(
+            throw new RefusalException(
                     value + " is outside " + bound(parameter.min()) + " to " + bound(parameter.max()));
         }
         return value;

@@ -1,5 +1,6 @@
 package egoist.protocol.parameter;
 
+import egoist.protocol.error.internal.RefusalException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,7 +66,7 @@ public final class Registry<T> {
     public Entry<T> get(String name) {
         Entry<T> entry = entries.get(name);
         if (entry == null) {
-            throw new IllegalArgumentException("unknown " + kind + " '" + name + "'; known are " + names());
+            throw new RefusalException("unknown " + kind + " '" + name + "'; known are " + names());
         }
         return entry;
     }

@@ -1,5 +1,6 @@
 package egoist.protocol.policy;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.internal.SeeksAllPaths;
 import java.util.List;
@@ -28,14 +29,14 @@ public final class HybridBestResponse implements WiringPolicy, SeeksAllPaths {
      */
     public HybridBestResponse(int donated, List<Integer> offsets, double threshold) {
         if (donated < 2 || donated % 2 != 0) {
-            throw new IllegalArgumentException("donated links come in pairs, 2, 4, 6 and so on, not " + donated);
+            throw new RefusalException("donated links come in pairs, 2, 4, 6 and so on, not " + donated);
         }
         if (!offsets.isEmpty() && offsets.size() != donated / 2) {
-            throw new IllegalArgumentException(donated + " donated links are " + donated / 2
-                    + " rings, so as many offsets" + " are needed (or none), not " + offsets);
+            throw new RefusalException(donated + " donated links are " + donated / 2 + " rings, so as many offsets"
+                    + " are needed (or none), not " + offsets);
         }
         if (offsets.stream().anyMatch(offset -> offset < 1)) {
-            throw new IllegalArgumentException("ring offsets start at 1, not " + offsets);
+            throw new RefusalException("ring offsets start at 1, not " + offsets);
         }
         this.donated = donated;
         this.offsets = offsets.stream().mapToInt(Integer::intValue).toArray();

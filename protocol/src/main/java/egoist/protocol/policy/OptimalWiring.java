@@ -1,5 +1,6 @@
 package egoist.protocol.policy;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.PrimitiveDijkstra;
 import egoist.protocol.overlay.Wiring;
@@ -50,7 +51,7 @@ public final class OptimalWiring implements WiringPolicy {
         while (wirings(fewerCandidates, links) * fewerCandidates > LARGEST_SEARCH) {
             fewerCandidates--;
         }
-        throw new IllegalArgumentException(String.format(
+        throw new RefusalException(String.format(
                 Locale.ROOT,
                 "the optimal wiring of %d links to %d peers is out of reach (%.1e wirings);"
                         + " it can be found for up to %d links to %d peers, or %d links to up to %d peers",

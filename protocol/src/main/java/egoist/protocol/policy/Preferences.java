@@ -1,5 +1,6 @@
 package egoist.protocol.policy;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Registry;
 import java.util.List;
@@ -51,7 +52,7 @@ public final class Preferences {
                         p -> {
                             String file = p.file("file");
                             if (file == null) {
-                                throw new IllegalArgumentException("'file' must be given");
+                                throw new RefusalException("'file' must be given");
                             }
                             return new TablePreference(file, lines.of(file));
                         });

@@ -1,5 +1,6 @@
 package egoist.protocol.policy;
 
+import egoist.protocol.error.internal.RefusalException;
 import java.util.Arrays;
 import java.util.Locale;
 
@@ -97,7 +98,7 @@ public final class Reads {
      */
     public Reads with(Input input) {
         if (input.defaultCount == ABSENT) {
-            throw new IllegalArgumentException(
+            throw new RefusalException(
                     "'" + input.label() + "' needs a count, the number of links to the nearest peers");
         }
         return set(input, input.defaultCount);
@@ -110,10 +111,10 @@ public final class Reads {
      */
     public Reads with(Input input, int count) {
         if (input.defaultCount == 0) {
-            throw new IllegalArgumentException("'" + input.label() + "' takes no count");
+            throw new RefusalException("'" + input.label() + "' takes no count");
         }
         if (count < 0 || (count > MAX_COUNT && input != Input.NEAREST)) {
-            throw new IllegalArgumentException(
+            throw new RefusalException(
                     "the count of '" + input.label() + "' must be 0 to " + MAX_COUNT + ", not " + count);
         }
         return set(input, count);

@@ -1,5 +1,6 @@
 package egoist.protocol.policy;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.RandomSample;
@@ -43,7 +44,7 @@ public final class SampledBestResponse implements WiringPolicy, CompactReader, S
 
     private SampledBestResponse(int sample, int drawn, int radius, BestResponse search) {
         if (drawn < sample) {
-            throw new IllegalArgumentException(
+            throw new RefusalException(
                     "'drawn' must be at least 'sample', of which it is chosen: " + drawn + " < " + sample);
         }
         this.sample = sample;

@@ -1,5 +1,6 @@
 package egoist.protocol.policy;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.overlay.RandomSample;
 import egoist.protocol.random.SplitMix64;
 
@@ -23,13 +24,13 @@ record SearchRule(double threshold, int starts, SwapOrder order, int earlyStop) 
 
     SearchRule {
         if (!(threshold >= 0 && threshold <= 1)) {
-            throw new IllegalArgumentException("threshold must be 0 to 1, not " + threshold);
+            throw new RefusalException("threshold must be 0 to 1, not " + threshold);
         }
         if (starts < 1 || starts > 1000) {
-            throw new IllegalArgumentException("starts must be 1 to 1000, not " + starts);
+            throw new RefusalException("starts must be 1 to 1000, not " + starts);
         }
         if (earlyStop > 0 && (starts > 1 || order != SwapOrder.STEEPEST)) {
-            throw new IllegalArgumentException("'early-stop' is for one search by the steepest swaps");
+            throw new RefusalException("'early-stop' is for one search by the steepest swaps");
         }
     }
 

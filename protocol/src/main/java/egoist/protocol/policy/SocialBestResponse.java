@@ -1,5 +1,6 @@
 package egoist.protocol.policy;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.overlay.SortedLinks;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.internal.SeeksAllPaths;
@@ -116,7 +117,7 @@ public final class SocialBestResponse implements WiringPolicy, SeeksAllPaths {
     @Override
     public void admit(int peers, int degree) {
         if (peers > MAX_PEERS) {
-            throw new IllegalArgumentException(String.format(
+            throw new RefusalException(String.format(
                     Locale.ROOT,
                     "the cost of all %d peers together is out of reach; it can be minimised for up to %d",
                     peers,

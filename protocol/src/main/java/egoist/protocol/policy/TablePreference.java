@@ -1,5 +1,6 @@
 package egoist.protocol.policy;
 
+import egoist.protocol.error.internal.RefusalException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -28,17 +29,17 @@ public final class TablePreference implements Preference {
             if (!text.isEmpty() && !text.startsWith("#")) {
                 read[count] = row(name + ":" + (line + 1), text);
                 if (read[count].length != read[0].length) {
-                    throw new IllegalArgumentException(name + ":" + (line + 1) + ": " + read[count].length
+                    throw new RefusalException(name + ":" + (line + 1) + ": " + read[count].length
                             + " numbers, but the first row has " + read[0].length);
                 }
                 count++;
             }
         }
         if (count == 0) {
-            throw new IllegalArgumentException(name + ": the table contains no preferences");
+            throw new RefusalException(name + ": the table contains no preferences");
         }
         if (count != 1 && count != read[0].length) {
-            throw new IllegalArgumentException(name + ": " + count + " rows of " + read[0].length
+            throw new RefusalException(name + ": " + count + " rows of " + read[0].length
                     + " numbers; allowed are one row for all peers, or a row for each");
         }
         this.rows = Arrays.copyOf(read, count);
@@ -66,10 +67,10 @@ public final class TablePreference implements Preference {
             try {
                 row[i] = Double.parseDouble(cells[i]);
             } catch (NumberFormatException e) {
-                throw new IllegalArgumentException(place + ": '" + cells[i] + "' is not a number", e);
+                throw new RefusalException(place + ": '" + cells[i] + "' is not a number", e);
             }
             if (!(row[i] >= 0 && row[i] <= 1e30)) {
-                throw new IllegalArgumentException(place + ": '" + cells[i] + "' is outside 0 to 1e30");
+                throw new RefusalException(place + ": '" + cells[i] + "' is outside 0 to 1e30");
             }
         }
         return row;
@@ -98,7 +99,7 @@ public final class TablePreference implements Preference {
     private int entry(int peer) {
         int known = entries.length;
         if (peer >= known) {
-            throw new IllegalArgumentException("preferences for " + known + " peers, but there is a peer " + peer);
+            throw new RefusalException("preferences for " + known + " peers, but there is a peer " + peer);
         }
         return entries[peer];
     }

@@ -1,5 +1,6 @@
 package egoist.protocol.policy;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 
@@ -21,7 +22,7 @@ public final class ZipfPreference implements Preference {
      */
     public ZipfPreference(double alpha, long shuffle) {
         if (!(alpha >= 0 && alpha <= 1)) {
-            throw new IllegalArgumentException("alpha " + alpha + " is outside 0 to 1");
+            throw new RefusalException("alpha " + alpha + " is outside 0 to 1");
         }
         this.alpha = alpha;
         this.shuffle = shuffle;

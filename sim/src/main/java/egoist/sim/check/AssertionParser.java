@@ -1,5 +1,6 @@
 package egoist.sim.check;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.check.Assertion.Setting;
 import egoist.sim.check.Assertion.Term;
 import egoist.sim.result.ResultColumn;
@@ -233,7 +234,7 @@ final class AssertionParser {
     private IllegalArgumentException syntaxError(String expected) {
         skipSpace();
         String found = at < text.length() ? "'" + text.substring(at) + "'" : "the end";
-        return new IllegalArgumentException("'" + text + "' is not an assertion: at column " + (at + 1) + " there is "
-                + found + ", not " + expected);
+        return new RefusalException("'" + text + "' is not an assertion: at column " + (at + 1) + " there is " + found
+                + ", not " + expected);
     }
 }

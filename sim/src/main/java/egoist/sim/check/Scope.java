@@ -1,6 +1,7 @@
 package egoist.sim.check;
 
 import egoist.config.Nearest;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.check.Assertion.Finding;
 import egoist.sim.check.internal.Doubts;
 import egoist.sim.result.internal.GroupColumns;
@@ -96,14 +97,14 @@ record Scope(Map<Reference, List<Finding>> findings, List<String> policies, List
     public double applyAsDouble(Reference term) {
         String problem = term.problem(policies, groups);
         if (!problem.isEmpty()) {
-            throw new IllegalArgumentException(problem);
+            throw new RefusalException(problem);
         }
         Finding finding = find(term)
-                .orElseThrow(() -> new IllegalArgumentException("there is no result of "
+                .orElseThrow(() -> new RefusalException("there is no result of "
                         + (term.label().isEmpty() ? implied : term.label()) + " in a setting that the line names"));
         double value = finding.figures().getOrDefault(term.figure(), Double.NaN);
         if (Double.isNaN(value)) {
-            throw new IllegalArgumentException("there is no " + term.figure() + " of "
+            throw new RefusalException("there is no " + term.figure() + " of "
                     + (finding.group().isEmpty() ? "" : finding.group() + " with ") + finding.policy() + " under "
                     + finding.setting().metric()
                     + advice(term.figure(), finding));

@@ -1,5 +1,6 @@
 package egoist.sim.churn;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.Registry;
@@ -125,7 +126,7 @@ public final class ChurnModels {
     private static Path file(Parameters parameters) {
         String file = parameters.file("file");
         if (file == null) {
-            throw new IllegalArgumentException("'file' must be given: a CSV file of sessions of measured nodes");
+            throw new RefusalException("'file' must be given: a CSV file of sessions of measured nodes");
         }
         return Path.of(file);
     }

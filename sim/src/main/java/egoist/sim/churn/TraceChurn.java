@@ -1,5 +1,6 @@
 package egoist.sim.churn;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.churn.internal.NodeChurn;
 import egoist.sim.data.FileSummary;
@@ -89,7 +90,7 @@ record TraceChurn(
         // Drawing for all peers, where the trace allows it, keeps a peer's sessions independent of its group's size.
         int[] followers = (pool.size() < peers ? members.stream() : IntStream.range(0, peers)).toArray();
         if (pool.size() < followers.length) {
-            throw new IllegalArgumentException(trace.file() + ": " + pool.size()
+            throw new RefusalException(trace.file() + ": " + pool.size()
                     + " nodes are up at some time of the run; that is too few for " + followers.length
                     + " peers; if it lists only some of the network's nodes, set 'assign: by-name'");
         }

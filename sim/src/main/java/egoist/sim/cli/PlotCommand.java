@@ -3,6 +3,7 @@ package egoist.sim.cli;
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.cli.internal.Terminal;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.AnswerTable;
 import egoist.sim.report.plot.LatexTable;
@@ -120,7 +121,7 @@ final class PlotCommand implements Callable<Integer> {
             Condition condition = Condition.parse(at);
             if (folder.summary().stream()
                     .noneMatch(row -> condition.holds(row.point().values()))) {
-                throw new IllegalArgumentException("no point of the run has " + condition);
+                throw new RefusalException("no point of the run has " + condition);
             }
             Optional<Answer> answer = asked.answer(folder, spec.commandLine().getErr());
             answer.ifPresent(given -> spec.commandLine()
@@ -150,7 +151,7 @@ final class PlotCommand implements Callable<Integer> {
 
     private PlotFiles.Choice choice(Condition condition) {
         if (epoch != null && epoch < 0) {
-            throw new IllegalArgumentException("--epoch: " + epoch + " is not an epoch; epochs are counted from 0");
+            throw new RefusalException("--epoch: " + epoch + " is not an epoch; epochs are counted from 0");
         }
         if (!all && at.isEmpty() && map.isEmpty() && panels.isEmpty() && epoch == null) {
             return PlotFiles.Choice.few(size);

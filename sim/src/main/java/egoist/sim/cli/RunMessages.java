@@ -3,6 +3,7 @@ package egoist.sim.cli;
 import egoist.cli.Version;
 import egoist.cli.internal.Terminal;
 import egoist.config.InvalidProgramException;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.check.Assertion;
 import egoist.sim.data.FileSummary;
 import egoist.sim.experiment.Cell;
@@ -225,7 +226,7 @@ final class RunMessages {
     }
 
     /**
-     * Prints the failed cells. A user error gets one message; any other failure is a bug and gets a stack trace.
+     * Prints the failed cells. A refusal gets one message; any other failure is a bug and gets a stack trace.
      *
      * @param command gives the command that runs a cell, without the options that select the cell and its folder
      * @return whether there was a bug
@@ -240,7 +241,7 @@ final class RunMessages {
                     && again.merge(String.valueOf(failure.cause().getMessage()), 1, Integer::sum) > 1) {
                 continue;
             }
-            boolean refusal = failure.cause() instanceof IllegalArgumentException;
+            boolean refusal = RefusalException.isRefusal(failure.cause());
             bug |= !refusal;
             err.println("egoist sim: " + failure.cell() + " failed: "
                     + failure.cause().getMessage());

@@ -1,6 +1,7 @@
 package egoist.sim.data;
 
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.error.internal.RefusalException;
 import java.nio.file.Path;
 
 /**
@@ -10,7 +11,7 @@ import java.nio.file.Path;
  * @hidden
  */
 @Internal
-public final class DataException extends IllegalArgumentException {
+public final class DataException extends RefusalException {
     public DataException(String message) {
         super(message);
     }

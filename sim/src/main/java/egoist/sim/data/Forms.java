@@ -1,6 +1,7 @@
 package egoist.sim.data;
 
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.error.internal.RefusalException;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -60,8 +61,8 @@ public final class Forms {
         return ALL.stream()
                 .filter(form -> form.id().equalsIgnoreCase(name) || form.name().equalsIgnoreCase(name))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("'format' must be auto or one of "
-                        + String.join(", ", ids) + ", not '" + name + "'" + Messages.didYouMean(name, ids)));
+                .orElseThrow(() -> new RefusalException("'format' must be auto or one of " + String.join(", ", ids)
+                        + ", not '" + name + "'" + Messages.didYouMean(name, ids)));
     }
 
     /** Recognizes the format of a file. */

@@ -3,6 +3,7 @@ package egoist.sim.dataset;
 import egoist.files.internal.AtomicFiles;
 import egoist.program.Sha256;
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.dataset.DataSet.RemoteFile;
 import java.io.File;
 import java.io.IOException;
@@ -133,7 +134,7 @@ public final class DataSets {
             try {
                 content = downloader.download(file);
             } catch (IOException e) {
-                throw new IllegalArgumentException(unavailable(set, file, damaged, e), e);
+                throw new RefusalException(unavailable(set, file, damaged, e), e);
             }
             // Unlike Files.createTempFile, creating the file this way respects the umask, so that a group of users can
             // share a cache.
@@ -141,7 +142,7 @@ public final class DataSets {
                     File.createTempFile("download", ".part", directory.toFile()).toPath();
             AtomicFiles.replace(copy, partial, () -> Files.write(partial, content));
         } catch (IOException e) {
-            throw new IllegalArgumentException(
+            throw new RefusalException(
                     "cannot store data set '" + set.name() + "' in " + directory + ": "
                             + (e instanceof AccessDeniedException ? "permission denied" : e.getMessage())
                             + "; set XDG_CACHE_HOME to a folder that you can write to",

@@ -3,6 +3,7 @@ package egoist.sim.engine;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.Timer;
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.metric.DelayMetric;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Wiring;
@@ -73,10 +74,10 @@ public final class FloodWorkload implements Underlay, LinkCosts {
      */
     public FloodWorkload(int peers, int degree, long state, long startMicros, boolean fine) {
         if (peers <= degree) {
-            throw new IllegalArgumentException(peers + " peers cannot have " + degree + " neighbours each");
+            throw new RefusalException(peers + " peers cannot have " + degree + " neighbours each");
         }
         if (startMicros < OPENING_MICROS) {
-            throw new IllegalArgumentException("floods cannot begin at " + startMicros + " us, before links are open");
+            throw new RefusalException("floods cannot begin at " + startMicros + " us, before links are open");
         }
         this.peers = peers;
         this.degree = degree;

@@ -2,6 +2,7 @@ package egoist.sim.engine;
 
 import egoist.protocol.Bootstrap;
 import egoist.protocol.Timer;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.message.Chirp;
 import egoist.protocol.message.Message;
 import egoist.protocol.metric.PathAlgebra;
@@ -227,7 +228,7 @@ final class Network {
             slowest += Math.min(0, fault.driftPpm(peer));
         }
         if (slowest <= -MAX_DRIFT_PPM) {
-            throw new IllegalArgumentException("faults slow the clock of peer " + peer + " by " + -slowest
+            throw new RefusalException("faults slow the clock of peer " + peer + " by " + -slowest
                     + " ppm; the total must be less than " + MAX_DRIFT_PPM);
         }
         return drifts;

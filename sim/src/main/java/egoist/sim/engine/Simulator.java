@@ -7,6 +7,7 @@ import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerStatus;
 import egoist.protocol.Timer;
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.message.Message;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.OverlayEvent;
@@ -110,7 +111,7 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
     Simulator(Setting setting, Function<Simulator, SimulatorState> from) {
         this.width = setting.idWidth();
         if (setting.peers() < 1 || setting.peers() > width.roster()) {
-            throw new IllegalArgumentException(setting.peers() + " peers; a simulation takes 1 to " + width.roster());
+            throw new RefusalException(setting.peers() + " peers; a simulation takes 1 to " + width.roster());
         }
         this.options = setting.options();
         this.truth = setting.truth();
@@ -184,8 +185,7 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
      */
     public void run(long untilMicros, long sampleEveryMicros, Observer observer) {
         if (sampleEveryMicros < 1) {
-            throw new IllegalArgumentException(
-                    "the sample interval must be positive, not " + sampleEveryMicros + " us");
+            throw new RefusalException("the sample interval must be positive, not " + sampleEveryMicros + " us");
         }
         long sampleAt = (nowMicros() / sampleEveryMicros + 1) * sampleEveryMicros;
         while (sampleAt <= untilMicros) {

@@ -1,5 +1,6 @@
 package egoist.sim.experiment;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.policy.Preference;
@@ -62,7 +63,7 @@ final class Worlds {
         /** Returns the delays that network coordinates predict. */
         synchronized CostTable coordinates(Metric metric) {
             if (!metric.name().equals("delay")) {
-                throw new IllegalArgumentException("coordinates predict delays, not " + metric.name());
+                throw new RefusalException("coordinates predict delays, not " + metric.name());
             }
             return tables.computeIfAbsent(
                     "coordinates",

@@ -1,6 +1,7 @@
 package egoist.sim.fault;
 
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.parameter.Durations;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
@@ -185,7 +186,7 @@ public final class FaultModels {
         try {
             return PeerSet.withNames(parameters.text(name));
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("'" + name + "': " + e.getMessage(), e);
+            throw new RefusalException("'" + name + "': " + e.getMessage(), e);
         }
     }
 
@@ -194,7 +195,7 @@ public final class FaultModels {
         static Window of(Parameters parameters) {
             Window window = new Window(parameters.micros("from"), parameters.micros("until"));
             if (window.untilMicros < window.fromMicros) {
-                throw new IllegalArgumentException("'until' must not be before 'from'");
+                throw new RefusalException("'until' must not be before 'from'");
             }
             return window;
         }

@@ -1,6 +1,7 @@
 package egoist.sim.fault;
 
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.network.internal.PeerList;
 import egoist.sim.network.internal.PeerResolver;
@@ -48,7 +49,7 @@ public final class PeerSet {
             share = Double.parseDouble(matcher.group(1)) / 100;
             draw = matcher.group(2) == null ? 0 : Long.parseLong(matcher.group(2));
             if (share > 1) {
-                throw new IllegalArgumentException("'" + text + "' is more than 100%");
+                throw new RefusalException("'" + text + "' is more than 100%");
             }
             return;
         }
@@ -76,13 +77,13 @@ public final class PeerSet {
     private void addRange(String part) {
         Matcher matcher = RANGE.matcher(part);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException("'" + text
+            throw new RefusalException("'" + text
                     + "' names no peers: write all, names, numbers and ranges like 3,7,20-29, or a share like 10%");
         }
         int first = Integer.parseInt(matcher.group(1));
         int last = matcher.group(2) == null ? first : Integer.parseInt(matcher.group(2));
         if (last < first) {
-            throw new IllegalArgumentException("'" + part + "' is not a valid range: the smaller id must come first");
+            throw new RefusalException("'" + part + "' is not a valid range: the smaller id must come first");
         }
         ids.set(first, last + 1);
     }

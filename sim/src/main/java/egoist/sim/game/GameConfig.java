@@ -1,6 +1,7 @@
 package egoist.sim.game;
 
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.policy.WiringPolicies;
@@ -235,11 +236,10 @@ public record GameConfig(
                 parameters.integer("exact-up-to"),
                 parameters.integer("sources"));
         if (config.measureEpochs > config.epochs) {
-            throw new IllegalArgumentException("'measure-epochs' is larger than 'epochs'");
+            throw new RefusalException("'measure-epochs' is larger than 'epochs'");
         }
         if (config.warmupEpochs >= config.epochs && config.epochs > 1) {
-            throw new IllegalArgumentException(
-                    "'warmup-epochs' must be less than 'epochs', or no rewirings are counted");
+            throw new RefusalException("'warmup-epochs' must be less than 'epochs', or no rewirings are counted");
         }
         return config;
     }

@@ -1,5 +1,6 @@
 package egoist.sim.network;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.random.SplitMix64;
@@ -109,7 +110,7 @@ final class CoordinatesLatency implements LatencyModel {
     @Override
     public Placement place(int peers, SeedStreams seeds) {
         if (peers > rows.length) {
-            throw new IllegalArgumentException(file + ": " + peers + " peers do not fit its " + rows.length + " rows");
+            throw new RefusalException(file + ": " + peers + " peers do not fit its " + rows.length + " rows");
         }
         SplitMix64 draws = seeds.random("latency");
         int[] order = random

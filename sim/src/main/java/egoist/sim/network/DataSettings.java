@@ -1,6 +1,7 @@
 package egoist.sim.network;
 
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.sim.data.Form;
@@ -207,10 +208,9 @@ public final class DataSettings {
                 return number;
             }
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("'missing' must be a number, none or auto, not '" + text + "'", e);
+            throw new RefusalException("'missing' must be a number, none or auto, not '" + text + "'", e);
         }
-        throw new IllegalArgumentException(
-                "'missing' must be a number of 0 or more; negative ones always mean not measured");
+        throw new RefusalException("'missing' must be a number of 0 or more; negative ones always mean not measured");
     }
 
     /**

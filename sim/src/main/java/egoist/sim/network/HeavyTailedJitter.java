@@ -1,5 +1,6 @@
 package egoist.sim.network;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
@@ -73,7 +74,7 @@ final class HeavyTailedJitter implements JitterModel {
         this.shiftMicros = parameters.micros("shift-duration");
         double probability = parameters.number("shift-rate") * shiftMicros / MICROS_PER_DAY;
         if (probability > 1) {
-            throw new IllegalArgumentException("'shift-rate' times 'shift-duration' is " + probability
+            throw new RefusalException("'shift-rate' times 'shift-duration' is " + probability
                     + " days of shifts per day; it must be at most 1");
         }
         this.shiftThreshold = Math.round(probability * 0x1.0p53);
@@ -83,7 +84,7 @@ final class HeavyTailedJitter implements JitterModel {
 
     private static void ordered(String a, double low, String b, double middle, String c, double high) {
         if (low > middle || middle > high) {
-            throw new IllegalArgumentException("'" + a + "' (" + low + ") must not exceed '" + b + "' (" + middle
+            throw new RefusalException("'" + a + "' (" + low + ") must not exceed '" + b + "' (" + middle
                     + "), nor that '" + c + "' (" + high + ")");
         }
     }

@@ -1,6 +1,7 @@
 package egoist.sim.network;
 
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.parameter.Registry;
 import egoist.sim.data.Quantity;
 import egoist.sim.dataset.DataSets;
@@ -18,7 +19,7 @@ public final class LatencyModels {
     /** Throws an exception if a generated network is asked to place more than {@link #MAX_PEERS} peers. */
     static void requireRoom(int peers) {
         if (peers > MAX_PEERS) {
-            throw new IllegalArgumentException("a network has at most " + MAX_PEERS + " peers, not " + peers);
+            throw new RefusalException("a network has at most " + MAX_PEERS + " peers, not " + peers);
         }
     }
 

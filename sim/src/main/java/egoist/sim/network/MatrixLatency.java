@@ -1,5 +1,6 @@
 package egoist.sim.network;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.random.SplitMix64;
@@ -225,7 +226,7 @@ final class MatrixLatency implements LatencyModel {
     public Placement place(int peers, SeedStreams seeds) {
         LatencyModels.requireRoom(peers);
         if (peers > maxPeers()) {
-            throw new IllegalArgumentException(tooMany(peers));
+            throw new RefusalException(tooMany(peers));
         }
         SplitMix64 random = seeds.random("latency");
         int[] chosen = switch (choose) {

@@ -1,6 +1,7 @@
 package egoist.sim.network;
 
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.data.FileSummary;
 import egoist.sim.network.internal.HostedLatency;
 import egoist.sim.random.SeedStreams;
@@ -26,7 +27,7 @@ public record Network(
 
     public Network {
         if (!(lossProbability >= 0 && lossProbability <= 1)) {
-            throw new IllegalArgumentException("loss must be 0 to 1, not " + lossProbability);
+            throw new RefusalException("loss must be 0 to 1, not " + lossProbability);
         }
     }
 
@@ -56,7 +57,7 @@ public record Network(
      */
     public World world(int peers, SeedStreams seeds) {
         if (peers < 1) {
-            throw new IllegalArgumentException("a network needs at least 1 peer, not " + peers);
+            throw new RefusalException("a network needs at least 1 peer, not " + peers);
         }
         return world(latency.place(peers, seeds), seeds);
     }

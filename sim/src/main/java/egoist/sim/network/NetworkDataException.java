@@ -1,6 +1,7 @@
 package egoist.sim.network;
 
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.data.DataException;
 
 /**
@@ -10,7 +11,7 @@ import egoist.sim.data.DataException;
  * @hidden
  */
 @Internal
-public final class NetworkDataException extends IllegalArgumentException {
+public final class NetworkDataException extends RefusalException {
     public NetworkDataException(String message) {
         super(message);
     }

@@ -1,5 +1,6 @@
 package egoist.sim.network;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.random.SplitMix64;
@@ -121,7 +122,7 @@ final class RouterTopologies {
                 parameters.integer("stubs"),
                 parameters.integer("stub-routers"));
         if (levels.routers() > RouterGraph.MAX_ROUTERS) {
-            throw new IllegalArgumentException("these settings make " + levels.routers() + " routers; at most "
+            throw new RefusalException("these settings make " + levels.routers() + " routers; at most "
                     + RouterGraph.MAX_ROUTERS + " are possible");
         }
         double[] means = {

@@ -14,6 +14,7 @@ import egoist.program.internal.ScriptOutput;
 import egoist.program.internal.ScriptProgram;
 import egoist.program.internal.UnstartedProgram;
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.metric.PathAlgebra;
@@ -273,7 +274,7 @@ public final class OwnPrograms {
      */
     private static Object requireAdditive(Object made) {
         if (made instanceof Metric metric && metric.algebra() != PathAlgebra.ADDITIVE) {
-            throw new IllegalArgumentException("the link costs of a custom metric must be additive along a path");
+            throw new RefusalException("the link costs of a custom metric must be additive along a path");
         }
         return made;
     }

@@ -1,6 +1,7 @@
 package egoist.sim.program;
 
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.error.internal.RefusalException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -46,7 +47,7 @@ public final class PolicyTemplate {
         }
         String type = name.substring(0, name.length() - ".java".length());
         if (!SourceVersion.isName(type) || type.contains(".")) {
-            throw new IllegalArgumentException(
+            throw new RefusalException(
                     "'" + type + "' cannot be the name of a class; use a name such as " + example + ".java");
         }
         return read(template + ".java.txt").replaceAll("\\b" + example + "\\b", Matcher.quoteReplacement(type));

@@ -3,6 +3,7 @@ package egoist.sim.scenario;
 import egoist.config.ConfigCodes;
 import egoist.config.Problem;
 import egoist.config.Section;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.sim.churn.ChurnModel;
@@ -93,8 +94,7 @@ final class GroupWorldChecks {
             return;
         }
         if (world.peersWith(Group::acceptsLinks).isEmpty()) {
-            throw new IllegalArgumentException(
-                    "none of the " + world.peers + " peers accepts links, so there is no overlay");
+            throw new RefusalException("none of the " + world.peers + " peers accepts links, so there is no overlay");
         }
         room.check(
                 world.membership(),
@@ -104,7 +104,7 @@ final class GroupWorldChecks {
             try {
                 models(group, world);
             } catch (IllegalArgumentException e) {
-                throw new IllegalArgumentException("group " + group.name() + ": " + e.getMessage(), e);
+                throw new RefusalException("group " + group.name() + ": " + e.getMessage(), e);
             }
         }
     }

@@ -4,6 +4,7 @@ import egoist.config.Axis;
 import egoist.config.KeyPath;
 import egoist.config.Problem;
 import egoist.config.Section;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.result.internal.Question;
 import egoist.sim.sweep.Condition;
 import java.util.ArrayList;
@@ -116,7 +117,7 @@ final class SweepChecks {
             for (String name :
                     Condition.parse(scenario.parameters().text("where")).names()) {
                 if (!known.contains(name)) {
-                    throw new IllegalArgumentException(
+                    throw new RefusalException(
                             "there is no '" + name + "' to select by; there are " + String.join(", ", known));
                 }
             }

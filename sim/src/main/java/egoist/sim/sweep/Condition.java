@@ -2,6 +2,7 @@ package egoist.sim.sweep;
 
 import egoist.config.Nearest;
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.parameter.Durations;
 import egoist.protocol.parameter.Percentages;
 import java.util.LinkedHashMap;
@@ -89,7 +90,7 @@ public final class Condition {
                 Set<String> values = axes.getOrDefault(each.name, Set.of());
                 for (String wanted : each.right.split(" *\\| *", -1)) {
                     if (values.stream().noneMatch(value -> matches(value, wanted))) {
-                        throw new IllegalArgumentException(
+                        throw new RefusalException(
                                 "there is no " + each.name + " '" + wanted + "'; " + Nearest.choices(wanted, values));
                     }
                 }
@@ -100,7 +101,7 @@ public final class Condition {
     private static boolean holds(Comparison comparison, Map<String, String> values) {
         String left = values.get(comparison.name);
         if (left == null) {
-            throw new IllegalArgumentException(
+            throw new RefusalException(
                     "there is no '" + comparison.name + "'; " + Nearest.choices(comparison.name, values.keySet()));
         }
         String other = comparison.quoted ? null : values.get(comparison.right);
@@ -127,7 +128,7 @@ public final class Condition {
         double b = magnitude(right);
         boolean ordered = !Double.isNaN(a) && !Double.isNaN(b) && isDuration(left) == isDuration(right);
         if (!ordered && !operator.equals("=") && !operator.equals("!=")) {
-            throw new IllegalArgumentException("'" + left + "' " + operator + " '" + right + "' compares text; only"
+            throw new RefusalException("'" + left + "' " + operator + " '" + right + "' compares text; only"
                     + " numbers and durations have an order");
         }
         int order = ordered ? Double.compare(a, b) : left.compareTo(right);

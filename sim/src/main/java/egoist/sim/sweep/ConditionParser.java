@@ -1,5 +1,6 @@
 package egoist.sim.sweep;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.sweep.Condition.Comparison;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,7 +78,7 @@ final class ConditionParser {
 
     private IllegalArgumentException syntaxError(String expected) {
         String found = at < text.length() ? "'" + text.substring(at) + "'" : "the end";
-        return new IllegalArgumentException("'" + text + "' is not a condition: at column " + (at + 1) + " there is "
-                + found + ", not " + expected);
+        return new RefusalException("'" + text + "' is not a condition: at column " + (at + 1) + " there is " + found
+                + ", not " + expected);
     }
 }

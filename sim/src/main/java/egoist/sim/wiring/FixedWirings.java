@@ -1,6 +1,7 @@
 package egoist.sim.wiring;
 
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
@@ -126,7 +127,7 @@ public final class FixedWirings implements WiringPolicy, LinksFromFile {
     private static FixedWirings read(Parameters parameters, Registry<WiringPolicy> policies) {
         String file = parameters.file("file");
         if (file == null) {
-            throw new IllegalArgumentException("'file' must be given: the links, such as wirings.csv of a run");
+            throw new RefusalException("'file' must be given: the links, such as wirings.csv of a run");
         }
         String from = TableSettings.given(parameters, "from");
         String to = TableSettings.given(parameters, "to");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.cli.ExitCodes;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.experiment.Experiment;
 import egoist.sim.experiment.ExperimentRunner;
 import egoist.sim.run.Engine;
@@ -269,7 +270,7 @@ class SweepTest {
                     work.twins(),
                     (cell, stopped) -> {
                         if (cell.index() == 0) {
-                            throw new IllegalArgumentException("no luck today");
+                            throw new RefusalException("no luck today");
                         }
                         while (!stopped.getAsBoolean()) {
                             LockSupport.parkNanos(1_000_000);
@@ -302,7 +303,7 @@ class SweepTest {
                     work.twins(),
                     (cell, stopped) -> {
                         if (cell.label().equals("BR") && cell.seed() == 1) {
-                            throw new IllegalArgumentException("no luck today");
+                            throw new RefusalException("no luck today");
                         }
                         return usual.run(cell, stopped);
                     },

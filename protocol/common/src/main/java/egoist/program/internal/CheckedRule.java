@@ -2,6 +2,7 @@ package egoist.program.internal;
 
 import egoist.config.InvalidProgramException;
 import egoist.config.Program;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.forwarding.Forwarding;
 import egoist.protocol.forwarding.ForwardingProblem;
 import egoist.protocol.forwarding.ForwardingRule;
@@ -29,7 +30,7 @@ public final class CheckedRule implements ForwardingRule {
         this.rule = rule;
         this.pieces = rule.pieces();
         if (rule.meshDegree() < 0 || rule.waitMicros() < 0 || rule.waitMicros() > MAX_WAIT_MICROS) {
-            throw new IllegalArgumentException(file + " needs a mesh degree of 0 or more, and a wait of 0 to 10 s");
+            throw new RefusalException(file + " needs a mesh degree of 0 or more, and a wait of 0 to 10 s");
         }
     }
 
@@ -97,7 +98,7 @@ public final class CheckedRule implements ForwardingRule {
 
     private static Forwarding present(@Nullable Forwarding answer) {
         if (answer == null) {
-            throw new IllegalArgumentException("it returned null; Forwarding.NONE sends nothing");
+            throw new RefusalException("it returned null; Forwarding.NONE sends nothing");
         }
         return answer;
     }

@@ -2,6 +2,7 @@ package egoist.program.internal;
 
 import egoist.config.InvalidProgramException;
 import egoist.config.Nearest;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.policy.Deliveries;
 import egoist.protocol.policy.KClosest;
@@ -48,12 +49,12 @@ final class DeclaredInputs {
                 int at = names.indexOf(entry.getKey());
                 JsonNode value = entry.getValue();
                 if (at < 0) {
-                    throw new IllegalArgumentException("there is no input '" + entry.getKey() + "'; "
+                    throw new RefusalException("there is no input '" + entry.getKey() + "'; "
                             + Nearest.question(entry.getKey(), names).orElse("inputs are " + String.join(", ", names)));
                 } else if (value.isIntegralNumber() && value.canConvertToInt()) {
                     reads = reads.with(Input.values()[at], value.intValue());
                 } else if (!value.isBoolean()) {
-                    throw new IllegalArgumentException(
+                    throw new RefusalException(
                             "'" + entry.getKey() + "' must be true, false or a whole number, not " + value);
                 } else if (value.booleanValue()) {
                     reads = reads.with(Input.values()[at]);

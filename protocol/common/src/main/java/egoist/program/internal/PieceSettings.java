@@ -1,6 +1,7 @@
 package egoist.program.internal;
 
 import egoist.config.Nearest;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.forwarding.Pieces;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
@@ -55,19 +56,19 @@ final class PieceSettings {
                     values.integer("window"),
                     values.integer("timeout_micros"));
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(NAME + ": " + e.getMessage(), e);
+            throw new RefusalException(NAME + ": " + e.getMessage(), e);
         }
     }
 
     private static Map<String, Object> values(JsonNode settings) {
         if (!settings.isObject()) {
-            throw new IllegalArgumentException("the answer has no object 'pieces'");
+            throw new RefusalException("the answer has no object 'pieces'");
         }
         List<String> names = KEYS.stream().map(Parameter::name).toList();
         Map<String, Object> values = new LinkedHashMap<>();
         settings.forEachEntry((key, value) -> {
             if (!names.contains(key)) {
-                throw new IllegalArgumentException("there is no key '" + key + "'; " + Nearest.choices(key, names));
+                throw new RefusalException("there is no key '" + key + "'; " + Nearest.choices(key, names));
             }
             values.put(
                     key,

@@ -1,5 +1,6 @@
 package egoist.protocol.forwarding.internal;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.forwarding.ForwardingRule;
 
 /**
@@ -20,7 +21,7 @@ public record SpreadLimits(long retentionMicros, long sourceBytes, long totalByt
 
     public SpreadLimits {
         if (retentionMicros <= 0 || sourceBytes <= 0 || totalBytes < sourceBytes || bytesPerSecond <= 0) {
-            throw new IllegalArgumentException("the limits of messages must be positive, and the memory for all sources"
+            throw new RefusalException("the limits of messages must be positive, and the memory for all sources"
                     + " at least that for one");
         }
     }

@@ -5,6 +5,7 @@ import egoist.protocol.Environment;
 import egoist.protocol.OverlayPeer;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.Timer;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.message.Letter;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.ViewMessage.Shuffle;
@@ -47,7 +48,7 @@ public final class BarePeer implements OverlayPeer {
     BarePeer(int id, PeerConfig config, Environment environment, RandomGenerator random) {
         WiringPolicy policy = config.policy().forPeer(id);
         PartialViews.needOfUpkeep(policy, config.degree()).ifPresent(need -> {
-            throw new IllegalArgumentException("the policy cannot run with 'upkeep: none': " + need);
+            throw new RefusalException("the policy cannot run with 'upkeep: none': " + need);
         });
         this.id = id;
         this.config = config;

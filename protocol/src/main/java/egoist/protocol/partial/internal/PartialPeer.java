@@ -5,6 +5,7 @@ import egoist.protocol.OverlayPeer;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerStatus;
 import egoist.protocol.Timer;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.message.KeepAlive;
 import egoist.protocol.message.Letter;
 import egoist.protocol.message.LinkAccept;
@@ -84,7 +85,7 @@ public final class PartialPeer implements OverlayPeer {
         WiringPolicy policy = self.policy();
         if (PartialViews.refusal(policy).isPresent()
                 || PartialViews.refusal(config).isPresent()) {
-            throw new IllegalArgumentException(PartialViews.refusal(config)
+            throw new RefusalException(PartialViews.refusal(config)
                     .orElseGet(
                             () -> "the policy " + PartialViews.refusal(policy).orElseThrow()));
         }

@@ -1,5 +1,6 @@
 package egoist.protocol.policy.internal;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.overlay.PathSums;
 import egoist.protocol.overlay.RandomSample;
 import egoist.protocol.overlay.Wiring;
@@ -33,15 +34,15 @@ public record DeclaredPolicy(WiringPolicy policy, boolean weighted, RunFacts run
         if (ForwardingPolicy.unwrap(policy).reads(ANY_DEGREE).isDeclared()) {
             Reads reads = policy.reads(ANY_DEGREE);
             if (reads.has(Input.SILENCE) && !reads.scoresDeliveries()) {
-                throw new IllegalArgumentException("a policy that reads silence must also read deliveries or firsts");
+                throw new RefusalException("a policy that reads silence must also read deliveries or firsts");
             }
             if (reads.has(Input.REVIEW) && policy.inLinkRule() == null) {
-                throw new IllegalArgumentException("a policy that declares a review needs an inLinkRule()");
+                throw new RefusalException("a policy that declares a review needs an inLinkRule()");
             }
             return new DeclaredPolicy(policy, false, RunFacts.OF_NODE);
         }
         if (policy.inLinkRule() != null) {
-            throw new IllegalArgumentException("a policy with an inLinkRule() must also override reads()");
+            throw new RefusalException("a policy with an inLinkRule() must also override reads()");
         }
         return policy;
     }
@@ -147,7 +148,7 @@ public record DeclaredPolicy(WiringPolicy policy, boolean weighted, RunFacts run
     private WiringProblem withAccess(WiringProblem problem, boolean request) {
         Reads reads = policy.reads(problem.degree());
         if (reads.scoresDeliveries() != observesDeliveries()) {
-            throw new IllegalArgumentException("a policy must read deliveries for every number of links or for none");
+            throw new RefusalException("a policy must read deliveries for every number of links or for none");
         }
         return problem.with(problem.observations()
                 .withAccess(new Observations.Access(reads, request, weighted, linkUse() == LinkUse.ONE_WAY, run)));

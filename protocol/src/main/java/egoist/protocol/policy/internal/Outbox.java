@@ -1,5 +1,6 @@
 package egoist.protocol.policy.internal;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.message.Letter;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,12 +32,12 @@ public final class Outbox {
      */
     public void tell(int to, Letter letter) {
         if (to == self) {
-            throw new IllegalArgumentException("a peer cannot send a letter to itself, except as a timer with a delay");
+            throw new RefusalException("a peer cannot send a letter to itself, except as a timer with a delay");
         }
         requireKnown(to);
         requireKnown(letter.peers());
         if (letters.size() >= talking().allowance()) {
-            throw new IllegalArgumentException(
+            throw new RefusalException(
                     "too many letters; does each one cause another without end? A peer may send " + Call.BURST
                             + " at once and " + Call.PER_SECOND + " a second, and a turn of a game may cause "
                             + Call.PER_TURN
@@ -52,14 +53,13 @@ public final class Outbox {
      */
     public void tellSelf(double afterSeconds, Letter letter) {
         if (!(afterSeconds >= 0 && afterSeconds <= MAX_DELAY_SECONDS)) {
-            throw new IllegalArgumentException("the delay of a timer must be from 0 to " + MAX_DELAY_SECONDS
+            throw new RefusalException("the delay of a timer must be from 0 to " + MAX_DELAY_SECONDS
                     + " seconds (a year), not " + afterSeconds);
         }
         requireKnown(letter.peers());
         if (timers.size() >= talking().timers()) {
-            throw new IllegalArgumentException(
-                    "too many timers; does each one set another without a delay? A peer may have " + Call.BURST
-                            + " pending, and set " + Call.PER_SECOND + " a second");
+            throw new RefusalException("too many timers; does each one set another without a delay? A peer may have "
+                    + Call.BURST + " pending, and set " + Call.PER_SECOND + " a second");
         }
         long micros = Math.round(afterSeconds * 1e6);
         timers.add(new DelayedLetter((long) Math.ceil(micros / speedUp), new Mail(self, letter)));
@@ -72,7 +72,7 @@ public final class Outbox {
      */
     public void record(String name, double value) {
         if (records.size() == MAX_RECORDS) {
-            throw new IllegalArgumentException("one call may record " + MAX_RECORDS + " values");
+            throw new RefusalException("one call may record " + MAX_RECORDS + " values");
         }
         records.add(new Recorded(name, value));
     }
@@ -87,7 +87,7 @@ public final class Outbox {
     private void requireKnown(int... peers) {
         for (int peer : peers) {
             if (!talking().isKnown(peer)) {
-                throw new IllegalArgumentException(peer + " is not a peer that it has heard of");
+                throw new RefusalException(peer + " is not a peer that it has heard of");
             }
         }
     }

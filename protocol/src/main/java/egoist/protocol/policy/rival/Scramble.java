@@ -1,5 +1,6 @@
 package egoist.protocol.policy.rival;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Deliveries;
 import egoist.protocol.policy.KClosest;
@@ -41,7 +42,7 @@ public final class Scramble implements WiringPolicy {
 
     private Scramble(double close, double random, int blocks, boolean weighted) {
         if (close + random > 1) {
-            throw new IllegalArgumentException(
+            throw new RefusalException(
                     "'close' and 'random' are shares of the links, together at most 1, not " + (close + random));
         }
         this.close = close;

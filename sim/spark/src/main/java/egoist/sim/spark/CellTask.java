@@ -1,5 +1,6 @@
 package egoist.sim.spark;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.CellWatch;
 import egoist.sim.experiment.Experiment;
@@ -128,7 +129,7 @@ final class CellTask implements FlatMapFunction<CellTask.Order, CellTask.Outcome
         try {
             prepared = sweep.value().prepared();
         } catch (IllegalArgumentException | IOException e) {
-            order.cells().forEach(cell -> outcomes.add(Outcome.failed(cell, text(e), true)));
+            order.cells().forEach(cell -> outcomes.add(failed(cell, e)));
             return outcomes.iterator();
         }
         Histories histories = new Histories();
@@ -166,16 +167,17 @@ final class CellTask implements FlatMapFunction<CellTask.Order, CellTask.Outcome
                             (System.nanoTime() - startNanos) / 1e9,
                             "",
                             false);
-        } catch (IllegalArgumentException | IOException e) {
-            return Outcome.failed(cell, text(e), true);
-        } catch (RuntimeException e) {
-            StringWriter trace = new StringWriter();
-            e.printStackTrace(new PrintWriter(trace));
-            return Outcome.failed(cell, "on an executor: " + trace, false);
+        } catch (RuntimeException | IOException e) {
+            return failed(cell, e);
         }
     }
 
-    private static String text(Exception e) {
-        return String.valueOf(e.getMessage());
+    private static Outcome failed(Cell cell, Exception failure) {
+        if (failure instanceof IOException || RefusalException.isRefusal(failure)) {
+            return Outcome.failed(cell, String.valueOf(failure.getMessage()), true);
+        }
+        StringWriter trace = new StringWriter();
+        failure.printStackTrace(new PrintWriter(trace));
+        return Outcome.failed(cell, "on an executor: " + trace, false);
     }
 }

@@ -1,5 +1,6 @@
 package egoist.sim.spark;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.CellRun;
 import egoist.sim.experiment.Replication;
@@ -154,7 +155,7 @@ final class ClusterRun implements CellRun, AutoCloseable {
                 return null;
             }
             throw outcome.refused()
-                    ? new IllegalArgumentException(outcome.failure())
+                    ? new RefusalException(outcome.failure())
                     : new IllegalStateException(outcome.failure());
         } catch (CancellationException e) {
             return null;
@@ -183,7 +184,7 @@ final class ClusterRun implements CellRun, AutoCloseable {
         if (stopping.getAsBoolean() || ShutdownHookManager.inShutdown()) {
             return null;
         }
-        throw new IllegalArgumentException("Spark gave up on it: " + (cause == null ? "" : cause.getMessage()), cause);
+        throw new RefusalException("Spark gave up on it: " + (cause == null ? "" : cause.getMessage()), cause);
     }
 
     @Override

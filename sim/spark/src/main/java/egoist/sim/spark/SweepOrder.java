@@ -2,6 +2,7 @@ package egoist.sim.spark;
 
 import egoist.config.Checked;
 import egoist.config.Problem;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.experiment.Grid;
 import egoist.sim.program.KeptProgram;
 import egoist.sim.program.OwnPrograms;
@@ -65,7 +66,7 @@ final class SweepOrder implements Serializable {
                 for (Problem problem : checked.problems()) {
                     message.append(System.lineSeparator()).append(problem.text());
                 }
-                throw new IllegalArgumentException(message.toString());
+                throw new RefusalException(message.toString());
             }
             Grid grid = Grid.of(sweep);
             made = new Prepared(grid, CellKeys.of(sweep, grid));

@@ -2,6 +2,7 @@ package egoist.sim.application.graph;
 
 import egoist.config.Nearest;
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
@@ -60,7 +61,7 @@ public final class GraphMeasures implements Application {
         List<String> named = entries(parameters.text("measures"));
         for (String kind : named) {
             if (!KINDS.contains(kind) && !kind.equals("all")) {
-                throw new IllegalArgumentException("'measures' has no entry '" + kind + "'; "
+                throw new RefusalException("'measures' has no entry '" + kind + "'; "
                         + Nearest.of(kind, KINDS)
                                 .map(name -> "did you mean '" + name + "'? ")
                                 .orElse("")
@@ -69,7 +70,7 @@ public final class GraphMeasures implements Application {
         }
         for (String share : entries(parameters.text("removed"))) {
             if (!PERCENTAGE.matcher(share).matches()) {
-                throw new IllegalArgumentException(
+                throw new RefusalException(
                         "'removed' must list shares below 100%, like \"10%, 2.5%\", not '" + share + "'");
             }
             percentages.add(new BigDecimal(share.replace("%", "").strip()).stripTrailingZeros());

@@ -1,5 +1,6 @@
 package egoist.sim.application.propagation;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.forwarding.Pieces;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +78,7 @@ final class PieceLimits {
         }
         waiting += released ? 0 : more;
         if (waiting > MAX_WAITING) {
-            throw new IllegalArgumentException(advice);
+            throw new RefusalException(advice);
         }
     }
 }

@@ -1,5 +1,6 @@
 package egoist.sim.application.propagation;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.forwarding.Forwarding;
 import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.forwarding.Members;
@@ -162,7 +163,7 @@ final class RuleForwarder implements Forwarder {
         }
         String refusal = PieceLimits.whyTooLarge(pieces, bytes, links.peers());
         if (!refusal.isEmpty()) {
-            throw new IllegalArgumentException(refusal);
+            throw new RefusalException(refusal);
         }
         SendingSettings own = new SendingSettings(
                 settings.uplinkMbps(),

@@ -1,5 +1,6 @@
 package egoist.sim.group.internal;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.overlay.RandomSample;
 import egoist.sim.network.internal.PeerResolver;
 import egoist.sim.random.SeedStreams;
@@ -93,9 +94,8 @@ public record Groups(List<Group> all, List<Integer> drawOrder) {
                 .mapToDouble(group -> all.get(group).members().drawn(peers))
                 .sum();
         if (wanted > free.length + TOLERANCE) {
-            throw new IllegalArgumentException(
-                    "the groups need " + (long) Math.ceil(wanted - TOLERANCE + peers - free.length)
-                            + " peers, but there are only " + peers);
+            throw new RefusalException("the groups need " + (long) Math.ceil(wanted - TOLERANCE + peers - free.length)
+                    + " peers, but there are only " + peers);
         }
         int front = 0;
         int back = free.length;

@@ -1,5 +1,6 @@
 package egoist.sim.measure.internal;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.parameter.Percentages;
 import java.math.BigDecimal;
 import java.util.Arrays;
@@ -25,7 +26,7 @@ public final class Quantiles {
                         .map(Quantiles::percent)
                         .toList();
         if (percentages.size() > MAX_COUNT) {
-            throw new IllegalArgumentException(
+            throw new RefusalException(
                     "'quantiles' has " + percentages.size() + " entries; at most " + MAX_COUNT + " are allowed");
         }
         return percentages;
@@ -34,7 +35,7 @@ public final class Quantiles {
     private static double percent(String entry) {
         double percent = Percentages.matches(entry) ? Double.parseDouble(entry.replace("%", "")) : 0;
         if (percent == 0 || percent > 100) {
-            throw new IllegalArgumentException(
+            throw new RefusalException(
                     "'quantiles' must list shares above 0% and up to 100%, like \"33.3%, 67%\", not '" + entry + "'");
         }
         return percent;

@@ -1,5 +1,6 @@
 package egoist.sim.network.internal;
 
+import egoist.protocol.error.internal.RefusalException;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.stream.Collectors;
@@ -31,7 +32,7 @@ public final class HostDelays {
                     .mapToInt(HostDelays::micros)
                     .toArray();
             if (micros[row].length != rows.length) {
-                throw new IllegalArgumentException("row " + (row + 1) + " has " + micros[row].length
+                throw new RefusalException("row " + (row + 1) + " has " + micros[row].length
                         + " delays, but needs one for each of the " + rows.length + " rows, as in '0 20; 20 0'");
             }
         }
@@ -40,7 +41,7 @@ public final class HostDelays {
 
     private static int micros(String millis) {
         if (!millis.matches("\\d+(\\.\\d+)?") || Double.parseDouble(millis) > MAX_MILLIS) {
-            throw new IllegalArgumentException("'" + millis + "' is not a delay from 0 to " + MAX_MILLIS
+            throw new RefusalException("'" + millis + "' is not a delay from 0 to " + MAX_MILLIS
                     + " ms; write rows such as '0 20.5; 20.5 0'");
         }
         return (int) Math.round(1000 * Double.parseDouble(millis));

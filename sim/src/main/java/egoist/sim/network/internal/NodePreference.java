@@ -1,6 +1,7 @@
 package egoist.sim.network.internal;
 
 import egoist.config.Nearest;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.policy.Preference;
 import egoist.protocol.policy.TablePreference;
 import egoist.sim.data.internal.Numbers;
@@ -43,7 +44,7 @@ public record NodePreference(String file, TablePreference table, List<String> na
         int[] named = peers.entries(names, false);
         for (int peer = 0; peer < named.length; peer++) {
             if (named[peer] < 0) {
-                throw new IllegalArgumentException(file + " has no weight for the node " + peers.describe(peer)
+                throw new RefusalException(file + " has no weight for the node " + peers.describe(peer)
                         + Nearest.of(peers.place(peer).name(), names)
                                 .map(near -> "; its nearest name is '" + near + "'")
                                 .orElse(""));

@@ -1,5 +1,6 @@
 package egoist.sim.network.internal;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.policy.Preference;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -21,7 +22,7 @@ public final class PeerWeights implements Preference {
     private PeerWeights(Preference pairs, double[] weights) {
         double largest = Arrays.stream(weights).max().orElse(0);
         if (!(largest > 0)) {
-            throw new IllegalArgumentException("all peers have the weight 0");
+            throw new RefusalException("all peers have the weight 0");
         }
         this.pairs = pairs;
         this.weights = Arrays.stream(weights).map(weight -> weight / largest).toArray();

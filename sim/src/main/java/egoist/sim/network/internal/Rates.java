@@ -1,5 +1,6 @@
 package egoist.sim.network.internal;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.network.Place;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -37,16 +38,16 @@ public record Rates(double mbps, Map<String, Double> named) {
         for (String part : text.isBlank() ? new String[0] : SEPARATOR.split(text.strip())) {
             Matcher entry = ENTRY.matcher(part);
             if (!entry.matches()) {
-                throw new IllegalArgumentException("'" + key + "': '" + part
+                throw new RefusalException("'" + key + "': '" + part
                         + "' is not a region or place followed by Mbit/s; write for example europe 20.7, asia 15.7");
             }
             double own = Double.parseDouble(entry.group(2));
             if (own < MIN_MBPS || own > MAX_MBPS) {
-                throw new IllegalArgumentException("'" + key + "': " + entry.group(2) + " for " + entry.group(1)
+                throw new RefusalException("'" + key + "': " + entry.group(2) + " for " + entry.group(1)
                         + " is outside " + MIN_MBPS + " to " + (int) MAX_MBPS);
             }
             if (named.put(entry.group(1), own) != null) {
-                throw new IllegalArgumentException("'" + key + "': " + entry.group(1) + " is named twice");
+                throw new RefusalException("'" + key + "': " + entry.group(1) + " is named twice");
             }
         }
         return new Rates(mbps, named);

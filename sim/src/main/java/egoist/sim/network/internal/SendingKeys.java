@@ -1,5 +1,6 @@
 package egoist.sim.network.internal;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.sim.network.Place;
@@ -53,8 +54,7 @@ public record SendingKeys(Rates uplinks, Rates downlinks, boolean shared, boolea
     public static SendingKeys of(Parameters parameters) {
         double downlink = parameters.number("downlink-mbps");
         if (downlink > 0 && downlink < Rates.MIN_MBPS) {
-            throw new IllegalArgumentException(
-                    "'downlink-mbps' must be at least " + Rates.MIN_MBPS + ", or 0 for no limit");
+            throw new RefusalException("'downlink-mbps' must be at least " + Rates.MIN_MBPS + ", or 0 for no limit");
         }
         return new SendingKeys(
                 Rates.of(parameters.number("uplink-mbps"), UPLINKS, parameters.text(UPLINKS)),

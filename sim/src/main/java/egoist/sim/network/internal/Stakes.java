@@ -1,6 +1,7 @@
 package egoist.sim.network.internal;
 
 import egoist.config.Nearest;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.Registry;
@@ -43,7 +44,7 @@ public final class Stakes implements Preference {
     private Stakes(Parameters parameters) {
         String file = parameters.file("file");
         if (file == null) {
-            throw new IllegalArgumentException("'file' must be given: a table of names and stakes");
+            throw new RefusalException("'file' must be given: a table of names and stakes");
         }
         this.random = parameters.choice("assign").equals("random");
         this.unlistedAllowed = parameters.choice("unlisted").equals("zero");
@@ -83,7 +84,7 @@ public final class Stakes implements Preference {
     public PeerWeights placed(PeerResolver peers, SeedStreams seeds) {
         double[] weights = shares(peers, seeds).shares();
         if (Arrays.stream(weights).noneMatch(weight -> weight > 0)) {
-            throw new IllegalArgumentException(
+            throw new RefusalException(
                     "for one of the seeds, none of the " + peers.count() + " peers has a stake above 0 in " + file());
         }
         return PeerWeights.of(weights);
@@ -114,7 +115,7 @@ public final class Stakes implements Preference {
     private int[] shuffled(int peers, SeedStreams seeds) {
         int listed = read.stakes().length;
         if (listed < peers && !unlistedAllowed) {
-            throw new IllegalArgumentException(file() + " has " + listed + " stakes for " + peers
+            throw new RefusalException(file() + " has " + listed + " stakes for " + peers
                     + " peers; set 'unlisted: zero' to give the others no stake");
         }
         int[] entries = IntStream.range(0, Math.max(listed, peers))
@@ -134,7 +135,7 @@ public final class Stakes implements Preference {
         int[] entries = peers.entries(read.names(), true);
         if (Arrays.stream(entries).allMatch(entry -> entry == UNLISTED)) {
             String own = peers.place(0).name();
-            throw new IllegalArgumentException(file()
+            throw new RefusalException(file()
                     + (read.names().isEmpty()
                             ? " has no names"
                             : " has names such as '" + read.names().get(0) + "', but the peers have "
@@ -144,7 +145,7 @@ public final class Stakes implements Preference {
         for (int peer = 0; peer < entries.length && !unlistedAllowed; peer++) {
             if (entries[peer] == UNLISTED) {
                 String name = peers.place(peer).name();
-                throw new IllegalArgumentException(file() + " has no stake for " + peers.describe(peer)
+                throw new RefusalException(file() + " has no stake for " + peers.describe(peer)
                         + Nearest.of(name, name.isEmpty() ? List.of() : read.names())
                                 .map(near -> "; its nearest name is '" + near + "'")
                                 .orElse("")

@@ -1,5 +1,6 @@
 package egoist.sim.network.internal;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.sim.data.Records;
@@ -99,7 +100,7 @@ public final class TableSettings {
         for (String condition : where == null ? new String[0] : where.split(",(?=[^,=]+=)", -1)) {
             String[] sides = condition.split("==?", 2);
             if (sides.length != 2 || sides[0].isBlank() || conditions.put(sides[0].strip(), sides[1].strip()) != null) {
-                throw new IllegalArgumentException(
+                throw new RefusalException(
                         "'where' must be COLUMN=VALUE, or several such conditions for different columns separated by commas, not '"
                                 + where + "'");
             }

@@ -1,6 +1,7 @@
 package egoist.sim.realtime.internal;
 
 import egoist.journal.Replay;
+import egoist.protocol.error.internal.RefusalException;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -108,7 +109,7 @@ public record Journals(Path folder) {
         Matcher name = name(file);
         int peer = name.matches() ? Integer.parseInt(name.group(1)) : cell.peers();
         if (peer >= cell.peers()) {
-            throw new IllegalArgumentException("the cell has no such peer");
+            throw new RefusalException("the cell has no such peer");
         }
         long seed = cell.conditions().seed(peer, Integer.parseInt(name.group(2)));
         try (InputStream bytes = Files.newInputStream(file);

@@ -1,7 +1,9 @@
 package egoist.sim.realtime.internal;
 
+import egoist.protocol.error.internal.RefusalException;
+
 /** A host of a run has ended or is cut off, so that no further cell can run. Like a refused setting, it is not a bug. */
-public final class LostHostException extends IllegalArgumentException {
+public final class LostHostException extends RefusalException {
     private static final long serialVersionUID = 1L;
 
     public LostHostException(String message) {

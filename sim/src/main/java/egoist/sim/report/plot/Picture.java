@@ -4,6 +4,7 @@ import de.erichseifert.vectorgraphics2d.Processors;
 import de.erichseifert.vectorgraphics2d.VectorGraphics2D;
 import de.erichseifert.vectorgraphics2d.intermediate.CommandSequence;
 import de.erichseifert.vectorgraphics2d.util.PageSize;
+import egoist.protocol.error.internal.RefusalException;
 import java.awt.Graphics2D;
 import java.awt.RenderingHints;
 import java.awt.image.BufferedImage;
@@ -36,7 +37,7 @@ interface Picture {
             case PDF -> PdfFile.write(this, out);
             case SVG -> out.write(svg().getBytes(StandardCharsets.UTF_8));
             case PNG -> savePixels(out);
-            case GRAPHML -> throw new IllegalArgumentException("GraphML holds links, not pictures");
+            case GRAPHML -> throw new RefusalException("GraphML holds links, not pictures");
         }
     }
 

@@ -1,6 +1,7 @@
 package egoist.sim.report.plot;
 
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.report.Summary;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.ReachCurves;
@@ -176,7 +177,7 @@ public final class PlotFiles {
                     new Panels(first.title() + " (" + Settings.describe(at) + ")", by, group.getValue(), choice.size)));
         }
         if (!any) {
-            throw new IllegalArgumentException("nothing in this run has several values of '" + by
+            throw new RefusalException("nothing in this run has several values of '" + by
                     + "' to put side by side; panels are by policy, n, k or an axis of the sweep");
         }
     }
@@ -223,7 +224,7 @@ public final class PlotFiles {
         List<String> asked = choice.dimensions;
         if (!asked.isEmpty()) {
             if (asked.size() != 2 || !varied.containsAll(asked) || asked.get(0).equals(asked.get(1))) {
-                throw new IllegalArgumentException("a heat map needs two dimensions that the run varies"
+                throw new RefusalException("a heat map needs two dimensions that the run varies"
                         + (varied.isEmpty() ? ", but it varies none" : ": " + String.join(", ", varied)));
             }
             return SweepMap.of(rows, asked.get(0), asked.get(1));

@@ -1,5 +1,6 @@
 package egoist.sim.report.plot;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.report.figure.Topology;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows;
@@ -26,7 +27,7 @@ record SelectedLinks(ResultFolder folder, PlotFiles.Choice choice, Consumer<Stri
                 treatments(known, Topology::isFromHistory),
                 "come from the history, so their edges lack 'cost' and 'donated'");
         if (known.isEmpty()) {
-            throw new IllegalArgumentException("there are no links to export");
+            throw new RefusalException("there are no links to export");
         }
         return known;
     }

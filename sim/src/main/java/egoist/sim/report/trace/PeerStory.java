@@ -1,6 +1,7 @@
 package egoist.sim.report.trace;
 
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.figure.Span;
 import egoist.sim.report.results.Link;
@@ -59,8 +60,7 @@ public final class PeerStory {
     public static List<String> of(
             ResultFolder folder, Treatment treatment, int peer, double fromSeconds, double toSeconds) {
         if (peer < 0 || peer >= treatment.peers()) {
-            throw new IllegalArgumentException(
-                    "there is no peer " + peer + "; the peers are 0 to " + (treatment.peers() - 1));
+            throw new RefusalException("there is no peer " + peer + "; the peers are 0 to " + (treatment.peers() - 1));
         }
         List<RewiringRow> log = folder.rewirings().stream()
                 .filter(row -> row.treatment().equals(treatment))

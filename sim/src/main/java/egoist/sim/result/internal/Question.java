@@ -1,6 +1,7 @@
 package egoist.sim.result.internal;
 
 import egoist.config.Nearest;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.parameter.Parameter;
 import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.result.ResultColumn;
@@ -67,7 +68,7 @@ public record Question(String by, String among, String against, String group, St
     private static final int MAX_LISTED = 30;
 
     /** A wrong value of one key of a question. */
-    public static final class InvalidException extends IllegalArgumentException {
+    public static final class InvalidException extends RefusalException {
         private static final long serialVersionUID = 1;
         private final String key;
 

@@ -1,6 +1,7 @@
 package egoist.sim.run.internal;
 
 import egoist.cli.UserError;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.CellRun;
 import egoist.sim.experiment.Grid;
@@ -223,7 +224,7 @@ public final class LivePlan {
                 LiveModule.driver().rehearse(stopped);
             }
         } catch (IOException e) {
-            throw new IllegalArgumentException("a node cannot start: " + e.getMessage(), e);
+            throw new RefusalException("a node cannot start: " + e.getMessage(), e);
         }
     }
 }

@@ -3,6 +3,7 @@ package egoist.sim.store.internal;
 import egoist.config.InvalidProgramException;
 import egoist.config.Program;
 import egoist.config.Selection;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Experiment;
 import egoist.sim.experiment.Grid;
@@ -112,8 +113,7 @@ public record CellMeasures(Grid grid, Cell cell, Path folder) {
             count += values.size();
         }
         if (count > MAX_VALUES) {
-            throw new IllegalArgumentException(
-                    "the results have " + count + " values, and " + MAX_VALUES + " are allowed");
+            throw new RefusalException("the results have " + count + " values, and " + MAX_VALUES + " are allowed");
         }
         return encoded;
     }

@@ -5,6 +5,7 @@ import egoist.node.driver.internal.PacketObserver;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.MessageEvent;
 import egoist.node.topic.MessageSettings;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.forwarding.internal.Interest;
 import egoist.protocol.forwarding.internal.Packet;
 import egoist.protocol.forwarding.internal.Profiles;
@@ -155,7 +156,7 @@ final class CellMessages {
             }
             started.listen(event -> {
                 if (FAILURES.contains(event.reason())) {
-                    failed.accept(new IllegalArgumentException(event.detail()));
+                    failed.accept(new RefusalException(event.detail()));
                 }
             });
             synchronized (CellMessages.this) {

@@ -13,6 +13,7 @@ import egoist.node.identity.OverlayKeys;
 import egoist.node.topic.MessageSettings;
 import egoist.protocol.Bootstrap;
 import egoist.protocol.PeerRecipe;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.fault.Fault;
 import egoist.sim.realtime.internal.LiveCell;
@@ -135,7 +136,7 @@ final class NodeFactory {
     }
 
     private static IllegalArgumentException cannotStart(IOException cause) {
-        return new IllegalArgumentException(
+        return new RefusalException(
                 "a node cannot start: " + cause.getMessage() + "; --dry-run says how many nodes fit", cause);
     }
 
@@ -202,7 +203,7 @@ final class NodeFactory {
         context.counters().rejected(rejected);
         if (rejected.containsKey(NodeThreads.NO_THREAD)) {
             context.fail(
-                    new IllegalArgumentException(
+                    new RefusalException(
                             "this machine has too few threads for the nodes (TasksMax, ulimit -u); --dry-run says how many nodes fit"));
         }
     }

@@ -1,5 +1,6 @@
 package egoist.sim.live.hosts.internal;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.live.cell.internal.CellClock;
 import egoist.sim.live.wire.internal.RunKey;
 import egoist.sim.live.wire.internal.WireReader;
@@ -8,6 +9,8 @@ import egoist.sim.realtime.internal.LostHostException;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
@@ -212,11 +215,23 @@ final class Connection implements AutoCloseable {
         return fields(take(), kind);
     }
 
+    /** Reports the failure of a cell, which {@link #fields} throws at the other end. */
+    void sendFailure(RuntimeException failure) {
+        if (RefusalException.isRefusal(failure)) {
+            send(Frame.Kind.FAILED, out -> out.text(String.valueOf(failure.getMessage())));
+        } else {
+            StringWriter trace = new StringWriter();
+            failure.printStackTrace(new PrintWriter(trace));
+            send(Frame.Kind.BUG, out -> out.text(trace.toString()));
+        }
+    }
+
     /** Returns the fields of a frame of the expected kind, or throws the failure that it reports instead. */
     WireReader fields(Frame frame, Frame.Kind expected) {
         if (frame.kind() == Frame.Kind.FAILED) {
-            throw new IllegalArgumentException(
-                    "on " + name + ": " + frame.fields().text());
+            throw new RefusalException("on " + name + ": " + frame.fields().text());
+        } else if (frame.kind() == Frame.Kind.BUG) {
+            throw new IllegalStateException("on " + name + ": " + frame.fields().text());
         } else if (frame.kind() != expected) {
             throw new LostHostException(name + " has sent " + frame.kind() + " instead of " + expected);
         }

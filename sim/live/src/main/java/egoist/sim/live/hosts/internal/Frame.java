@@ -25,8 +25,10 @@ record Frame(Kind kind, WireReader fields) {
         /** Asks for the receiver's clock, or gives it. */
         TIME,
         REPORT,
-        /** The cell has failed on the sender, with the reason. */
+        /** The sender refuses the cell, with the reason. */
         FAILED,
+        /** The cell has met a bug on the sender, with the stack trace. */
+        BUG,
         /** Ends a cell. */
         STOP
     }

@@ -75,8 +75,8 @@ final class FurtherHost implements Hosts.Further {
             throw LostHostException.interrupted();
         } catch (LostHostException e) {
             throw e;
-        } catch (IllegalArgumentException e) {
-            first.send(Frame.Kind.FAILED, out -> out.text(String.valueOf(e.getMessage())));
+        } catch (RuntimeException e) {
+            first.sendFailure(e);
         } finally {
             // The first host must get the reason for a failure before it misses the heartbeats.
             if (own != null) {

@@ -1,6 +1,7 @@
 package egoist.sim.live.socket.internal;
 
 import egoist.protocol.Bootstrap;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.live.cell.internal.CellClock;
 import egoist.sim.live.wire.internal.RunKey;
 import egoist.sim.realtime.internal.LiveCell;
@@ -77,7 +78,7 @@ public final class HostCell implements HostReport.Source, AutoCloseable {
             }
         } catch (IOException | OutOfMemoryError e) {
             close();
-            throw new IllegalArgumentException(
+            throw new RefusalException(
                     "only " + stations.size() + " peers could start: " + e.getMessage()
                             + (e instanceof OutOfMemoryError
                                     ? "; use fewer peers, or raise 'ulimit -u' or systemd's TasksMax"
@@ -128,7 +129,7 @@ public final class HostCell implements HostReport.Source, AutoCloseable {
                 checkLoad(overload, now);
                 checkOtherHosts();
                 if (!reports.offer(now < timing.durationMicros() ? host.log.report(now, null) : finish(now))) {
-                    throw new IllegalArgumentException(
+                    throw new RefusalException(
                             "measuring the samples takes longer than the cell runs; lengthen 'sample'");
                 }
             }
@@ -160,7 +161,7 @@ public final class HostCell implements HostReport.Source, AutoCloseable {
                             overload.cores(),
                             host.cell.scenario(),
                             host.cell.setting().config().degree());
-            throw new IllegalArgumentException(String.format(
+            throw new RefusalException(String.format(
                     Locale.ROOT,
                     "%s cannot keep up: after %d s its peers are %.1f s behind, and get %.2f cores. About %d peers would fit instead of %d;"
                             + " use fewer peers%s, or stop other programs%s",

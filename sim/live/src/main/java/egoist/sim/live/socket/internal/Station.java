@@ -1,6 +1,7 @@
 package egoist.sim.live.socket.internal;
 
 import egoist.protocol.Bootstrap;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.forwarding.internal.Packet;
 import egoist.protocol.message.Letter;
 import egoist.protocol.message.MalformedMessageException;
@@ -142,7 +143,7 @@ final class Station implements PeerSocket.Listener {
         int bytes = OVERHEAD_BYTES + datagram.body().length;
         if (host.heldBytes.addAndGet(bytes) > MAX_HELD_BYTES) {
             failed(
-                    new IllegalArgumentException(
+                    new RefusalException(
                             "over " + (MAX_HELD_BYTES >> 20)
                                     + " MiB of datagrams are waiting for their peers; use fewer peers, messages or letters, or shorter delays and pauses"));
             return;

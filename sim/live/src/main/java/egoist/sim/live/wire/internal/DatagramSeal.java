@@ -1,6 +1,7 @@
 package egoist.sim.live.wire.internal;
 
 import egoist.protocol.Bootstrap;
+import egoist.protocol.error.internal.RefusalException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.security.MessageDigest;
@@ -39,7 +40,7 @@ public final class DatagramSeal {
         byte[] content = out.bytes(datagram.body()).toArray();
         int length = content.length + RunKey.CODE_BYTES;
         if (length > Datagram.MAX_BYTES) {
-            throw new IllegalArgumentException("a message of " + length + " bytes exceeds the " + Datagram.MAX_BYTES
+            throw new RefusalException("a message of " + length + " bytes exceeds the " + Datagram.MAX_BYTES
                     + " of a datagram; use fewer landmarks or links");
         }
         ByteBuffer.wrap(content).order(ByteOrder.LITTLE_ENDIAN).putShort(Integer.BYTES, (short) length);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.live.wire.internal.RunKey;
 import egoist.sim.realtime.internal.LostHostException;
 import java.io.ByteArrayInputStream;
@@ -13,10 +14,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
 class ConnectionTest {
@@ -70,6 +74,25 @@ class ConnectionTest {
             byte[] inLaterRun = answer(recorded, new HashSet<>());
             assertEquals(GREETING_BYTES, inLaterRun.length);
             assertFalse(Arrays.equals(first, inLaterRun));
+        }
+    }
+
+    @Test
+    void aBugArrivesWithItsTraceAndARefusalWithout() throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Socket calling = new Socket(server.getInetAddress(), server.getLocalPort());
+                Socket answering = server.accept()) {
+            FutureTask<Connection> call = new FutureTask<>(() -> Connection.call(calling, key));
+            new Thread(call).start();
+            try (Connection first = Connection.answer(answering, key, new HashSet<>());
+                    Connection further = call.get()) {
+                further.sendFailure(new RefusalException("too few threads"));
+                Exception refusal = assertThrows(RefusalException.class, () -> first.take(Frame.Kind.READY));
+                assertEquals("on a host: too few threads", refusal.getMessage());
+                further.sendFailure(new NumberFormatException());
+                Exception bug = assertThrows(IllegalStateException.class, () -> first.take(Frame.Kind.READY));
+                assertTrue(bug.getMessage().contains("(ConnectionTest.java:"), bug.getMessage());
+            }
         }
     }
 }

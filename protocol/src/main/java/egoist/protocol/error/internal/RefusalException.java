@@ -1,0 +1,35 @@
+package egoist.protocol.error.internal;
+
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Thrown when Egoist cannot do what a user asked, because of a setting, a file, a program or the machine. The message is
+ * written for that user, and is printed without a stack trace. A broken precondition within Egoist is a bug, and throws
+ * a plain {@link IllegalArgumentException}. This class extends that one because released callers catch it.
+ */
+public class RefusalException extends IllegalArgumentException {
+    /** The name of the class loaders of users' Java programs, which marks their frames in a stack trace. */
+    public static final String USER_CODE = "user";
+
+    private static final long serialVersionUID = 1L;
+
+    public RefusalException(@Nullable String message) {
+        super(message);
+    }
+
+    public RefusalException(@Nullable String message, @Nullable Throwable cause) {
+        super(message, cause);
+    }
+
+    /**
+     * Returns whether a failure is a refusal rather than a bug of Egoist. A user's Java program, such as a metric, does not
+     * know this class, and refuses with a plain {@link IllegalArgumentException}.
+     */
+    public static boolean isRefusal(Throwable failure) {
+        return failure instanceof RefusalException
+                || (failure instanceof IllegalArgumentException
+                        && Arrays.stream(failure.getStackTrace())
+                                .anyMatch(frame -> USER_CODE.equals(frame.getClassLoaderName())));
+    }
+}
