@@ -53,6 +53,11 @@
     <test.exclude.live>live</test.exclude.live>
     <test.exclude.public-data>public-data</test.exclude.public-data>
     <test.exclude.scripts>scripts</test.exclude.scripts>
+    <!-- The phase test leaves the tests tagged "slow" to verify. A build that selects tests by tag or name runs both tiers in the phase test. -->
+    <test.exclude.slow>slow</test.exclude.slow>
+    <test.slow.phase>integration-test</test.slow.phase>
+    <test.excluded>${test.exclude.experiment},${test.exclude.live},${test.exclude.public-data},${test.exclude.scripts}</test.excluded>
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile><!-- in target/surefire-reports; profiles that print figures turn it off -->
     <!-- Test classes run on threads of one JVM, because each JVM has to load and compile the code again. -->
     <test.forks>1</test.forks>
     <test.parallel>true</test.parallel>
@@ -441,10 +446,34 @@
         </plugins>
       </build>
     </profile>
+    <profile><!-- ./mvnw verify -Pslow: only what verify adds to ./mvnw test -->
+      <id>slow</id>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>default-test</id>
+                  <configuration>
+                    <skip>true</skip>
+                  </configuration>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
     <profile><!-- ./mvnw verify -Pexperiments: the heavy tests alone, tagged "experiment" -->
       <id>experiments</id>
       <properties>
         <test.groups>experiment</test.groups>
+        <test.exclude.slow>none</test.exclude.slow>
+        <test.slow.phase>none</test.slow.phase>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <test.exclude.experiment>none</test.exclude.experiment>
         <test.argLine>-Xmx2g</test.argLine>
         <test.parallel>false</test.parallel>
@@ -497,6 +526,9 @@
       <id>results</id>
       <properties>
         <test.groups>results</test.groups>
+        <test.exclude.slow>none</test.exclude.slow>
+        <test.slow.phase>none</test.slow.phase>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <test.argLine>-Xmx2g -Degoist.results=run</test.argLine>
         <test.parallel>false</test.parallel>
       </properties>
@@ -505,6 +537,9 @@
       <id>live</id>
       <properties>
         <test.groups>live</test.groups>
+        <test.exclude.slow>none</test.exclude.slow>
+        <test.slow.phase>none</test.slow.phase>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <test.exclude.live>none</test.exclude.live>
         <test.parallel>false</test.parallel>
         <test.forks>2</test.forks>
@@ -514,6 +549,8 @@
       <id>scripts</id>
       <properties>
         <test.groups>scripts</test.groups>
+        <test.exclude.slow>none</test.exclude.slow>
+        <test.slow.phase>none</test.slow.phase>
         <test.exclude.scripts>none</test.exclude.scripts>
       </properties>
     </profile>
@@ -521,6 +558,9 @@
       <id>public-data</id>
       <properties>
         <test.groups>public-data</test.groups>
+        <test.exclude.slow>none</test.exclude.slow>
+        <test.slow.phase>none</test.slow.phase>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <test.exclude.public-data>none</test.exclude.public-data>
       </properties>
       <build>
@@ -556,6 +596,19 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile><!-- -Dtest=NAME finds a test of either tier, and shows what it prints -->
+      <id>either-tier</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.exclude.slow>none</test.exclude.slow>
+        <test.slow.phase>none</test.slow.phase>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+      </properties>
     </profile>
     <profile><!-- -Dtest=NAME may match nothing in a module, but must match a test in the whole build -->
       <id>named-tests</id>
@@ -802,12 +855,25 @@
               </configurationParameters>
             </properties>
             <groups>${test.groups}</groups>
-            <excludedGroups>${test.exclude.experiment},${test.exclude.live},${test.exclude.public-data},${test.exclude.scripts}</excludedGroups>
+            <excludedGroups>${test.excluded},${test.exclude.slow}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>
               <EGOIST_DATA_MIRROR>off</EGOIST_DATA_MIRROR><!-- no test downloads a data set by accident -->
             </environmentVariables>
           </configuration>
+          <executions>
+            <execution>
+              <id>slow-tests</id>
+              <phase>${test.slow.phase}</phase>
+              <goals>
+                <goal>test</goal>
+              </goals>
+              <configuration>
+                <groups>slow</groups>
+                <excludedGroups>${test.excluded}</excludedGroups>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -837,7 +903,9 @@
                   <exclude>META-INF/*.SF</exclude>
                   <exclude>META-INF/*.DSA</exclude>
                   <exclude>META-INF/*.RSA</exclude>
+                  <exclude>META-INF/DEPENDENCIES</exclude>
                   <exclude>META-INF/MANIFEST.MF</exclude>
+                  <exclude>META-INF/versions/*/OSGI-INF/**</exclude>
                   <exclude>META-INF/versions/*/module-info.class</exclude>
                   <exclude>module-info.class</exclude>
                 </excludes>
@@ -958,8 +1026,8 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.9,)</version>
-                  <message>Use ./mvnw: it fetches the Maven this build was tried with.</message>
+                  <version>[3.8.7,)</version>
+                  <message>This build needs Maven 3.8.7 or newer; ./mvnw fetches a suitable version.</message>
                 </requireMavenVersion>
                 <requireJavaVersion>
                   <version>[17,)</version>

@@ -79,7 +79,24 @@
             </goals>
             <configuration>
               <finalName>egoist-benchmarks</finalName>
+              <filters combine.children="append">
+                <filter><!-- ELKI's jars have lists of classes under equal names; FastPAM1 looks up only this one -->
+                  <artifact>io.github.elki-project:*</artifact>
+                  <excludes>
+                    <exclude>%regex[META-INF/elki/(?!elki.database.ids.DBIDFactory).+]</exclude>
+                  </excludes>
+                </filter>
+                <filter><!-- the benchmarks of the search share its package -->
+                  <artifact>egoist:egoist-benchmarks</artifact>
+                  <excludes>
+                    <exclude>egoist/protocol/**/package-info.class</exclude>
+                  </excludes>
+                </filter>
+              </filters>
               <transformers combine.children="append">
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>license/LICENSE</resource>
+                </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>org.openjdk.jmh.Main</mainClass>
                 </transformer>

@@ -89,6 +89,9 @@
             <goals>
               <goal>testCompile</goal>
             </goals>
+            <configuration>
+              <useIncrementalCompilation>false</useIncrementalCompilation><!-- it warns that this module has no main classes -->
+            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -265,6 +268,20 @@
                   <arguments>
                     <argument>4d590983</argument>
                     <argument>${released}/4d590983</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
+                <id>build-88cfc420</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${root}/.ci/build-release</executable>
+                  <arguments>
+                    <argument>88cfc420</argument>
+                    <argument>${released}/88cfc420</argument>
                   </arguments>
                 </configuration>
               </execution>
@@ -481,6 +498,22 @@
                     <configurationFile><path>${released}/4d590983/sim/spark/target/egoist-spark-0.9.0.jar</path></configurationFile>
                     <configurationFile><path>${released}/4d590983/node/target/egoist-node-0.9.0.jar</path></configurationFile>
                     <configurationFile><path>${released}/4d590983/benchmarks/target/egoist-benchmarks-0.9.0.jar</path></configurationFile>
+                  </oldVersions>
+                </configuration>
+              </execution>
+              <execution>
+                <id>88cfc420</id>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+                <configuration>
+                  <oldVersions>
+                    <configurationFile><path>${released}/88cfc420/protocol/target/egoist-protocol-0.10.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/88cfc420/protocol/common/target/egoist-common-0.10.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/88cfc420/sim/target/egoist-sim-0.10.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/88cfc420/sim/spark/target/egoist-spark-0.10.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/88cfc420/node/target/egoist-node-0.10.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/88cfc420/benchmarks/target/egoist-benchmarks-0.10.0.jar</path></configurationFile>
                   </oldVersions>
                 </configuration>
               </execution>

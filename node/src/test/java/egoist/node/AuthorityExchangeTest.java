@@ -18,12 +18,14 @@ import java.security.SignatureException;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replaces the certificate authority of a running overlay by following the manual, without restarting any node. */
 @Timeout(600)
+@Tag("slow")
 class AuthorityExchangeTest {
     private static final Duration YEAR = Duration.ofDays(365);
     private static final Duration LONG = Await.DEADLINE;

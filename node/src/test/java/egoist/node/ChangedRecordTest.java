@@ -2,6 +2,7 @@ package egoist.node;
 
 import egoist.node.identity.GlobalId;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
  * neighbours and the nodes that ping it next.
  */
 @Timeout(600)
+@Tag("slow")
 class ChangedRecordTest {
     private static final int MEMBERS = 9;
 

@@ -10,6 +10,7 @@ import egoist.node.view.Member;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * until the clock is corrected.
  */
 @Timeout(600)
+@Tag("slow")
 class ClockJumpTest {
     private static final long HOUR_MILLIS = 3_600_000;
     private static final int NODES = 6;

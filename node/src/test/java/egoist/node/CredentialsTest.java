@@ -10,12 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests key rotation, deny lists and a cloned member in running overlays. */
 @Timeout(600)
+@Tag("slow")
 class CredentialsTest {
     private static final Duration LONG = Await.DEADLINE;
     private static final String OLD = "the older of two overlay keys";

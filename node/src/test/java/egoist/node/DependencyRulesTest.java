@@ -21,11 +21,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** The rules that keep the node apart from the simulator, and its packages apart from each other. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS) // a static field would burden all later garbage collections
+@Tag("slow")
 class DependencyRulesTest {
     private final JavaClasses imported = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

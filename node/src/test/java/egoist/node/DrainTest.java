@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A leaving node announces its departure, drains and stops in time. A restarting node stays a member. */
+@Tag("slow")
 class DrainTest {
     private static final Duration LONG = Await.DEADLINE;
     private static final Duration PATIENCE = Duration.ofSeconds(3);

@@ -15,12 +15,14 @@ import egoist.node.topic.TopicMessage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The store between real nodes in this process, through the Java API. */
 @Timeout(600)
+@Tag("slow")
 class DurableMessagesTest {
     @TempDir
     private Path directory;

@@ -21,12 +21,14 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The node with the service decides for itself whether a client is a member now. */
 @Timeout(600)
+@Tag("slow")
 class ExitAdmissionTest {
     private static final String OLD = "the key in a leaked token";
     private static final String NEW = "the key that replaces it";

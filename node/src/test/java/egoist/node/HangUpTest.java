@@ -31,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a node started with the systemd unit's exact command reloads its configuration on SIGHUP. */
+@Tag("slow")
 class HangUpTest {
     private static final int TERMINATED = 128 + 15;
     private static final String SECRET = "a secret that only this process knows";

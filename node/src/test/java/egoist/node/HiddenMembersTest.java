@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs real nodes, some of which cannot be dialled. Node 0 is open, and the others join through it. */
 @Timeout(900)
+@Tag("slow")
 class HiddenMembersTest {
     @TempDir
     private Path directory;

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * sends first.
  */
 @Timeout(600)
+@Tag("slow")
 class HostileLegsTest {
     private static final Duration LONG = Await.DEADLINE;
     private static final byte[] CALL = {(byte) 0xE6, 7, 1, 16};

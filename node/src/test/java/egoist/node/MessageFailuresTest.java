@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Subscribers get every message of the surviving sources, once and in order, while nodes crash or are cut off. */
 @Timeout(900)
+@Tag("slow")
 class MessageFailuresTest {
     private static final int NODES = Integer.getInteger("egoist.nodes", 30);
     private static final long SEED = Long.getLong("egoist.seed", 1);

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Publishing and subscribing between real nodes in this process. */
 @Timeout(600)
+@Tag("slow")
 class MessagesTest {
     @TempDir
     private Path directory;

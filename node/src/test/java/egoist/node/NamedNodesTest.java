@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * answers.
  */
 @Timeout(600)
+@Tag("slow")
 class NamedNodesTest {
     private static final Duration LONG = Await.DEADLINE;
 

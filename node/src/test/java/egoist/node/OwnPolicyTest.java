@@ -14,12 +14,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a node that runs a user's policy from a Java file, the same kind of file that a scenario accepts. */
 @Timeout(600)
+@Tag("slow")
 class OwnPolicyTest {
     private static final String ASKED = "egoist.test.own-policy";
     private static final String POLICY = """

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the same seeded applications over the system's own TCP and through real nodes, whose relay drops its circuits in the middle
  * of transfers. {@code PlainTcpDifferentialTest} covers what needs long waits, in virtual time.
  */
+@Tag("slow")
 class PlainTcpComparisonTest {
     private static final int PIECE = 30_000;
 

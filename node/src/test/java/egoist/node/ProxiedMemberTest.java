@@ -8,10 +8,12 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member that has neither DNS nor UDP, and reaches the founder only through an HTTP proxy. */
+@Tag("slow")
 class ProxiedMemberTest {
     private static void assertEchoes(int port) throws IOException {
         try (Socket socket = StreamOverlay.connect(port)) {

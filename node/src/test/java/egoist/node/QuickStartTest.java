@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the class data sharing archive that the packages and the launcher create. */
+@Tag("slow")
 class QuickStartTest {
     @TempDir
     private Path directory;

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * node n1 to node n2 is blocked, so that streams must use a relay whatever round-trip times are measured.
  */
 @Timeout(600)
+@Tag("slow")
 class RelayedStreamsTest {
     private static final int SERVICE = 80;
 

@@ -14,12 +14,14 @@ import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A machine crashes and is reinstalled under its name. Both ends must learn what to run, and that must help. */
 @Timeout(600)
+@Tag("slow")
 class ReplacedMemberTest {
     @TempDir
     private Path directory;

@@ -21,12 +21,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replacing the overlay key, as the manual describes it, shuts out a member that is connected with the old key. */
 @Timeout(600)
+@Tag("slow")
 class RevocationTest {
     private static final String OLD = "the key in a leaked token\n";
     private static final String NEW = "the key that replaces it\n";

@@ -12,10 +12,12 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the Prometheus metrics of a real node's rewiring decisions. */
+@Tag("slow")
 class RewireMetricsTest {
     private static final String NAME = "egoist_rewire_seconds_";
 

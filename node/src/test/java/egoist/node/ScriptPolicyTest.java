@@ -36,12 +36,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests nodes whose policy is a Python script. */
 @Timeout(600)
+@Tag("slow")
 class ScriptPolicyTest {
     /** Moves its links at every decision, by its memory, so that a replay notices a memory that was lost. */
     private static final String SCRIPT = """

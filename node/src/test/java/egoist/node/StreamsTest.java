@@ -23,12 +23,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that applications can reach the services that members expose, and no other ports. */
 @Timeout(600)
+@Tag("slow")
 class StreamsTest {
     private static final int SERVICE = 80;
     private static final int LENGTH = 3_000_000;

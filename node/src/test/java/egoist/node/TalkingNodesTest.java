@@ -22,12 +22,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three real nodes whose policies talk. Two are behind different NATs, and learn of each other only from letters. */
 @Timeout(600)
+@Tag("slow")
 class TalkingNodesTest {
     @TempDir
     private Path directory;

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * a broken stream for a complete one. The exit advertises the address of a proxy, which sees what a relay would see.
  */
 @Timeout(600)
+@Tag("slow")
 class TamperingRelayTest {
     private static final int TLS_HANDSHAKE = 0x16;
     private static final int BYTES = 40_000;

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** UDP forwards between real nodes and real sockets. The timers and routes are tested in virtual time, with their package. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class UdpForwardsTest {
     private StreamOverlay net;
 

@@ -15,6 +15,7 @@ import org.jgrapht.graph.DefaultEdge;
 import org.jgrapht.graph.Multigraph;
 import org.jgrapht.graph.SimpleDirectedGraph;
 import org.jgrapht.traverse.BreadthFirstIterator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Within 10 s of the return of any one member, every member has links and gets the new messages of every other. Within
  * two epochs of the end of any {@link RandomHistory}, an overlay that can be connected is connected.
  */
+@Tag("slow")
 class AbsenceTest {
     private static final int RECOVERY_SECONDS = 10;
     private static final int TWO_EPOCHS_SECONDS = 120;

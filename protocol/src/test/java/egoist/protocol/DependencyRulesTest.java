@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.TestInstance;
  * depend only on lower ones.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS) // a static field would burden all later garbage collections
+@Tag("slow")
 class DependencyRulesTest {
     private static final String WIRE = "egoist.protocol.wire..";
     private static final String PARTIAL = "egoist.protocol.partial..";

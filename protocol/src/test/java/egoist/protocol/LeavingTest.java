@@ -17,11 +17,13 @@ import egoist.protocol.policy.WiringProblem;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A peer leaves without breaking the paths of others, and restarts without losing its membership. */
+@Tag("slow")
 class LeavingTest {
     private static final int PEERS = 20;
     private static final int SEEDS = Effort.cases(4, 12);

@@ -8,12 +8,14 @@ import egoist.protocol.message.DatabaseSync;
 import egoist.protocol.message.Message;
 import java.util.Arrays;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * One peer among twenty keeps announcing a false link of one millisecond to every other peer. The honest peers deny
  * these links, so their paths hardly get longer. If such denials are turned off, their paths do get longer.
  */
+@Tag("slow")
 class OneLiarTest {
     private static final int PEERS = 20;
     private static final int LIAR = PEERS - 1;

@@ -19,12 +19,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs overlays of tens of peers, disturbs them, and checks that they recover. */
+@Tag("slow")
 class OverlayRunTest {
     /** Selfish rewiring may briefly disconnect a peer. The next epoch of any peer must repair that. */
     private static void assertConnects(TinyWorld world, String context) {

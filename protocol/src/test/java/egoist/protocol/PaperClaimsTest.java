@@ -12,6 +12,7 @@ import egoist.protocol.policy.HybridBestResponse;
 import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks the papers' statements about the protocol, one per test. Section numbers refer to EGOIST, CoNEXT 2008, unless
  * another source is named.
  */
+@Tag("slow")
 class PaperClaimsTest {
     private static final int PEERS = 20;
     private static final int DEGREE = 4;

@@ -22,6 +22,7 @@ import egoist.protocol.policy.KClosest;
 import egoist.protocol.policy.WiringPolicy;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Any message may arrive at any time from any peer. A peer must never throw or violate the contract of its
  * environment.
  */
+@Tag("slow")
 class PeerFuzzTest {
     private static final int NEAR = 12;
     private static final Message.Kind[] KINDS = Message.Kind.values();

@@ -11,12 +11,14 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Two peers among twenty lie about their links and confirm each other: the announced path between them takes a
  * millisecond. Only a test of the path can show the truth.
  */
+@Tag("slow")
 class TwoLiarsTest {
     private static final int PEERS = 20;
     private static final int LIARS = 2;

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -32,6 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Editors validate scenarios with the JSON Schema, and Egoist with the description that the schema is generated from.
  * Both must find the same errors.
  */
+@Tag("slow")
 class SchemaAgreesTest {
     private static final Path BAD = Path.of("src/test/resources/bad");
     private static final Path SCENARIOS = Path.of("../scenarios");

@@ -30,11 +30,13 @@ import java.util.SplittableRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** The rules that keep the simulator deterministic and its packages apart. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS) // a static field would burden all later garbage collections
+@Tag("slow")
 class DependencyRulesTest {
     private final JavaClasses allModules = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests when {@code ./egoist} builds and what it prints on failure, in a project of three files with fake Maven and
  * Java commands.
  */
+@Tag("slow")
 class LauncherTest {
     private static final Path ROOT = Path.of("..");
 

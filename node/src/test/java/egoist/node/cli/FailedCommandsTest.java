@@ -36,6 +36,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Fails the commands that write files at each of their steps, and checks that nothing has changed. */
 @Timeout(600)
+@Tag("slow")
 class FailedCommandsTest {
     private static final String FOUND_AGAIN = "invite -c @/b/node.yaml --ca @/a/ca --name server --for laptop";
 

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * of the printed unit. {@code src/test/sh/first-overlay.sh} runs the commands unchanged, with real ssh, NAT and systemd.
  */
 @Timeout(900)
+@Tag("slow")
 class FirstOverlayGuideTest {
     private static final Pattern COMMAND = Pattern.compile("(?m)^(\\w+)\\$ (.*)\n((?:(?!```|\\w+\\$ ).*\n)*)");
     private static final Pattern WORD = Pattern.compile("'([^']*)'|(\\S+)");

@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +44,7 @@ import org.slf4j.helpers.NOPLogger;
 
 /** Tests the files that {@code invite} and {@code join} write. The nodes run in this process. */
 @Timeout(600)
+@Tag("slow")
 class InviteJoinTest {
     @TempDir
     private Path directory;

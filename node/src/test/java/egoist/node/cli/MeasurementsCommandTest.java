@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the files that {@code egoist node measurements} writes, and the command against a real overlay. */
+@Tag("slow")
 class MeasurementsCommandTest {
     private static final Pattern PLACES = Pattern.compile("--api (127\\.0\\.0\\.1:[0-9]+) --token-file (\\S+)");
 

@@ -30,6 +30,7 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Runs {@code publish} and {@code subscribe} against a real node. */
 @Timeout(300)
+@Tag("slow")
 class PublishSubscribeTest {
     @TempDir
     private Path folder;

@@ -40,12 +40,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Removes and replaces members with the commands of the manual. The nodes run in this process. */
 @Timeout(600)
+@Tag("slow")
 class RemoveCommandTest {
     private static final String WAIT = "--wait=" + Await.DEADLINE.toSeconds();
 

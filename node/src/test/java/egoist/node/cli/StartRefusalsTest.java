@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An error that prevents the start also fails {@code config check}. A missing secret fails only the check. */
 @Timeout(600)
+@Tag("slow")
 class StartRefusalsTest {
     @TempDir
     private Path directory;

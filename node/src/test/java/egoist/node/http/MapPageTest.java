@@ -14,11 +14,13 @@ import egoist.protocol.PeerRecipe;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the live map in a real browser, and saves screenshots in {@code target/map} for inspection. */
+@Tag("slow")
 class MapPageTest {
     private static final Path PICTURES = Path.of("target", "map");
 

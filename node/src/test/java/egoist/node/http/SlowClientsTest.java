@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests clients that tie up the API's connections and threads. */
+@Tag("slow")
 class SlowClientsTest {
     @TempDir
     private Path directory;

@@ -35,6 +35,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Publishes and subscribes over plain sockets. HTTP/1.0 spares the test the decoding of chunks. */
 @Timeout(300)
+@Tag("slow")
 class TopicApiTest {
     private static final String PUBLISH = "POST /v1/publish?topic=news";
     private static final String SUBSCRIBE = "GET /v1/subscribe?topic=news";

@@ -27,10 +27,12 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that every shipped alert can fire on the series that nodes export. */
+@Tag("slow")
 class AlertsTest {
     private static final Path RULES = Path.of("packaging", "alerts.yaml");
     private static final Path PROOFS = Path.of("packaging", "alerts-test.yaml");

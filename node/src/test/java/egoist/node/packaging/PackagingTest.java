@@ -40,12 +40,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the packaged unit, configuration, alerts and dashboard agree with the program. */
+@Tag("slow")
 class PackagingTest {
     private static final Path PACKAGING = Path.of("packaging");
     private static final Path SYSTEMD = Path.of("/usr/bin/systemd-analyze");

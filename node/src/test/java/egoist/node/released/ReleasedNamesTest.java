@@ -50,6 +50,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Checks that command lines, configurations and API clients written for a released version keep working. */
+@Tag("slow")
 class ReleasedNamesTest {
     private static final int OVERLAYS = 10;
     /** Matches the message kinds that a given node may or may not see while an overlay forms. */

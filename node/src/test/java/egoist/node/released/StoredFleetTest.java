@@ -36,6 +36,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The overlays that versions 0.4 (c128a94), 0.5 (1feff4f7), 0.8 (482cc6a0) and 0.9 (4d590983) founded keep working. */
 @Timeout(600)
+@Tag("slow")
 class StoredFleetTest {
     @TempDir
     private Path folder;

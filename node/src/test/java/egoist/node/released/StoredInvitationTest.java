@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * were made on 127.0.94.x, so flags move the nodes to 127.0.0.1; no stored file is edited.
  */
 @Timeout(600)
+@Tag("slow")
 class StoredInvitationTest {
     @TempDir
     private Path folder;

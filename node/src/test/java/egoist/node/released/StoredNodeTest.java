@@ -45,6 +45,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Configurations, keys and data directories of released versions keep working. The samples were made on 127.0.90.x and
  * 127.0.93.x, so the default tests move the nodes to 127.0.0.1; the simulator's tests replay their journals.
  */
+@Tag("slow")
 class StoredNodeTest {
     private static final String N1_OF_915B121 = "855f1ed3d600c132abdd92049ced5cec";
     private static final String N2_OF_3876B80 = "622411bf0adaf262e2d7ab5f0846ac21";

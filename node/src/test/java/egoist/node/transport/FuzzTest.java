@@ -54,6 +54,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Jazzer tries a fixed number of inputs, or searches each parser for {@code -Degoist.fuzz.seconds}, and
  * leaves new inputs in {@code target/fuzz}.
  */
+@Tag("slow")
 class FuzzTest {
     private static final Path CORPUS = Path.of("src/test/resources/fuzz");
     private static final long MAX_BYTES = 1 << 20;

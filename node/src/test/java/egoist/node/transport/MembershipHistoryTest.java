@@ -36,6 +36,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * again, and a member that is in always does. Even seeds use an authority, odd ones overlay keys. Repeat one history
  * with {@code -Degoist.history.seed=N}.
  */
+@Tag("slow")
 class MembershipHistoryTest {
     static final String OVERLAY = "history";
     private static final int STEPS = 50;

@@ -37,6 +37,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -48,6 +49,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * restored from the backup of any earlier step, and the operator can reach only the founder. {@link ModelMember} stands in for sockets and
  * dialling. Repeat one history with {@code -Degoist.history.seed=N}.
  */
+@Tag("slow")
 class RecoveryHistoryTest {
     private static final String OVERLAY = MembershipHistoryTest.OVERLAY;
     private static final long DAY = 86_400;

@@ -32,10 +32,12 @@ import java.util.Optional;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Renews certificates between nodes that have real files, but injected clocks and no sockets. */
+@Tag("slow")
 class RenewalExchangeTest {
     private static final String OVERLAY = MembershipHistoryTest.OVERLAY;
     private static final Duration YEAR = Duration.ofDays(365);

@@ -8,12 +8,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Real runs whose answers once said more than was measured. */
+@Tag("slow")
 class AnswerLimitsTest {
     private static final String GAME =
             "peers: 12\nk: 4\npolicies: [random-regular]\nseeds: 2\nnetwork: {latency: euclidean}\n";

@@ -25,12 +25,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Properties that every answer has, tested on generated results. A failure names its seed. */
+@Tag("slow")
 class AnswerPropertiesTest {
     private static final int CASES = Effort.cases(60, 3_000);
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.api.Load;
@@ -21,6 +22,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
  * Tests that the Slurm and Kubernetes examples request the right shards. A script that prints its arguments replaces
  * Egoist.
  */
+@Tag("slow")
 class ClusterExamplesTest {
     private static final Path EXAMPLES = Path.of("../scenarios/examples");
     private static final Path BASH = Path.of("/bin/bash");

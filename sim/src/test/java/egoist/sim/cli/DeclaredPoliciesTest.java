@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A user's policy gets the inputs that it declares and no others, and decides about its in-links. */
+@Tag("slow")
 class DeclaredPoliciesTest {
     /** Keeps its links, and fills up with the nearest peers. */
     private static final String KEEPER = """

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests comparisons of policies in which a mistake could easily favour best response. The expected values were
  * computed independently of Egoist.
  */
+@Tag("slow")
 class FairComparisonsTest {
     private static final Path CASES = Path.of("src/test/resources/comparisons");
 

@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a terminal shows of the quickstart, which has fewer peers and seeds here. */
+@Tag("slow")
 class FirstScreenTest {
     @TempDir
     private static Path folder;

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The shipped flood workload delivers the published numbers of messages and reports its speed. */
+@Tag("slow")
 class FloodScenarioTest {
     private static final String SCENARIO = "../scenarios/flood-workload.yaml";
 

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The result files and commands of a run with groups. */
 @ResourceLock(Resources.SYSTEM_PROPERTIES)
+@Tag("slow")
 class GroupResultsTest {
     private static final String GAME =
             "peers: 16\nk: 4\nseeds: 2\npolicies: [k-random, gossipsub]\ngame: {epochs: 4}\n";

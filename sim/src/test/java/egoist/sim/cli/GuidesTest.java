@@ -31,6 +31,7 @@ import org.junit.jupiter.api.parallel.Resources;
 
 /** Follows the guides in an empty folder, as their readers do. {@code scenarios/readme.sh} regenerates the output that they show. */
 @ResourceLock(Resources.SYSTEM_PROPERTIES)
+@Tag("slow")
 class GuidesTest {
     private static final String PIPE = " \\| (head|tail) -n ";
     private static final Pattern WORD = Pattern.compile("'[^']*'|\\S+");

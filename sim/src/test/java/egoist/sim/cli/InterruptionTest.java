@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** After Ctrl-C, a run ends soon with exit code 130 and loses no finished work. */
+@Tag("slow")
 class InterruptionTest {
     private static final int SIGINT = 2;
 

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests sweeps in child processes that are killed, run out of disk space, or are sharded. */
+@Tag("slow")
 class KilledSweepTest {
     private static final String GRID = """
         name: grid

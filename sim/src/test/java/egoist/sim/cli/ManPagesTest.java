@@ -17,12 +17,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Tests that the manual pages match the help and use only portable roff macros. */
+@Tag("slow")
 class ManPagesTest {
     private static final Pattern MACRO = Pattern.compile("\\.(TH|SH|TP|nf|fi).*");
 

@@ -16,12 +16,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A command that reads a result folder gives what was asked for, or says what is missing. */
+@Tag("slow")
 class MissingResultsTest {
     private static final String SMALL = "peers: 10\nk: 4\nseeds: 2\nnetwork.latency: euclidean\n";
 

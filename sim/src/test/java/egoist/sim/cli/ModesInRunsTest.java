@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the commands on a folder with several modes. */
+@Tag("slow")
 class ModesInRunsTest {
     @TempDir
     private static Path folder;

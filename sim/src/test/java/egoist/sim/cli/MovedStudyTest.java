@@ -16,6 +16,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * version or by a released one.
  */
 @ResourceLock(Resources.SYSTEM_PROPERTIES)
+@Tag("slow")
 class MovedStudyTest {
     private static final Path RELEASED = Path.of("src/test/resources/released");
     private static final String DELAYS = "0,20,30,45\n20,0,35,40\n30,35,0,25\n45,40,25,0\n";

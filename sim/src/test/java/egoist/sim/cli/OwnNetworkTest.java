@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the README's command for a user's measured network on realistic files. */
+@Tag("slow")
 class OwnNetworkTest {
     private static final int NODES = 40;
     private static final GeneratedDelays DELAYS = new GeneratedDelays(NODES);

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.parallel.Resources;
 
 /** Tests users' programs with partial views and in mode live. */
 @ResourceLock(Resources.SYSTEM_PROPERTIES)
+@Tag("slow")
 class OwnProgramsInModesTest {
     private static final String PARTIAL = """
         mode: protocol

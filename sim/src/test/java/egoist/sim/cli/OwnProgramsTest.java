@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.parallel.Resources;
 
 /** Tests user policies and models in Java files and jars. */
 @ResourceLock(Resources.SYSTEM_PROPERTIES)
+@Tag("slow")
 class OwnProgramsTest {
     private static final String SMALL = """
         peers: 12

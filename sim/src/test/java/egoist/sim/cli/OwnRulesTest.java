@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.parallel.Resources;
 
 /** Tests users' forwarding rules in scenarios. */
 @ResourceLock(Resources.SYSTEM_PROPERTIES)
+@Tag("slow")
 class OwnRulesTest {
     private static final String FLOOD = "def forward(message):\n    return message.others()\n";
     private static final String GAME = "applications: [{application: propagation, forwarding: %s}]";

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.parallel.Resources;
 
 /** Tests policies in Python, and programs that implement the program protocol directly. */
 @ResourceLock(Resources.SYSTEM_PROPERTIES)
+@Tag("slow")
 class OwnScriptsTest {
     private static final String CLOSEST = "def choose(problem):\n    return problem.nearest()[:problem.k]\n";
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What a script records reaches the results, and its timers arrive. */
+@Tag("slow")
 class PolicyRecordsTest {
     /** Numbers a peer's calls, so that a lost or repeated record shows. */
     private static final String COUNTING = """

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The example scripts do what their built-in twins do. */
+@Tag("slow")
 class PolicyTwinsTest {
     private static final Path SCENARIO = Path.of("../scenarios/examples/policies/twins.yaml");
     private static final List<String> TWINS =

@@ -12,12 +12,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs scenarios whose correct results are known without Egoist, and compares Egoist's results with them. */
+@Tag("slow")
 class RightValuesTest {
     private static final Path INPUTS = Path.of("src/test/resources/known-results");
 

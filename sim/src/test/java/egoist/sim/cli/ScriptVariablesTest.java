@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a script's global variables cannot make its results depend on the threads or on other cells. */
 @ResourceLock(Resources.SYSTEM_PROPERTIES)
+@Tag("slow")
 class ScriptVariablesTest {
     private static final String PROTOCOL =
             "mode: protocol\nduration: 30s\nwarmup: 20s\nsample: 5s\nprotocol: {epoch: 5s}\n";

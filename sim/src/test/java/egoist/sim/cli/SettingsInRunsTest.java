@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.parallel.Resources;
  * built-in policies on equal terms, and that the charts show the settings that the run varied.
  */
 @ResourceLock(Resources.SYSTEM_PROPERTIES)
+@Tag("slow")
 class SettingsInRunsTest {
     @TempDir
     private Path temporary;

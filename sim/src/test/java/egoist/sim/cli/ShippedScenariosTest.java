@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Every shipped scenario runs with a dozen peers, and gives the same bytes in every CSV file on one thread and on two. The default
  * run repeats only one scenario of each kind.
  */
+@Tag("slow")
 class ShippedScenariosTest {
     private static final Path SCENARIOS = Path.of("../scenarios");
     private static final Set<String> REPEATED = Set.of("quickstart.yaml", "staleness.yaml", "rivals-cheaters.yaml");

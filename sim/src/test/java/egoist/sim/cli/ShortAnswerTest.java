@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A run ends with its answer, after the few notes that could reverse it, and no word of either misleads. */
+@Tag("slow")
 class ShortAnswerTest {
     private static final String GAME = "peers: 16\nseeds: 3\ngame: {epochs: 6}\n";
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Results and pictures do not depend on the locale, the display or the fonts of the machine. */
 @Isolated("sets the locale")
+@Tag("slow")
 class SurroundingsTest {
     @TempDir
     private Path folder;

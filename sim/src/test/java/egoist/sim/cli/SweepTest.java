@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests sweeps: which combinations of policy, setting and seed (cells) are run, the reuse of finished cells, and the
  * merging of results from several machines.
  */
+@Tag("slow")
 class SweepTest {
     private static final String GRID = """
         name: grid

@@ -7,12 +7,14 @@ import egoist.sim.fault.FaultModels;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A run says so if a fault is not what the scenario seems to ask for. */
+@Tag("slow")
 class UnseenFaultsTest {
     @TempDir
     private Path folder;

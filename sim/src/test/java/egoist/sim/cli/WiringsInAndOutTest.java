@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests exporting the overlays of a run as files and using them in another run. */
+@Tag("slow")
 class WiringsInAndOutTest {
     private static final String SCENARIO =
             "peers: 12\nk: 2\nseeds: %d\nnetwork: {latency: geographic}\npolicies: [best-response, %s]\n";

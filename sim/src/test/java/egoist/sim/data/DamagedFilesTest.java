@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * tagged {@code experiment} runs the fuzzer Jazzer for {@code -Degoist.fuzz.seconds} (default 60) and leaves its findings in {@code
  * target/fuzz}.
  */
+@Tag("slow")
 class DamagedFilesTest {
     private static final int DAMAGED_COPIES = 150;
     private static final int MAX_SAMPLE_BYTES = 100_000;

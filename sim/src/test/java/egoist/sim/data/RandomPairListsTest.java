@@ -18,9 +18,11 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A known network, written with random extra columns, headings and column orders, is read correctly or rejected, but never misread. */
+@Tag("slow")
 class RandomPairListsTest {
     private static final int TABLES = Effort.cases(300, 5_000);
     private static final List<String> ENDS = List.of(

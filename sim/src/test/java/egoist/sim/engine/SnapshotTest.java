@@ -38,12 +38,14 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A simulation restored from a snapshot continues exactly like the original. */
+@Tag("slow")
 class SnapshotTest {
     private static final int PEERS = 20;
     private static final long END = Effort.cases(80, 120) * SECOND;

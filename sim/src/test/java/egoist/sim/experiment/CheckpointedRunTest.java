@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks that a simulation gives the same results as an uninterrupted one if it is stopped and resumed, including when
  * its checkpoint is damaged.
  */
+@Tag("slow")
 class CheckpointedRunTest {
     @TempDir
     private Path folder;

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The block {@code messages:} with {@code repair: false}, against {@code propagation}, the nodes' code and theory. */
+@Tag("slow")
 class UnrepairedMessagesTest {
     private static final ScenarioReader READER = new ScenarioReader();
     private static final String BASE = """

@@ -16,10 +16,12 @@ import egoist.sim.random.SeedStreams;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that no policy uses more than k directed links per peer, which makes comparisons fair. */
+@Tag("slow")
 class LinkBudgetTest {
     private static final int PEERS = 24;
 

@@ -18,12 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Checks that the game's optimizations do not change results, by comparing with games in which every peer decides
  * sequentially in every turn.
  */
+@Tag("slow")
 class SameGameTest {
     /**
      * Wraps a policy so that the game cannot apply its optimizations: the policy is asked to decide in every turn, and

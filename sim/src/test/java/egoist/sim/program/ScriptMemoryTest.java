@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests how Egoist stores the state that a policy script keeps between decisions, and in what environment the script
  * runs. The scripts contain the assertions, and a failed assertion makes the script's decision fail.
  */
+@Tag("slow")
 class ScriptMemoryTest {
     private static final String SYSTEM_PYTHON = "/usr/bin/python3";
 

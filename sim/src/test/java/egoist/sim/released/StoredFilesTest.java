@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Results and journals of every release can be read, and programs written for a release compile and run unchanged. */
 @ResourceLock(Resources.SYSTEM_PROPERTIES)
+@Tag("slow")
 class StoredFilesTest {
     private static final Path SAMPLES = Path.of("src/test/resources/released");
 

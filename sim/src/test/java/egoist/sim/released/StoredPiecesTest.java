@@ -9,12 +9,14 @@ import egoist.sim.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The results of version 0.5 (1feff4f7), with pieces, classes of messages and a stored question, remain usable. */
+@Tag("slow")
 class StoredPiecesTest {
     @TempDir
     private Path folder;

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Results, shards, checkpoints and journals of released versions remain usable. */
+@Tag("slow")
 class StoredResultsTest {
     private static final String COMMIT = "915b12169b98";
     private static final Path SAMPLES = Path.of("src/test/resources/released/915b121");

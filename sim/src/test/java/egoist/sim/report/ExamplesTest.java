@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * skipped if its tool is missing: Debian's {@code python3-pandas} or {@code r-base-core}, or DuckDB from the Maven
  * profile {@code examples}.
  */
+@Tag("slow")
 class ExamplesTest {
     private static final Path EXAMPLES =
             Path.of("../scenarios/examples").toAbsolutePath().normalize();

@@ -20,6 +20,7 @@ import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * texts with {@code -Degoist.golden=write} and review the difference. Only the first three names in a list of allowed
  * names are compared, so that a new policy or key changes no text.
  */
+@Tag("slow")
 class BadScenariosTest {
     private static final Path DIRECTORY = Path.of("src/test/resources/bad");
     private static final Pattern ALLOWED = Pattern.compile("(?m)^(  = allowed[^:]*: [^,\n]+, [^,\n]+, [^,\n]+), .*$");

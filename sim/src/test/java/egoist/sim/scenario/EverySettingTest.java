@@ -29,6 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Changes every key of the scenario format in small runs. The change must alter the results, be refused, or be named in a note.
  * Keys that need a special value or circumstance have a line in {@code every-setting.txt}.
  */
+@Tag("slow")
 class EverySettingTest {
     @TempDir
     private static Path folder;

@@ -44,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +53,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Starts real nodes despite a problem, ends the problem, and counts the supervisor's seconds without waiting for them. */
 @Timeout(600)
+@Tag("slow")
 class NodeSupervisorTest {
     @TempDir
     private Path directory;

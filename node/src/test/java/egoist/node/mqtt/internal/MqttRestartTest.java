@@ -18,12 +18,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What clients see when their node restarts, or cannot store. */
 @Timeout(600)
+@Tag("slow")
 class MqttRestartTest {
     private static final String FOR_AN_HOUR = "05 1100000e10";
 

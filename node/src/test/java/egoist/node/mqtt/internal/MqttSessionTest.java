@@ -15,12 +15,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The exchanges of MQTT 3.1.1 and 5, byte for byte. */
+@Tag("slow")
 class MqttSessionTest extends OneServer {
     private static final String WITH_WILL = "10 'MQTT' 04 c6 000a 'sensor' 't' 'gone' 'u' 'secret'";
 

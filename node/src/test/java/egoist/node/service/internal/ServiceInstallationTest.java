@@ -23,11 +23,13 @@ import java.util.TreeMap;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.xpath.XPathFactory;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Document;
 
 /** Installs services with fakes of the system's programs. {@code src/test/sh/service.sh} uses a real systemd. */
+@Tag("slow")
 class ServiceInstallationTest {
     private static final String ODD = "a b--%h $HOME \"<&>\"\\";
 

@@ -12,12 +12,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts a node as systemd does, with a fake {@code systemd-notify} that records its arguments. */
 @Timeout(600)
+@Tag("slow")
 class StartNoticeTest {
     @TempDir
     private Path directory;

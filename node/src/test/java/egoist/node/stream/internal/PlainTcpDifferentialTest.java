@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * that they observe through the forwarded port must also be possible with plain TCP, and no connection may fail that
  * plain TCP would keep alive. Repeat one seed with {@code -Degoist.streams.seed=N}.
  */
+@Tag("slow")
 class PlainTcpDifferentialTest {
     private static final int STREAMS = 6;
     private static final int FAULTS = 8;

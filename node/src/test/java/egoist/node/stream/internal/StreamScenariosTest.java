@@ -16,11 +16,13 @@ import egoist.node.stream.way.Way;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the timers, limits and routes of streams, in virtual time. */
+@Tag("slow")
 class StreamScenariosTest {
     /** An application that sends a few bytes and then stays silent for a day. */
     private static final Plan IDLE = Plan.sending(100).pausingWrites(1, 86_400);

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Random histories of three nodes that sleep, are killed, reboot with an old clock, and have their clocks set in both directions.
  * What subscribers get is judged by the true time. {@code -Degoist.history.seed=N} repeats one.
  */
+@Tag("slow")
 class ClockHistoryTest {
     private static final String ALL = "+/# from all";
     private static final Duration STORE_AGE = Duration.ofHours(6);

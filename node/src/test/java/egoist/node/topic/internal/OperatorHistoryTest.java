@@ -22,6 +22,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Random histories of three nodes in which an operator acts, beside crashes and outages. No message may come twice or from before its
  * rule, none may be missing without a gap, and no replaced value may return. {@code -Degoist.history.seed=N} repeats one.
  */
+@Tag("slow")
 class OperatorHistoryTest {
     private static final String BASE = "log/# from all, state/# from all";
     private static final String MORE = BASE + ", cmd/# from all";

@@ -13,11 +13,13 @@ import java.nio.file.Files;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Stores that are older than their node's last run, or that belong to another node. */
+@Tag("slow")
 class RestoredStoreTest extends StoreFixture {
     private Map<String, byte[]> backUp(Fleet.Member node) throws IOException {
         fleet.run(3);

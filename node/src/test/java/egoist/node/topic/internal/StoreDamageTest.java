@@ -16,11 +16,13 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Damaged rows, failing writes, a store that cannot be opened at first, and the size of the file. */
+@Tag("slow")
 class StoreDamageTest extends StoreFixture {
     @Test
     void aDamagedRowOfAQueueIsAGapAndCanBeReleased() throws SQLException {

@@ -27,11 +27,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Single cases for the store. */
+@Tag("slow")
 class StoreTest extends StoreFixture {
     @Test
     void plainMessagesCreateNoFileAndAnIdleNodeWritesNothing() throws IOException {

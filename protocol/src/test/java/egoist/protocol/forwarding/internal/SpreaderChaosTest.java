@@ -9,9 +9,11 @@ import egoist.protocol.forwarding.ForwardingRules;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Seeded tests of the guarantee. {@code -Degoist.spreading.seed=N} repeats one case. */
+@Tag("slow")
 class SpreaderChaosTest {
     private static final List<String> RULES =
             List.copyOf(ForwardingRules.registry().names());

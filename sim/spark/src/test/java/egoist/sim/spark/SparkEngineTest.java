@@ -10,10 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.spark.launcher.JavaModuleOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that a sweep on local Spark, with two cores in a child process, writes the same bytes as the thread pool. */
+@Tag("slow")
 class SparkEngineTest {
     private static final String GRID = """
             name: grid

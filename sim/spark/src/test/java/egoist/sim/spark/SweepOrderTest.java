@@ -24,10 +24,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that executors can read a sweep without access to the driver's files. */
+@Tag("slow")
 class SweepOrderTest {
     static final String CLOSEST = """
             import egoist.protocol.overlay.Wiring;

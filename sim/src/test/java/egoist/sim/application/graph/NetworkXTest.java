@@ -25,10 +25,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Exports the overlays of small runs as GraphML, and compares every graph measure with what NetworkX computes from them. */
+@Tag("slow")
 class NetworkXTest {
     private static final String SCENARIO = """
         peers: 20

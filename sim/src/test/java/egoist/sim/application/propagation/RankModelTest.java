@@ -10,11 +10,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares the counted rank with Gaussian elimination of random coefficients modulo a prime. */
+@Tag("slow")
 class RankModelTest {
     private static final long PRIME = Integer.MAX_VALUE;
     private static final int PEERS = 24;

@@ -30,12 +30,14 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Records a scripted overlay on a virtual clock. {@code node/src/test/sh/record.sh} records real nodes. */
+@Tag("slow")
 class RecorderTest {
     private static final long SECOND = 1_000_000;
 

@@ -23,6 +23,7 @@ import java.util.Optional;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ import org.openqa.selenium.chrome.ChromeDriver;
  * Tests the HTML report in a browser. Skipped unless Debian's {@code chromium} and {@code chromium-driver} are
  * installed.
  */
+@Tag("slow")
 class ReportInBrowserTest {
     @TempDir
     static Path folder;

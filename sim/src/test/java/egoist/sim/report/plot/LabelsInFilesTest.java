@@ -15,10 +15,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that labels in any alphabet work in file names and in LaTeX. */
+@Tag("slow")
 class LabelsInFilesTest {
     private static final Path PDFLATEX = Path.of("/usr/bin/pdflatex");
     private static final List<String> LABELS = List.of(

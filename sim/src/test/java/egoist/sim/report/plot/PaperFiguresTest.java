@@ -22,10 +22,12 @@ import org.apache.pdfbox.pdmodel.graphics.PDXObject;
 import org.apache.pdfbox.pdmodel.graphics.form.PDFormXObject;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the output for papers: vector images of the right size with real text, and a LaTeX table. */
+@Tag("slow")
 class PaperFiguresTest {
     private static final String LABEL = "ε = 5 % & <b>_x</b>";
 

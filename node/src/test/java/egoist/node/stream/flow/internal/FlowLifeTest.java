@@ -10,11 +10,13 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How UDP flows begin, fail and end, in virtual time. */
+@Tag("slow")
 class FlowLifeTest extends ModelFlows {
     private List<String> outcomes() {
         return nas.accesses.stream().map(StreamAccess::outcome).toList();

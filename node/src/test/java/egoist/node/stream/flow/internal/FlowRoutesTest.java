@@ -8,12 +8,14 @@ import egoist.node.stream.flow.internal.ModelNode.Nat;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The routes of UDP flows under faults, in virtual time. */
+@Tag("slow")
 class FlowRoutesTest extends ModelFlows {
     private void assertOneFlowOn(String route) {
         assertEquals(route, laptop.route());

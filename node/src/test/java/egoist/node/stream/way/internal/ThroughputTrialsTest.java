@@ -10,12 +10,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs trials for hours on a fluid model of TCP with slow start, additive increase and random loss. */
+@Tag("slow")
 class ThroughputTrialsTest {
     private static final double TICK = 0.25;
     private static final double SEGMENT = 1460;

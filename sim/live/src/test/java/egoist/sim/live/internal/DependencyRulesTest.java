@@ -7,9 +7,11 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import java.io.ObjectInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Peers on sockets must not grow into a second node. */
+@Tag("slow")
 class DependencyRulesTest {
     @Test
     void peersOnSocketsUseNeitherTheNodeNorSerialization() {

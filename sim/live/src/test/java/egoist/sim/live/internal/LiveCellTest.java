@@ -14,11 +14,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Small cells on real nodes. Nothing here depends on how fast the nodes run. */
+@Tag("slow")
 class LiveCellTest {
     @TempDir
     private Path folder;

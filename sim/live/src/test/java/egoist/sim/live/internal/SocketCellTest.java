@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Mode live with partial views. The tests with the tag {@code live} need an idle machine. */
 @Timeout(900)
+@Tag("slow")
 class SocketCellTest {
     private static final String SMALL = """
             mode: [protocol, live]

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * hidden peers, peers that do not talk, and churn. A new driver is a new constant of {@link Driver}.
  * {@code -Degoist.contract.seeds=3,17} selects seeds.
  */
+@Tag("slow")
 class TalkingContractTest {
     private static final int PEERS = 8;
     private static final int LINKS = 3;

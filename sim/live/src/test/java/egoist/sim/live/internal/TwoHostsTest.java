@@ -14,12 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One scenario in two processes on loopback. {@code src/test/sh/hosts.sh} has real delays and firewalls. */
 @Timeout(600)
+@Tag("slow")
 class TwoHostsTest {
     private static final String SCENARIO = """
             mode: live
