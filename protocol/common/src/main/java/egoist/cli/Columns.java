@@ -2,6 +2,7 @@ package egoist.cli;
 
 import egoist.cli.internal.Terminal;
 import egoist.protocol.annotation.Internal;
+import egoist.text.internal.TextWidth;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,7 +47,7 @@ public final class Columns {
         int[] widths = new int[titles.length];
         for (String[] row : rows) {
             for (int i = 0; i < widths.length; i++) {
-                widths[i] = Math.max(widths[i], row[i].codePointCount(0, row[i].length()));
+                widths[i] = Math.max(widths[i], TextWidth.of(row[i]));
             }
         }
         return rows.stream().map(row -> line(row, widths)).toList();
@@ -55,7 +56,7 @@ public final class Columns {
     /** Returns the rows for a terminal of some width, or for a pipe. The first {@code keys} columns identify a row. */
     public List<String> lines(int columns, int keys) {
         List<String> lines = lines();
-        return columns == Terminal.NONE || lines.stream().allMatch(line -> line.length() <= columns)
+        return columns == Terminal.NONE || lines.stream().allMatch(line -> TextWidth.of(line) <= columns)
                 ? lines
                 : new NarrowColumns(titles, rows, columns).lines(keys);
     }
@@ -67,7 +68,7 @@ public final class Columns {
     private String line(String[] cells, int[] widths) {
         StringBuilder line = new StringBuilder();
         for (int i = 0; i < cells.length; i++) {
-            String blanks = " ".repeat(widths[i] - cells[i].codePointCount(0, cells[i].length()));
+            String blanks = TextWidth.padding(cells[i], widths[i]);
             line.append(i == 0 ? "" : "  ");
             line.append(titles[i].startsWith(">") ? blanks + cells[i] : cells[i] + blanks);
         }

@@ -1,6 +1,7 @@
 package egoist.cli;
 
 import egoist.cli.internal.Terminal;
+import egoist.text.internal.TextWidth;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -78,20 +79,27 @@ final class NarrowColumns {
     }
 
     private static List<String> wrapped(String cell, int width) {
-        return Terminal.fitted(cell, width, 0)
-                .replaceAll("(.{" + width + "})(?=.)", "$1\n")
-                .lines()
-                .toList();
+        List<String> lines = new ArrayList<>();
+        for (String line : Terminal.fitted(cell, width, 0).lines().toList()) {
+            String rest = line;
+            do {
+                // A column of width 1 must still take a wide character.
+                String start = TextWidth.cut(rest, TextWidth.cut(rest, width).isEmpty() ? 2 : width);
+                lines.add(start);
+                rest = rest.substring(start.length());
+            } while (!rest.isEmpty());
+        }
+        return lines;
     }
 
     private int width(int column) {
-        return rows.stream().mapToInt(row -> row[column].length()).max().orElse(0);
+        return rows.stream().mapToInt(row -> TextWidth.of(row[column])).max().orElse(0);
     }
 
     private int minWidth(int column) {
         int longestWord = rows.stream()
                 .flatMap(row -> Arrays.stream(row[column].split(" ", -1)))
-                .mapToInt(String::length)
+                .mapToInt(TextWidth::of)
                 .reduce(MIN_TEXT_WIDTH, Math::max);
         return Math.min(width(column), longestWord);
     }

@@ -1,6 +1,7 @@
 package egoist.config;
 
 import egoist.protocol.annotation.Internal;
+import egoist.text.internal.TextWidth;
 import java.util.List;
 
 /**
@@ -53,11 +54,11 @@ public record Origin(Source source, int line, int column, int length) {
         int to = Math.min(characters.length, from + EXCERPT_WIDTH);
         String before = from > 0 ? "..." : "";
         String shown = before + new String(characters, from, to - from) + (to < characters.length ? "..." : "");
-        int carets = Math.max(1, Math.min(length, to - at));
+        int indent = TextWidth.of(before + new String(characters, from, at - from));
+        int carets = Math.max(1, TextWidth.of(new String(characters, at, Math.max(0, Math.min(length, to - at)))));
         String gutter = source.kind() == Source.Kind.FILE ? Integer.toString(line) : source.name();
         return List.of(
                 "  " + gutter + " | " + shown.stripTrailing(),
-                "  " + " ".repeat(gutter.length()) + " | " + " ".repeat(before.length() + at - from)
-                        + "^".repeat(carets));
+                "  " + " ".repeat(gutter.length()) + " | " + " ".repeat(indent) + "^".repeat(carets));
     }
 }

@@ -37,7 +37,9 @@ class ConfigIndependenceTest {
                 .onlyDependOnClassesThat(resideInAnyPackage(
                         "egoist.config..",
                         "egoist.protocol.annotation..",
+                        "egoist.protocol.error..",
                         "egoist.protocol.parameter..",
+                        "egoist.text..",
                         "java..",
                         "org.jspecify..",
                         "org.snakeyaml..",

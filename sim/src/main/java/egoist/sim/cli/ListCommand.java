@@ -19,6 +19,7 @@ import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.run.ShippedScenarios;
 import egoist.sim.scenario.ScenarioRegistries;
+import egoist.text.internal.TextWidth;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -127,7 +128,8 @@ final class ListCommand implements Callable<Integer> {
     /** Formats one entry per line, with a heading for each kind if there are several kinds. */
     private static String table(List<Line> lines, int columns) {
         StringBuilder text = new StringBuilder();
-        int width = lines.stream().mapToInt(line -> line.name.length()).max().orElse(0);
+        int width =
+                lines.stream().mapToInt(line -> TextWidth.of(line.name)).max().orElse(0);
         boolean several = lines.stream().map(Line::kind).distinct().count() > 1;
         String heading = "";
         for (Line line : lines) {
@@ -135,8 +137,8 @@ final class ListCommand implements Callable<Integer> {
                 text.append(heading.isEmpty() ? "" : "\n").append(line.kind).append('\n');
                 heading = line.kind;
             }
-            String label = (several ? "  " : "") + line.name + " ".repeat(width - line.name.length() + 2);
-            text.append(Terminal.fitted(label + line.description, columns, Math.min(label.length(), columns / 2)))
+            String label = (several ? "  " : "") + line.name + TextWidth.padding(line.name, width + 2);
+            text.append(Terminal.fitted(label + line.description, columns, Math.min(TextWidth.of(label), columns / 2)))
                     .append('\n');
         }
         return text.toString();

@@ -9,6 +9,7 @@ import egoist.sim.report.Numbers;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.Question;
+import egoist.text.internal.TextWidth;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -64,7 +65,7 @@ final class ProvisionalValues {
         }
         String outcome =
                 runs.stream().anyMatch(run -> value(run, asked).isPresent()) ? asked : ResultColumn.COST.name();
-        int width = labels.values().stream().mapToInt(String::length).max().orElse(0);
+        int width = labels.values().stream().mapToInt(TextWidth::of).max().orElse(0);
         List<String> lines = new ArrayList<>(List.of(caption(setting, outcome)));
         labels.forEach((policy, label) -> {
             List<String> parts = new ArrayList<>();
@@ -74,7 +75,7 @@ final class ProvisionalValues {
                     .filter(cell -> cell.policy() == policy)
                     .findFirst()
                     .ifPresent(cell -> parts.add(current(cell)));
-            lines.add("  " + label + " ".repeat(width - label.length() + 2) + String.join("; ", parts));
+            lines.add("  " + label + TextWidth.padding(label, width + 2) + String.join("; ", parts));
         });
         return lines;
     }

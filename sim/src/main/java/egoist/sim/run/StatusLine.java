@@ -1,5 +1,6 @@
 package egoist.sim.run;
 
+import egoist.text.internal.TextWidth;
 import java.io.PrintWriter;
 
 /** The last line of a terminal, which is redrawn in place while messages are printed above it. Not thread-safe. */
@@ -30,9 +31,9 @@ final class StatusLine {
 
     /** Replaces the line. It stays short of the last column, where some terminals wrap. */
     void show(String text) {
-        String line = text.substring(0, Math.min(text.length(), Math.max(0, columns - 1)));
+        String line = TextWidth.cut(text, columns - 1);
         if (!line.equals(shown)) {
-            String padded = "\r" + line + " ".repeat(Math.max(0, shown.length() - line.length())) + "\r";
+            String padded = "\r" + line + TextWidth.padding(line, TextWidth.of(shown)) + "\r";
             err.print(ansi ? WRAP_OFF + padded + WRAP_ON : padded);
             shown = line;
         }

@@ -1,5 +1,6 @@
 package egoist.cli.internal;
 
+import egoist.text.internal.TextWidth;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ public final class Terminal extends PrintWriter {
 
     /** Prints a label and a text, which a terminal continues below its first word. */
     public static void say(PrintWriter out, String label, String text) {
-        out.println(fitted(label + text, columns(out), label.length()));
+        out.println(fitted(label + text, columns(out), TextWidth.of(label)));
     }
 
     /** Wraps each line of a text with a hanging indent, unless the width is {@link #NONE}. */
@@ -66,17 +67,18 @@ public final class Terminal extends PrintWriter {
 
     /** Returns where to break a line. A word that is too long stays whole, because it may be a path to copy. */
     private static int lineEnd(String line, int columns) {
-        if (line.length() <= columns) {
+        int limit = TextWidth.cut(line, columns).length();
+        if (limit == line.length()) {
             return line.length();
         }
         int end = 0;
         Matcher phrase = PHRASE.matcher(line);
         while (phrase.find()) {
-            if (phrase.end() > columns && end == 0) {
-                int space = line.lastIndexOf(' ', columns);
+            if (phrase.end() > limit && end == 0) {
+                int space = line.lastIndexOf(' ', limit);
                 return space > phrase.start() ? space : (line + " ").indexOf(' ', phrase.start());
             }
-            end = phrase.end() <= columns ? phrase.end() : end;
+            end = phrase.end() <= limit ? phrase.end() : end;
         }
         return end;
     }

@@ -1,8 +1,5 @@
 package egoist.sim.report.internal;
 
-import com.github.freva.asciitable.AsciiTable;
-import com.github.freva.asciitable.Column;
-import com.github.freva.asciitable.HorizontalAlign;
 import de.siegmar.fastcsv.writer.CsvWriter;
 import de.siegmar.fastcsv.writer.LineDelimiter;
 import egoist.cli.Columns;
@@ -13,15 +10,18 @@ import egoist.sim.report.MarkdownText;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.sweep.Point;
+import egoist.text.internal.TextWidth;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
  * number, a flag, or a double that is NaN if it does not apply.
  */
 public final class Table<T> {
-    private record Field<T>(String heading, HorizontalAlign align, Function<T, ?> cell) {}
+    private record Field<T>(String heading, boolean alignedRight, Function<T, ?> cell) {}
 
     private final List<T> rows;
     private final List<Field<T>> fields = new ArrayList<>();
@@ -45,11 +45,11 @@ public final class Table<T> {
 
     /** Adds a column that a terminal aligns to the right. */
     public void add(String heading, Function<T, ?> cell) {
-        fields.add(new Field<>(heading, HorizontalAlign.RIGHT, cell));
+        fields.add(new Field<>(heading, true, cell));
     }
 
     public void addLeft(String heading, Function<T, ?> cell) {
-        fields.add(new Field<>(heading, HorizontalAlign.LEFT, cell));
+        fields.add(new Field<>(heading, false, cell));
     }
 
     /** Returns the columns of the swept settings, the metric, n and k in which the rows differ. */
@@ -109,27 +109,33 @@ public final class Table<T> {
     /** Returns the table for a terminal of some width, or for a pipe. It has borders if they fit, and ends in a newline like the other forms. */
     public String terminal(int columns) {
         String bordered = bordered();
-        if (columns == Terminal.NONE || bordered.lines().allMatch(line -> line.length() <= columns)) {
+        if (columns == Terminal.NONE || bordered.lines().allMatch(line -> TextWidth.of(line) <= columns)) {
             return bordered;
         }
-        Columns plain = new Columns(fields.stream()
-                .map(field -> field.align == HorizontalAlign.RIGHT ? ">" : "")
-                .toArray(String[]::new));
+        Columns plain = new Columns(
+                fields.stream().map(field -> field.alignedRight ? ">" : "").toArray(String[]::new));
         plain.row(headings().toArray(String[]::new));
         rows.forEach(row -> plain.row(cells(row).toArray(String[]::new)));
         return String.join("\n", plain.lines(columns, keys)) + "\n\n";
     }
 
     private String bordered() {
-        Column[] columns = fields.stream()
-                .map(field -> new Column()
-                        .header(field.heading)
-                        .headerAlign(HorizontalAlign.CENTER)
-                        .dataAlign(field.align))
-                .toArray(Column[]::new);
-        String[][] data =
-                rows.stream().map(row -> cells(row).toArray(String[]::new)).toArray(String[][]::new);
-        return AsciiTable.getTable(AsciiTable.BASIC_ASCII_NO_DATA_SEPARATORS, columns, data) + "\n";
+        List<List<String>> cells = rows.stream().map(this::cells).toList();
+        int[] widths = headings().stream().mapToInt(TextWidth::of).toArray();
+        cells.forEach(row -> Arrays.setAll(widths, i -> Math.max(widths[i], TextWidth.of(row.get(i)))));
+        String rule = Arrays.stream(widths).mapToObj("-"::repeat).collect(Collectors.joining("-+-", "+-", "-+\n"));
+        String body = cells.stream().map(row -> borderedRow(row, widths, false)).collect(Collectors.joining());
+        return rule + borderedRow(headings(), widths, true) + rule + body + rule;
+    }
+
+    private String borderedRow(List<String> cells, int[] widths, boolean centred) {
+        StringJoiner line = new StringJoiner(" | ", "| ", " |\n");
+        for (int i = 0; i < widths.length; i++) {
+            int free = widths[i] - TextWidth.of(cells.get(i));
+            int before = centred ? free / 2 : fields.get(i).alignedRight ? free : 0;
+            line.add(" ".repeat(before) + cells.get(i) + " ".repeat(free - before));
+        }
+        return line.toString();
     }
 
     public String markdown() {

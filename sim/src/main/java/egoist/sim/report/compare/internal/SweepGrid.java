@@ -2,6 +2,7 @@ package egoist.sim.report.compare.internal;
 
 import egoist.cli.Columns;
 import egoist.sim.report.internal.Paragraphs;
+import egoist.text.internal.TextWidth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -16,7 +17,7 @@ record SweepGrid(Answer answer, String axis, Function<Answer.Entry, String> mean
 
     /** Returns the table and the legend of its marks. The intervals are shown only if they fit. */
     String text(int columns) {
-        boolean whole = table(mean).lines().stream().allMatch(line -> line.length() <= columns);
+        boolean whole = table(mean).lines().stream().allMatch(line -> TextWidth.of(line) <= columns);
         Columns table = table(whole ? mean : mean.andThen(cell -> cell.replaceFirst(" \\+-\\S+", "")));
         List<String> legend = new ArrayList<>(answer.entries()
                 .map(Answer.Entry::verdict)
