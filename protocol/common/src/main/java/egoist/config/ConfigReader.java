@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -144,6 +145,13 @@ public final class ConfigReader {
     /** Returns a valid configuration with its overrides as one text, which may be saved in any folder. */
     public String merged(Source source, List<GivenSetting> over) {
         return tree(source, over) instanceof YamlMap map ? YamlWriter.text(map) : source.text();
+    }
+
+    /** Returns the scalar that a source and its overrides give to a key, without checks or defaults. */
+    public Optional<YamlScalar> written(Source source, List<GivenSetting> over, KeyPath key) {
+        return tree(source, over) instanceof YamlMap map && map.at(key) instanceof YamlScalar scalar
+                ? Optional.of(scalar)
+                : Optional.empty();
     }
 
     /** Applies the overrides to a configuration, without checking it. */

@@ -151,7 +151,7 @@ final class QuestionArguments {
                 Objects.requireNonNullElse(value, sameAxis ? stored.against() : ""),
                 Objects.requireNonNullElse(group, axis.equals(Question.GROUP) ? "" : stored.group()),
                 condition,
-                moreIsBetter || (by.equals(stored.by()) && stored.moreIsBetter()));
+                moreIsBetter || stored.prefersMore(by));
     }
 
     /** Returns the axes of a run that have a value, with that of the policies first. */

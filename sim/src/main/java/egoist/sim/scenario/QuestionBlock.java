@@ -1,6 +1,7 @@
 package egoist.sim.scenario;
 
 import egoist.config.Axis;
+import egoist.config.ConfigReader;
 import egoist.config.GivenSetting;
 import egoist.config.Key;
 import egoist.config.KeyPath;
@@ -8,6 +9,8 @@ import egoist.config.Origin;
 import egoist.config.Problem;
 import egoist.config.Setting;
 import egoist.config.Shape;
+import egoist.config.Source;
+import egoist.config.YamlValue.YamlScalar;
 import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.Question;
@@ -54,6 +57,32 @@ final class QuestionBlock {
                 Question.KEY,
                 Shape.Block.of(Question.PARAMETERS),
                 "the question of the study: what is compared, and by what; the output and the report begin with the answer");
+    }
+
+    /**
+     * Returns the overrides, followed by one that resets {@code more-is-better} if they replace the figure for which it was given.
+     * That is the figure of the same file, or that of the overrides up to it.
+     */
+    static List<GivenSetting> withoutStaleDirection(ConfigReader reader, Source file, List<GivenSetting> over) {
+        KeyPath by = KeyPath.ROOT.child(Question.KEY).child("by");
+        KeyPath direction = KeyPath.ROOT.child(Question.KEY).child("more-is-better");
+        Optional<Source> givenIn = reader.written(file, over, direction)
+                .filter(flag -> Boolean.TRUE.equals(flag.value()))
+                .map(flag -> flag.origin().source());
+        if (givenIn.isEmpty()) {
+            return over;
+        }
+        int position = over.stream().map(GivenSetting::source).toList().indexOf(givenIn.get());
+        String asked = reader.written(file, over, by).map(YamlScalar::text).orElse(Question.DEFAULT.by());
+        boolean isStale = reader.written(file, over.subList(0, position + 1), by)
+                .filter(meant -> meant.origin().source().kind() == givenIn.get().kind())
+                .filter(meant -> !Outcomes.shareDirection(meant.text(), asked))
+                .isPresent();
+        List<GivenSetting> all = new ArrayList<>(over);
+        if (isStale) {
+            all.add(GivenSetting.flag("--set " + by, direction.toString(), "false"));
+        }
+        return all;
     }
 
     Optional<Question> question() {

@@ -128,10 +128,12 @@ public final class ScenarioReader {
 
     /** Returns a valid scenario with its overrides as one text, which may be saved in any folder. */
     public String merged(Path file, String text, List<String> overrides) {
-        return reader.merged(Source.file(file, text), GivenSetting.sets(overrides));
+        Source source = Source.file(file, text);
+        return reader.merged(source, QuestionBlock.withoutStaleDirection(reader, source, GivenSetting.sets(overrides)));
     }
 
-    private Checked<Sweep> readSweep(Path file, Source source, List<GivenSetting> over) {
+    private Checked<Sweep> readSweep(Path file, Source source, List<GivenSetting> given) {
+        List<GivenSetting> over = QuestionBlock.withoutStaleDirection(reader, source, given);
         Checked<Scenario> base = base(file, source, over);
         Scenario scenario = base.value();
         if (scenario == null) {

@@ -97,6 +97,22 @@ public final class Outcomes {
         return outcome.moreIsBetter() || (Metrics.widerIsBetter(metric) && followsMetric(outcome.name()));
     }
 
+    /**
+     * Returns whether two names stand for the same quantity, so that a direction given for one holds for the other. They may
+     * differ in {@code at}, and one may lack the label. A record's extremes have its direction, but its count and deviation do not.
+     */
+    public static boolean shareDirection(String one, String other) {
+        String label = MeasureLabels.label(one);
+        String otherLabel = MeasureLabels.label(other);
+        return quantity(one).equals(quantity(other))
+                && (label.isEmpty() || otherLabel.isEmpty() || label.equals(otherLabel));
+    }
+
+    private static String quantity(String name) {
+        String base = MeasureLabels.plain(name).split(":", 2)[0];
+        return figure(base).map(ResultColumn::name).orElseGet(() -> base.replaceFirst("\\.(min|max)$", ""));
+    }
+
     /** Returns whether the metric decides if more is better, as it does for costs. */
     static boolean followsMetric(String name) {
         return find(name).filter(each -> each.better.equals(METRIC)).isPresent();

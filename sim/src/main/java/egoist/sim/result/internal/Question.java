@@ -10,9 +10,11 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What a study compares, and by what: the values of the scenario block {@code compare:}.
@@ -93,6 +95,13 @@ public record Question(String by, String among, String against, String group, St
                 Boolean.parseBoolean(values.apply("more-is-better")));
     }
 
+    /** Returns the question in the manifest of a run, if there is one. */
+    public static Optional<Question> in(JsonNode manifest) {
+        return Optional.of(manifest.path(KEY))
+                .filter(JsonNode::isObject)
+                .map(stored -> of(key -> stored.path(key).asString("")));
+    }
+
     /** Returns the text of each key. */
     public Map<String, String> values() {
         return new TreeMap<>(Map.of(
@@ -113,6 +122,11 @@ public record Question(String by, String among, String against, String group, St
     /** Returns a copy with another value of one key. */
     public Question with(String key, String value) {
         return of(name -> name.equals(key) ? value : values().getOrDefault(name, ""));
+    }
+
+    /** Returns whether this question says that more of an outcome is better. */
+    public boolean prefersMore(String outcome) {
+        return moreIsBetter && Outcomes.shareDirection(by, outcome);
     }
 
     /** Returns whether the outcome is that of a group, given the axes of the sweep. */

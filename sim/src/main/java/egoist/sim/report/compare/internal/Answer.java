@@ -28,7 +28,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /**
  * The answer to a question: a ranking with its margins and its doubts. It is computed from the result files alone, so it needs no
@@ -118,10 +117,7 @@ public record Answer(
 
     /** Returns the question in the manifest of a run, if there is one. */
     public static Optional<Question> storedQuestion(ResultFolder folder) {
-        JsonNode stored = folder.manifest().path(Question.KEY);
-        return stored.isObject()
-                ? Optional.of(Question.of(key -> stored.path(key).asString("")))
-                : Optional.empty();
+        return Question.in(folder.manifest());
     }
 
     /**
