@@ -73,6 +73,11 @@ final class AssertionParser {
     }
 
     private Term factor() {
+        if (peek('-')) {
+            at++;
+            Term negated = factor();
+            return findings -> -negated.value(findings);
+        }
         if (peek('(')) {
             at++;
             Term inner = sum();

@@ -1,6 +1,7 @@
 package egoist.sim.report;
 
 import egoist.protocol.annotation.Internal;
+import egoist.sim.report.internal.NumberStyle;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.function.ToDoubleFunction;
@@ -15,6 +16,9 @@ import java.util.function.ToDoubleFunction;
 public final class Decimals {
     private static final int MAX_DECIMALS = 9;
 
+    /** An interval below this share of its mean comes from rounding, and says nothing about precision. */
+    private static final double ROUNDING = 1e-7;
+
     private Decimals() {}
 
     /**
@@ -23,7 +27,8 @@ public final class Decimals {
      * median value.
      */
     public static int of(Collection<Interval> column) {
-        double[] halves = sorted(column, Interval::halfWidth);
+        double[] halves =
+                sorted(column, each -> each.halfWidth() < ROUNDING * Math.abs(each.mean()) ? 0 : each.halfWidth());
         double[] means = sorted(column, interval -> Math.abs(interval.mean()));
         if (halves.length > 0) {
             return digits(halves[halves.length / 4], 2);
@@ -39,6 +44,6 @@ public final class Decimals {
     }
 
     private static int digits(double value, int significant) {
-        return Math.max(0, Math.min(MAX_DECIMALS, significant - 1 - (int) Math.floor(Math.log10(value))));
+        return Math.min(MAX_DECIMALS, NumberStyle.decimals(value, significant));
     }
 }

@@ -3,12 +3,11 @@ package egoist.sim.report;
 import egoist.cli.internal.Terminal;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.messages.internal.DeliveryLog;
+import egoist.sim.report.internal.NumberStyle;
 import egoist.sim.report.internal.Table;
 import egoist.sim.report.results.Treatment;
-import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -45,7 +44,7 @@ public final class MeasureTable {
                 .toList();
         Map<String, Double> greatest = new HashMap<>();
         shown.forEach(row -> greatest.merge(row.measure(), Math.abs(row.value().mean()), Math::max));
-        Function<MeasureSummary.Row, Integer> decimals = row -> decimals(greatest.getOrDefault(row.measure(), 0.0));
+        Function<MeasureSummary.Row, NumberStyle> styles = row -> style(greatest.getOrDefault(row.measure(), 0.0));
         Table<MeasureSummary.Row> table = new Table<>(shown);
         table.addLeft("measure", row -> row.measure() + (row.at().isEmpty() ? "" : ":" + row.at()));
         table.add("n", MeasureSummary.Row::peers);
@@ -60,8 +59,10 @@ public final class MeasureTable {
         table.add(
                 "mean",
                 row -> (cutOff.contains(Map.entry(MeasureSummary.treatment(row), row.measure())) ? "over " : "")
-                        + format(row.value().mean(), decimals.apply(row)));
-        table.add("+-95 %", row -> format(row.value().halfWidth(), decimals.apply(row)));
+                        + styles.apply(row).text(row.value().mean()));
+        table.add(
+                "+-95 %",
+                row -> styles.apply(row).beside(row.value().mean(), row.value().halfWidth()));
         table.add("ratio to BR", row -> Numbers.fixed(row.ratio().mean(), 3));
         table.add("+-95 %", row -> Numbers.fixed(row.ratio().halfWidth(), 3));
         return shown.isEmpty()
@@ -69,18 +70,9 @@ public final class MeasureTable {
                 : Terminal.fitted("Further measures (BR: best response)\n", columns, 2) + table.terminal(columns);
     }
 
-    /** Returns the number of decimals that gives the largest mean of a measure four significant digits. */
-    private static int decimals(double greatest) {
-        int before = greatest == 0 ? 0 : (int) Math.floor(Math.log10(greatest));
-        return Math.max(0, DIGITS - 1 - before);
-    }
-
-    /** Uses an exponent for a measure so small that its decimals would all be zero, such as the error of an estimate. */
-    private static String format(double value, int decimals) {
-        if (decimals < MAX_DECIMALS + DIGITS || !Double.isFinite(value)) {
-            return Numbers.fixed(value, Math.min(MAX_DECIMALS, decimals));
-        }
-        return String.format(Locale.ROOT, "%." + (DIGITS - 1) + "e", new BigDecimal(value));
+    /** Returns the style that gives the largest mean of a measure four significant digits. */
+    private static NumberStyle style(double greatest) {
+        return new NumberStyle(Math.min(MAX_DECIMALS, NumberStyle.decimals(greatest == 0 ? 1 : greatest, DIGITS)));
     }
 
     private static String policy(MeasureSummary.Row row) {

@@ -8,6 +8,7 @@ import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.AnswerNotes;
 import egoist.sim.report.compare.internal.AnswerTable;
 import egoist.sim.report.compare.internal.BriefNotes;
+import egoist.sim.report.internal.NumberStyle;
 import egoist.sim.report.internal.Table;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.FolderNames;
@@ -210,7 +211,7 @@ public final class ComparisonTable {
 
     /** Formats a value with two decimals, or with five if it is below 1, as efficiencies are. */
     private static String decimals(double value) {
-        return Numbers.fixed(value, value == 0 || Math.abs(value) >= 1 ? 2 : 5);
+        return new NumberStyle(value == 0 || Math.abs(value) >= 1 ? 2 : 5).text(value);
     }
 
     private static String footer(Comparison comparison, Names names) {

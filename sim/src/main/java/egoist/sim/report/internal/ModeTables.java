@@ -50,8 +50,8 @@ public final class ModeTables {
         table.endKeys();
         Map<String, Integer> decimals = decimals(rows);
         summary.modes()
-                .forEach(mode ->
-                        table.add(mode, row -> Table.text(row.value(mode), decimals.getOrDefault(title(row), 0))));
+                .forEach(mode -> table.add(
+                        mode, row -> new NumberStyle(decimals.getOrDefault(title(row), 0)).text(row.value(mode))));
         String ratio = summary.numerator() + " / " + summary.denominator();
         table.add(ratio, row -> Table.text(row.ratio(), RATIO_DECIMALS));
         return switch (format) {

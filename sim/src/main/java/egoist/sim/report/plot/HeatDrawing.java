@@ -1,12 +1,11 @@
 package egoist.sim.report.plot;
 
 import egoist.sim.report.figure.SweepMap;
+import egoist.sim.report.internal.NumberStyle;
 import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.geom.AffineTransform;
 import java.awt.geom.Rectangle2D;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -157,8 +156,6 @@ record HeatDrawing(SweepMap map, SweepMap.Layer layer) implements Drawing {
 
     /** Formats a value with three significant digits. */
     private static String text(double value) {
-        return Double.isFinite(value)
-                ? new BigDecimal(value).round(new MathContext(3)).toPlainString()
-                : "";
+        return Double.isFinite(value) ? NumberStyle.rounded(value, 3) : "";
     }
 }

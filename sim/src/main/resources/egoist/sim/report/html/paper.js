@@ -16,10 +16,14 @@ function make(tag, attributes, ...children) {
   return element;
 }
 
+/** Whether a number is too small or too large to write out. The limits are those of NumberStyle.java. */
+const needsExponent = value => value !== 0 && (Math.abs(value) < 1e-6 || Math.abs(value) >= 1e12);
+
 /** A number with so many significant digits as people want; a dash where it does not apply. */
 function text(value, digits = 4) {
   if (value === null || value === undefined || Number.isNaN(value)) return '–';
   if (value === 0) return '0';
+  if (needsExponent(value)) return value.toExponential(digits - 1);
   const size = Math.floor(Math.log10(Math.abs(value)));
   return value.toLocaleString('en-US', {
     minimumFractionDigits: 0, maximumFractionDigits: Math.max(0, Math.min(9, digits - 1 - size)), useGrouping: Math.abs(value) >= 1e4
@@ -29,8 +33,10 @@ function text(value, digits = 4) {
 /** Mean and half width of its interval, both to the decimals the half width deserves. */
 function withHalf(mean, half) {
   if (mean === null || mean === undefined) return '–';
-  if (half === null || half === undefined || half === 0) return text(mean);
-  const decimals = Math.max(0, Math.min(9, 1 - Math.floor(Math.log10(half))));
+  // The page has six digits of each mean, so a narrower interval cannot be shown.
+  if (!half || half < 5e-6 * Math.abs(mean)) return text(mean);
+  if (needsExponent(mean || half)) return text(mean) + '\u00a0±\u00a0' + text(half, 2);
+  const decimals = Math.max(0, Math.min(1 - Math.floor(Math.log10(half)), 5 - Math.floor(Math.log10(Math.abs(mean)))));
   const format = { minimumFractionDigits: decimals, maximumFractionDigits: decimals };
   return mean.toLocaleString('en-US', format) + '\u00a0±\u00a0' + half.toLocaleString('en-US', format);
 }

@@ -2,6 +2,7 @@ package egoist.sim.report.compare.internal;
 
 import egoist.cli.internal.Terminal;
 import egoist.sim.report.Numbers;
+import egoist.sim.report.internal.NumberStyle;
 import egoist.sim.report.internal.Paragraphs;
 import egoist.sim.report.internal.Table;
 import egoist.sim.result.internal.Outcomes;
@@ -67,15 +68,12 @@ public final class AnswerTable {
 
     private Function<Answer.Entry, String> means() {
         List<String> units = answer.entries().map(this::unit).distinct().toList();
-        double[] means = answer.entries()
-                .mapToDouble(entry -> entry.mean().mean())
-                .filter(mean -> mean > 0)
-                .sorted()
-                .toArray();
-        int decimals = means.length == 0 ? 0 : Margin.decimals(means[means.length / 4], units.contains("") ? 4 : 3);
+        double[] means =
+                answer.entries().mapToDouble(entry -> entry.mean().mean()).toArray();
+        NumberStyle style = NumberStyle.of(units.contains("") ? 4 : 3, means);
         return entry -> (entry.candidate().cutOff() && entry.mean().count() > 0
-                        ? "over " + Numbers.fixed(entry.mean().mean(), decimals)
-                        : Table.text(entry.mean(), decimals))
+                        ? "over " + style.text(entry.mean().mean())
+                        : style.text(entry.mean()))
                 + (units.size() > 1 ? " " + unit(entry) : "");
     }
 

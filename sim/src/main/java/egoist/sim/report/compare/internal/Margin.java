@@ -1,6 +1,7 @@
 package egoist.sim.report.compare.internal;
 
 import egoist.sim.report.Numbers;
+import egoist.sim.report.internal.NumberStyle;
 
 /**
  * The difference between a leader and another value. Its base is the leader, unless the other is the question's reference.
@@ -33,23 +34,21 @@ public record Margin(double difference, double halfWidth, double percent) {
 
     /** Returns the size of the percentage, with one decimal as in the table, unless that would show 0. */
     String share() {
-        return Math.abs(percent) < 0.05 ? rounded(Math.abs(percent), 1) : Numbers.fixed(Math.abs(percent), 1);
+        return Math.abs(percent) < 0.05
+                ? Numbers.fixed(Math.abs(percent), NumberStyle.decimals(percent, 1))
+                : Numbers.fixed(Math.abs(percent), 1);
     }
 
     private String withInterval(String unit) {
         double gap = Math.abs(difference);
-        int decimals = Math.max(decimals(gap, 2), Math.min(decimals(halfWidth, 1), decimals(gap, 3)));
-        return (Numbers.fixed(gap, decimals) + " +-" + Numbers.fixed(halfWidth, decimals) + " "
-                        + (unit.equals("%") ? "points" : unit))
-                .strip();
+        int decimals = Math.max(
+                NumberStyle.decimals(gap, 2),
+                Math.min(NumberStyle.decimals(halfWidth, 1), NumberStyle.decimals(gap, 3)));
+        return (new NumberStyle(decimals).text(gap, halfWidth) + " " + (unit.equals("%") ? "points" : unit)).strip();
     }
 
     /** Rounds to a number of significant digits, but keeps all digits before the point. */
     static String rounded(double value, int digits) {
-        return Numbers.fixed(value, value == Math.rint(value) ? 0 : decimals(value, digits));
-    }
-
-    static int decimals(double value, int digits) {
-        return value == 0 ? 0 : Math.max(0, digits - 1 - (int) Math.floor(Math.log10(Math.abs(value))));
+        return NumberStyle.rounded(value, digits);
     }
 }
