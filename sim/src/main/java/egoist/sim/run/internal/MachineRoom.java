@@ -23,6 +23,7 @@ public record MachineRoom(int cores, long threads, long descriptors, long heapBy
 
     private static final long USUAL_DESCRIPTORS = 10_240;
     private static final Path CGROUPS = Path.of("/sys/fs/cgroup");
+    private static final Pattern THREAD_GROUP = Pattern.compile("\\d+:(|[^:]*\\bpids\\b[^:]*):/(.*)");
 
     /** Reads the limits of this process, less the threads and descriptors that are in use. */
     public static MachineRoom ofProcess() {
@@ -56,11 +57,23 @@ public record MachineRoom(int cores, long threads, long descriptors, long heapBy
         least = Math.min(least, userThreadsLeft(Path.of("/proc")));
         // A thread has two memory mappings: its stack and the guard below it.
         least = Math.min(least, number(Path.of("/proc/sys/vm/max_map_count"), "(\\d+)") / 2);
-        least = Math.min(least, groupThreadsLeft(CGROUPS.resolve("pids")));
-        for (String line : lines(Path.of("/proc/self/cgroup"))) {
-            if (line.startsWith("0::/")) {
-                Path group = CGROUPS.resolve(line.substring("0::/".length()));
-                for (; group != null && group.startsWith(CGROUPS); group = group.getParent()) {
+        return Math.min(least, groupsThreadsLeft(CGROUPS, lines(Path.of("/proc/self/cgroup"))));
+    }
+
+    /**
+     * Returns the fewest threads that a control group of this process, or a parent of one, has left.
+     *
+     * @param memberships lines of the form {@code ID:CONTROLLERS:PATH}, which name no controller under cgroup v2
+     */
+    static long groupsThreadsLeft(Path mounts, List<String> memberships) {
+        long least = Long.MAX_VALUE;
+        for (String line : memberships) {
+            Matcher membership = THREAD_GROUP.matcher(line);
+            if (membership.matches()) {
+                Path top = mounts.resolve(membership.group(1));
+                for (Path group = top.resolve(membership.group(2));
+                        group != null && group.startsWith(top);
+                        group = group.getParent()) {
                     least = Math.min(least, groupThreadsLeft(group));
                 }
             }
@@ -72,12 +85,16 @@ public record MachineRoom(int cores, long threads, long descriptors, long heapBy
     static long userThreadsLeft(Path proc) {
         String owner = "Uid:\\s+(\\d+).*";
         long user = number(proc.resolve("self/status"), owner);
+        // Linux exempts root, unless a container maps it to another user of the machine.
+        if (user == 0 && numberOrZero(proc.resolve("self/uid_map"), " *0 +(\\d+) .*") == 0) {
+            return Long.MAX_VALUE;
+        }
         long limit = number(proc.resolve("self/limits"), "Max processes +(\\d+).*");
         long left = limit;
         try (DirectoryStream<Path> processes = Files.newDirectoryStream(proc, "[0-9]*")) {
             for (Path process : processes) {
                 Path status = process.resolve("status");
-                left -= number(status, owner) == user ? used(status, "Threads:\\s+(\\d+)") : 0;
+                left -= number(status, owner) == user ? numberOrZero(status, "Threads:\\s+(\\d+)") : 0;
             }
             return left;
         } catch (IOException | DirectoryIteratorException e) {
@@ -86,10 +103,10 @@ public record MachineRoom(int cores, long threads, long descriptors, long heapBy
     }
 
     static long groupThreadsLeft(Path group) {
-        return number(group.resolve("pids.max"), "(\\d+)") - used(group.resolve("pids.current"), "(\\d+)");
+        return number(group.resolve("pids.max"), "(\\d+)") - numberOrZero(group.resolve("pids.current"), "(\\d+)");
     }
 
-    private static long used(Path file, String line) {
+    private static long numberOrZero(Path file, String line) {
         long count = number(file, line);
         return count == Long.MAX_VALUE ? 0 : count;
     }

@@ -201,6 +201,25 @@ class LivePlanTest {
     }
 
     @Test
+    void onlyTheMachinesRootIsExemptFromTheUsersLimit(@TempDir Path proc) throws IOException {
+        Path self = Files.createDirectory(proc.resolve("self"));
+        Files.writeString(self.resolve("status"), "Uid:\t0\t0\n");
+        Files.writeString(self.resolve("limits"), "Max processes   5   5   processes\n");
+        Files.writeString(self.resolve("uid_map"), "         0          0 4294967295\n");
+        assertEquals(Long.MAX_VALUE, MachineRoom.userThreadsLeft(proc));
+        Files.writeString(self.resolve("uid_map"), "         0       1000          1\n");
+        assertEquals(5, MachineRoom.userThreadsLeft(proc));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0::/slice/job, slice", "7:pids:/slice/job, pids/slice", "7:pids:/docker/hidden, pids"})
+    void theLimitOfAParentGroupCountsInBothVersionsOfCgroups(String membership, String limited, @TempDir Path mounts)
+            throws IOException {
+        Files.writeString(Files.createDirectories(mounts.resolve(limited)).resolve("pids.max"), "500\n");
+        assertEquals(500, MachineRoom.groupsThreadsLeft(mounts, List.of("3:cpu:/other", membership)));
+    }
+
+    @Test
     void theLoadOfSocketsAgreesWithMeasuredRuns() {
         String partial = "protocol.view=partial";
         assertFalse(plan(LAPTOP, 1, partial, "k=4", "peers=2000").overloads());
