@@ -87,6 +87,8 @@ final class EventLoop {
                 Task task = takeDue();
                 if (task != null) {
                     task.action.run();
+                    // A policy may leave the interrupt flag set, with which this thread could never park.
+                    Thread.interrupted();
                 } else {
                     long next = nextMicros();
                     LockSupport.parkNanos(

@@ -10,6 +10,7 @@ import egoist.sim.realtime.internal.SocketLoad;
 import egoist.sim.scenario.Scenario;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -204,9 +205,10 @@ public final class HostCell implements HostReport.Source, AutoCloseable {
                 && (addresses.hosts() > 1 || log.total(Count.RECEIVED) < log.total(Count.SENT))) {
             Thread.sleep(POLL_MILLIS);
         }
-        Set<Integer> ports =
-                stations.keySet().stream().map(id -> addresses.of(id).getPort()).collect(Collectors.toSet());
-        log.count(Count.KERNEL_DROPPED, KernelDrops.at(ports));
+        Set<SocketAddress> bound = stations.values().stream()
+                .map(station -> station.socket.localAddress())
+                .collect(Collectors.toSet());
+        log.count(Count.KERNEL_DROPPED, KernelDrops.at(bound));
         return log.report(endMicros, host.distortion.result());
     }
 

@@ -1,5 +1,6 @@
 package egoist.sim.live.socket.internal;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.live.wire.internal.Datagram;
 import egoist.sim.live.wire.internal.DatagramSeal;
 import egoist.sim.live.wire.internal.Rejection;
@@ -9,12 +10,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Inet4Address;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.UnsupportedAddressTypeException;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The UDP socket of one peer, and the thread that blocks on it. Only new, authentic datagrams get through. Thread-safe. */
@@ -41,7 +45,9 @@ public final class PeerSocket implements AutoCloseable {
     private final DatagramSeal outgoing;
     private final DatagramSeal incoming;
     private long lastSentMicros;
+    private @Nullable String firstSendError;
     private volatile @Nullable Thread reader;
+    private volatile boolean closed;
 
     /** Binds the socket of a peer, or of the roster. */
     public PeerSocket(int id, int peers, Addresses addresses, RunKey key) throws IOException {
@@ -91,7 +97,12 @@ public final class PeerSocket implements AutoCloseable {
                 }
             }
         } catch (ClosedChannelException e) {
-            // The cell has ended.
+            if (!closed) {
+                listener.failed(new RefusalException(
+                        "the socket of peer " + id
+                                + " was closed by an interrupt; your own code must not interrupt a peer from another thread",
+                        e));
+            }
         } catch (IOException | RuntimeException | Error e) {
             listener.failed(e);
         }
@@ -102,17 +113,38 @@ public final class PeerSocket implements AutoCloseable {
         lastSentMicros = Math.max(nowMicros, lastSentMicros + 1);
         byte[] bytes = outgoing.seal(new Datagram(id, to, lastSentMicros, holdMicros, uptimeMicros, body));
         InetSocketAddress address = addresses.of(to);
+        // A policy may leave the interrupt flag set, with which sending would close the channel.
+        boolean interrupted = Thread.interrupted();
         try {
             return channel.send(ByteBuffer.wrap(bytes), address)
                     + (address.getAddress() instanceof Inet4Address ? IPV4_UDP_HEADERS : IPV6_UDP_HEADERS);
         } catch (IOException | UnsupportedAddressTypeException e) {
+            if (firstSendError == null) {
+                firstSendError =
+                        Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName());
+            }
             return 0;
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
+    }
+
+    /** Returns why the kernel first refused to send a datagram; empty if it never has. */
+    public synchronized Optional<String> firstSendError() {
+        return Optional.ofNullable(firstSendError);
+    }
+
+    /** Returns the bound address, which is the wildcard if no interface has the listed one. */
+    SocketAddress localAddress() {
+        return channel.socket().getLocalSocketAddress();
     }
 
     /** The kernel keeps the port until the blocked thread has woken, and the next cell may need it at once. */
     @Override
     public void close() {
+        closed = true;
         Thread thread = reader;
         try {
             channel.close();

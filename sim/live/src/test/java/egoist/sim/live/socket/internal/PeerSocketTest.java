@@ -8,6 +8,8 @@ import egoist.sim.live.wire.internal.Datagram;
 import egoist.sim.live.wire.internal.DatagramSeal;
 import egoist.sim.live.wire.internal.Rejection;
 import egoist.sim.live.wire.internal.RunKey;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
@@ -27,10 +29,14 @@ class PeerSocketTest {
     private final RunKey key = new RunKey(new byte[] {1});
     private final Addresses addresses = new LoopbackAddresses(2);
     private final BlockingQueue<Object> seen = new LinkedBlockingQueue<>();
+    private boolean interruptsReader;
     private final PeerSocket.Listener listener = new PeerSocket.Listener() {
         @Override
         public void arrived(Datagram datagram) {
             seen.add(datagram.body().length);
+            if (interruptsReader) {
+                Thread.currentThread().interrupt();
+            }
         }
 
         @Override
@@ -63,6 +69,31 @@ class PeerSocketTest {
     }
 
     @Test
+    void anInterruptedThreadSendsAndKeepsItsFlag() throws Exception {
+        try (PeerSocket socket = new PeerSocket(0, 2, addresses, key)) {
+            socket.listen(listener);
+            Thread.currentThread().interrupt();
+            socket.send(0, 0, 0, 0, new byte[3]);
+            assertTrue(Thread.interrupted());
+            assertEquals(3, seen.take());
+        }
+        assertEquals(List.of(), List.copyOf(seen));
+    }
+
+    @Test
+    void anUnexpectedCloseFailsAndTheSendErrorIsKept() throws Exception {
+        try (PeerSocket socket = new PeerSocket(0, 2, addresses, key)) {
+            interruptsReader = true;
+            socket.listen(listener);
+            socket.send(0, 0, 0, 0, new byte[3]);
+            assertEquals(3, seen.take());
+            assertTrue(seen.take().toString().contains("peer 0 was closed by an interrupt"));
+            assertEquals(0, socket.send(0, 0, 0, 0, new byte[3]));
+            assertTrue(socket.firstSendError().isPresent());
+        }
+    }
+
+    @Test
     void thePortOfAClosedSocketIsFreeForTheNextCell() throws Exception {
         for (int i = 0; i < 50; i++) {
             try (PeerSocket socket = new PeerSocket(0, 2, addresses, key)) {
@@ -86,12 +117,16 @@ class PeerSocketTest {
             for (int i = 0; i < sent; i++) {
                 sender.send(0, 0, 0, 0, new byte[1000]);
             }
-            Set<Integer> port = Set.of(addresses.of(0).getPort());
+            Set<SocketAddress> bound = Set.of(addresses.of(0));
             int received = 0;
-            while (received + KernelDrops.at(port) != sent) {
+            while (received + KernelDrops.at(bound) != sent) {
                 received += receiver.receive(ByteBuffer.allocate(1)) == null ? 0 : 1;
             }
             assertTrue(received > 0 && received < sent, "received " + received);
+            assertEquals(
+                    0,
+                    KernelDrops.at(Set.of(
+                            new InetSocketAddress("127.0.0.2", addresses.of(0).getPort()))));
         }
     }
 }
