@@ -5,11 +5,17 @@ import egoist.config.Checked;
 import egoist.config.Source;
 import egoist.protocol.parameter.Durations;
 import egoist.sim.realtime.internal.Host;
+import egoist.sim.realtime.internal.HostInput;
 import egoist.sim.realtime.internal.Hosts;
+import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -18,7 +24,7 @@ import picocli.CommandLine.Option;
 final class HostArguments {
     private static final int MIN_KEY_CHARACTERS = 32;
     private static final String DEFAULT_TIMEOUT = "5m";
-    private static final String NEW_KEY = "create one with: head -c 32 /dev/urandom | base64 > run.key";
+    private static final String NEW_KEY = "create one with: (umask 077; head -c 32 /dev/urandom | base64 > run.key)";
 
     @Option(
             names = "--hosts",
@@ -31,7 +37,7 @@ final class HostArguments {
     @Option(
             names = "--place",
             paramLabel = "HOST",
-            description = "this machine in --hosts: its entry, or its number from 0")
+            description = "this machine in --hosts: its entry, its name, or its number from 0")
     private @Nullable String place;
 
     @Option(
@@ -65,6 +71,28 @@ final class HostArguments {
         }
     }
 
+    /** Warns of a list or a key file that can work, but is probably a mistake. */
+    void warn(List<Host> hosts, PrintWriter err) {
+        Host.loopbackAdvice(hosts).ifPresent(advice -> err.println("warning: " + advice));
+        if (keyFile != null && isReadableByOthers(keyFile)) {
+            err.println("warning: other users may read the key, and join the run with it; run: chmod 600 "
+                    + ScenarioArguments.quoted(keyFile.toString()));
+        }
+        err.flush();
+    }
+
+    private static boolean isReadableByOthers(Path path) {
+        try {
+            Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(path);
+            return Files.isRegularFile(path)
+                    && (permissions.contains(PosixFilePermission.GROUP_READ)
+                            || permissions.contains(PosixFilePermission.OTHERS_READ));
+        } catch (IOException | UnsupportedOperationException e) {
+            // Reading the key reports a missing file, and Windows has no such permissions.
+            return false;
+        }
+    }
+
     /** Returns these options as text to append to a shell command; empty if the run has only this machine. */
     String options() {
         if (file == null || keyFile == null || place == null) {
@@ -76,7 +104,7 @@ final class HostArguments {
                 + (timeout.equals(DEFAULT_TIMEOUT) ? "" : " --wait " + ScenarioArguments.quoted(timeout));
     }
 
-    Hosts.Setup setup(List<Host> hosts, int peers, List<Hosts.Input> inputs, Consumer<String> progress) {
+    Hosts.Setup setup(List<Host> hosts, int peers, List<HostInput> inputs, Consumer<String> progress) {
         try {
             Duration longest = Duration.ofMillis(Durations.micros(timeout) / 1000);
             return new Hosts.Setup(hosts, place(hosts), key(), peers, inputs, longest, progress);
@@ -92,9 +120,14 @@ final class HostArguments {
                 return i;
             }
         }
+        List<Host> named = hosts.stream().filter(host -> host.hasName(given)).toList();
+        if (named.size() == 1) {
+            return hosts.indexOf(named.get(0));
+        }
+        Host example = named.isEmpty() ? hosts.get(1) : named.get(0);
         throw new UserError(
                 "--place must name this machine by a number from 0 to " + (hosts.size() - 1) + " or by its entry in "
-                        + file + ", such as " + hosts.get(1) + (place == null ? "" : ", not '" + given + "'"));
+                        + file + ", such as " + example + (place == null ? "" : ", not '" + given + "'"));
     }
 
     /** White space does not count, because editors and copies change the ends of lines. */

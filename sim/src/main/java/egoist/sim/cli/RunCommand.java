@@ -28,6 +28,7 @@ import egoist.sim.run.Stopwatch;
 import egoist.sim.run.SweepRun;
 import egoist.sim.run.ThreadPoolEngine;
 import egoist.sim.run.internal.HistorySize;
+import egoist.sim.run.internal.HostInputs;
 import egoist.sim.run.internal.HostsRun;
 import egoist.sim.run.internal.LivePlan;
 import egoist.sim.scenario.Mode;
@@ -220,6 +221,7 @@ final class RunCommand implements Callable<Integer> {
     /** Runs this machine's part of a run on several hosts, and tells the others how it has ended. */
     private int meet(Job job, List<Host> listed, int threads) throws IOException {
         int peers = HostsRun.peers(job.grid, job.cells, listed.size());
+        hosts.warn(listed, spec.commandLine().getErr());
         if (dryRun) {
             hosts.checkGiven(listed);
             return prepare(job, ThreadPoolEngine.across(threads, listed.size(), null));
@@ -227,7 +229,10 @@ final class RunCommand implements Callable<Integer> {
         RunMessages messages = new RunMessages(spec.commandLine().getErr(), quiet);
         Hosts met = LiveModule.driver()
                 .meet(hosts.setup(
-                        listed, peers, HostsRun.inputs(listed, job.grid, job.cells, job.keys), messages::info));
+                        listed,
+                        peers,
+                        HostInputs.of(listed, job.grid, job.cells, job.keys, job.programs.opened()),
+                        messages::info));
         String failure = "not all cells have finished; its output has the reason";
         try {
             new LivePlan(job.grid, job.cells, 1, listed.size()).check();

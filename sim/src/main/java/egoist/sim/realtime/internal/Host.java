@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,6 +25,8 @@ public record Host(String name, int port) {
 
     private static final Pattern WITH_PORT = Pattern.compile("(?:\\[([0-9a-f:.]+)]|(\\w[\\w.-]*))(?::(\\d{1,5}))?");
     private static final Pattern IPV6 = Pattern.compile("[0-9a-f]*:[0-9a-f]*:[0-9a-f:.]*");
+    private static final Pattern LOOPBACK =
+            Pattern.compile("(ip6-)?localhost(\\.localdomain)?|127(\\.\\d+)+|[0:]+:0*1");
 
     /** Reads a list with one host on each line, and with comments after {@code #}. */
     public static List<Host> parseAll(Path file, String text) {
@@ -75,6 +78,25 @@ public record Host(String name, int port) {
         } catch (UserError e) {
             return false;
         }
+    }
+
+    /** Returns whether a text is this host's entry without its port. */
+    public boolean hasName(String text) {
+        return text.equalsIgnoreCase(name) || text.equalsIgnoreCase("[" + name + "]");
+    }
+
+    /**
+     * Returns advice if only some entries are loopback addresses. Such a list works if all hosts are one machine, which no host
+     * can tell. Names are not resolved, because Debian resolves a machine's own name to loopback.
+     */
+    public static Optional<String> loopbackAdvice(List<Host> hosts) {
+        List<Host> loopback = hosts.stream()
+                .filter(host -> LOOPBACK.matcher(host.name).matches())
+                .toList();
+        return loopback.isEmpty() || loopback.size() == hosts.size()
+                ? Optional.empty()
+                : Optional.of("other machines cannot reach " + loopback.get(0)
+                        + ", which is a loopback address; list that host by its name or address in the network");
     }
 
     @Override

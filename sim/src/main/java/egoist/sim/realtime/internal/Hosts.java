@@ -23,14 +23,11 @@ public interface Hosts {
             int place,
             byte[] key,
             int peers,
-            List<Input> inputs,
+            List<HostInput> inputs,
             Duration timeout,
             Consumer<String> progress) {}
 
-    /** Something whose digest must be the same on all hosts, and what to do if it is not. */
-    record Input(String name, String digest, String remedy) {}
-
-    /** Identifies a cell on all hosts, by the condition that selects it. */
+    /** Identifies a cell on all hosts. The condition has the syntax of {@code --only}. */
     record CellName(String condition, int seed) {}
 
     /** The host that starts the cells and measures them. */

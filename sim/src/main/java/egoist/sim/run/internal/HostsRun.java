@@ -8,14 +8,10 @@ import egoist.sim.network.internal.HostDelays;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.realtime.internal.Host;
 import egoist.sim.realtime.internal.Hosts;
-import egoist.sim.realtime.internal.LiveModule;
 import egoist.sim.run.RunSpec;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.ScenarioReader;
 import egoist.sim.scenario.ScenarioRegistries;
-import egoist.sim.store.Build;
-import egoist.sim.store.CellKeys;
-import egoist.sim.store.Hash;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,10 +21,8 @@ import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** A run whose live cells span several hosts: what they must have in common, and what each of them does. */
+/** A run whose live cells span several hosts, and what each of them does. */
 public final class HostsRun {
     /** The delays that the folder's results use. A resumed run keeps them, because other delays would make other cells. */
     private static final String DELAYS = "host-delays.txt";
@@ -56,34 +50,6 @@ public final class HostsRun {
             throw new UserError(hosts + " hosts need at least " + hosts + " peers, not " + peers.getMin());
         }
         return peers.getMax();
-    }
-
-    /** Returns what all hosts must have in common. A difference in one changes the later ones too, so the first is the cause. */
-    public static List<Hosts.Input> inputs(List<Host> hosts, Grid grid, List<Cell> cells, CellKeys keys)
-            throws IOException {
-        Stream<String> settings = grid.scenarios().values().stream()
-                .flatMap(scenario -> scenario.settings().stream())
-                .filter(setting -> !setting.origin().isDefault())
-                .map(setting -> setting.path() + "=" + setting.value());
-        return List.of(
-                new Hosts.Input(
-                        "build of Egoist",
-                        keys.build() + Build.ofNodes(LiveModule.driver()),
-                        "unpack the same archive on all hosts"),
-                new Hosts.Input("list of hosts", hosts.toString(), "copy the same list to all hosts"),
-                new Hosts.Input(
-                        "scenario",
-                        digest(Stream.concat(settings, cells.stream().map(Cell::condition))),
-                        "copy the same file to all hosts, and give them the same options"),
-                new Hosts.Input(
-                        "script, data file or interpreter",
-                        digest(LivePlan.keys(grid, cells, keys).stream()),
-                        "copy the scenario's files and the modules that they import to all hosts,"
-                                + " and install the same versions of Python and its packages"));
-    }
-
-    private static String digest(Stream<String> lines) {
-        return Hash.of(lines.collect(Collectors.joining("\n")));
     }
 
     /** Returns the delays of an earlier run in the folder if they still hold, and the measured ones if there was none. */

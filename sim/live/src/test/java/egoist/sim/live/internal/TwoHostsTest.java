@@ -10,6 +10,7 @@ import egoist.sim.realtime.internal.Host;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,6 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One scenario in two processes on loopback. {@code src/test/sh/hosts.sh} has real delays and firewalls. */
@@ -134,6 +137,28 @@ class TwoHostsTest {
         assertTrue(study.run(2, "--dry-run", "--hosts=" + list, "--place=2").contains("from 0 to 1"));
         assertTrue(study.run(2, "--dry-run", "--hosts=" + list, "--key-file=" + list)
                 .contains("a key needs 32"));
+    }
+
+    @Test
+    void aNameIsAPlaceIfOnlyOneEntryHasIt() throws IOException {
+        Path list = Files.writeString(folder.resolve("hosts.txt"), "localhost:23000\n[::1]:23000\nlocalhost:24000\n");
+        Study study = Study.in(folder, SCENARIO);
+        study.run(0, "--dry-run", "--hosts=" + list, "--place=::1");
+        assertTrue(study.run(2, "--dry-run", "--hosts=" + list, "--place=localhost")
+                .contains("such as localhost:23000"));
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aKeyThatOthersCanReadGetsAWarning() throws IOException {
+        Files.writeString(folder.resolve("hosts.txt"), "localhost:23000\nlocalhost:24000\n");
+        Path key = Files.writeString(folder.resolve("run.key"), "k".repeat(32));
+        for (String mode : List.of("rw-------", "rw-r-----", "rw----r--")) {
+            Files.setPosixFilePermissions(key, PosixFilePermissions.fromString(mode));
+            String printed = Study.in(folder, SCENARIO)
+                    .run(0, "--dry-run", "--hosts=" + folder.resolve("hosts.txt"), "--key-file=" + key);
+            assertEquals(!mode.equals("rw-------"), printed.contains("chmod 600"), printed);
+        }
     }
 
     @Test

@@ -106,6 +106,11 @@ final class ListedAddresses implements Addresses {
         return "UDP ports " + hosts.get(host).port() + " to " + lastPort(host);
     }
 
+    /** Returns the remedy for a host that cannot be reached: a better list if it has a flaw, and otherwise the given one. */
+    String remedy(String usual) {
+        return Host.loopbackAdvice(hosts).orElse(usual);
+    }
+
     void setDelays(HostDelays measured) {
         delays = measured;
     }

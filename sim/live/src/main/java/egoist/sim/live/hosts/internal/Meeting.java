@@ -5,6 +5,7 @@ import egoist.protocol.Bootstrap;
 import egoist.sim.live.cell.internal.CellClock;
 import egoist.sim.live.wire.internal.RunKey;
 import egoist.sim.live.wire.internal.WireReader;
+import egoist.sim.realtime.internal.HostInput;
 import egoist.sim.realtime.internal.Hosts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Connects the hosts of a run, in whatever order they start, and checks that they have the same inputs. */
 public final class Meeting {
@@ -65,45 +67,57 @@ public final class Meeting {
         return System.nanoTime() - deadlineNanos < 0;
     }
 
-    private String firewall() {
-        return "open TCP port " + addresses.of(Bootstrap.ID).getPort() + " of " + addresses.name(0);
+    private String remedy(String option) {
+        return addresses.remedy("start the same command there with " + option + ", open TCP port "
+                + addresses.of(Bootstrap.ID).getPort() + " of " + addresses.name(0) + ", or raise --wait");
     }
 
+    /** Calls until the time is over. A port forward with no listener behind it closes a call just as a host with another key does. */
     private Connection join() {
         setup.progress().accept("waiting for " + addresses.name(0));
+        String rejection = "";
         while (true) {
+            String failure = "the connection was closed";
             try {
-                return call();
-            } catch (IOException e) {
-                if (!hasTime()) {
-                    throw new UserError(
-                            addresses.name(0) + " did not answer within "
-                                    + setup.timeout().toSeconds() + " s (" + e.getMessage()
-                                    + "); start the same command there with --place 0, " + firewall()
-                                    + ", or raise --wait",
-                            e);
+                Connection first = call();
+                if (first != null) {
+                    return first;
+                } else if (rejection.isEmpty()) {
+                    rejection = "it has another key than " + addresses.name(setup.place())
+                            + ", or has not started behind a port forward, or another program has its port; compare the key files";
+                    setup.progress()
+                            .accept("warning: still waiting for " + addresses.name(0)
+                                    + ", which closed the connection: " + rejection);
                 }
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
+            } catch (IOException e) {
+                failure = String.valueOf(e.getMessage());
             }
+            if (!hasTime()) {
+                throw new UserError(addresses.name(0) + " did not answer within "
+                        + setup.timeout().toSeconds() + " s (" + failure + "); "
+                        + (rejection.isEmpty() ? remedy("--place 0") : rejection));
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
         }
     }
 
-    private Connection call() throws IOException {
+    /** Returns null if the other end does not prove that it has the key. */
+    private @Nullable Connection call() throws IOException {
         Socket socket = new Socket(Proxy.NO_PROXY);
         try {
             socket.connect(addresses.of(Bootstrap.ID), CONNECT_MILLIS);
             Connection first = Connection.call(socket, key);
             if (first == null) {
-                throw new UserError(addresses.name(0) + " has another key than " + addresses.name(setup.place())
-                        + ", or another program has its port; copy its key file to this host");
+                socket.close();
+                return null;
             }
             first.name = addresses.name(0);
             first.send(Frame.Kind.HELLO, out -> {
                 out.number(setup.place()).text(addresses.name(setup.place()));
-                setup.inputs().forEach(input -> out.text(input.digest()));
+                setup.inputs().forEach(input -> out.text(input.text()));
             });
             return first;
-        } catch (IOException | UserError e) {
+        } catch (IOException e) {
             socket.close();
             throw e;
         }
@@ -175,10 +189,9 @@ public final class Meeting {
     private synchronized void admit(Connection connection, WireReader hello) {
         int place = hello.count();
         connection.name = hello.text();
-        for (Hosts.Input input : setup.inputs()) {
-            if (mistake.isEmpty() && !hello.text().equals(input.digest())) {
-                noteMistake(connection.name + " has another " + input.name() + " than " + addresses.name(0) + "; "
-                        + input.remedy());
+        for (HostInput input : setup.inputs()) {
+            if (mistake.isEmpty()) {
+                input.mismatch(hello.text(), connection.name, addresses.name(0)).ifPresent(this::noteMistake);
             }
         }
         if (over || (arrived.containsKey(place) && !arrived.get(place).isLost())) {
@@ -208,8 +221,8 @@ public final class Meeting {
     private synchronized List<Connection> finish() {
         over = true;
         if (!missing().isEmpty()) {
-            noteMistake("still missing after " + setup.timeout().toSeconds() + " s: " + missing()
-                    + "; start the same command there with the same key file, " + firewall() + ", or raise --wait");
+            noteMistake("still missing after " + setup.timeout().toSeconds() + " s: " + missing() + "; "
+                    + remedy("the same key file"));
         }
         if (!mistake.isEmpty()) {
             arrived.values().forEach(connection -> connection.end(mistake));

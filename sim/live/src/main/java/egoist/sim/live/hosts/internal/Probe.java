@@ -77,8 +77,13 @@ final class Probe implements PeerSocket.Listener, AutoCloseable {
                 int host = addresses.hostOf(silent[0]);
                 throw new UserError(addresses.name(addresses.place()) + " gets no answer from UDP port "
                         + addresses.of(silent[0]).getPort() + " of " + addresses.name(host)
-                        + "; check both addresses in the list, and open " + addresses.ports(host)
-                        + " in the hosts' firewalls");
+                        + Objects.requireNonNull(sockets.get(addresses.place()))
+                                .firstSendError()
+                                .map(error -> " (" + error + ")")
+                                .orElse("")
+                        + "; "
+                        + addresses.remedy("check both addresses in the list, and open " + addresses.ports(host)
+                                + " in the hosts' firewalls"));
             }
             for (int first = 0; first < silent.length; first += PINGS_PER_ROUND) {
                 ping(Arrays.copyOfRange(silent, first, Math.min(silent.length, first + PINGS_PER_ROUND)));

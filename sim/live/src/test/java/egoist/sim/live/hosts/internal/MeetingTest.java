@@ -8,14 +8,17 @@ import egoist.cli.UserError;
 import egoist.sim.live.wire.internal.RunKey;
 import egoist.sim.network.internal.HostDelays;
 import egoist.sim.realtime.internal.Host;
+import egoist.sim.realtime.internal.HostInput;
 import egoist.sim.realtime.internal.Hosts;
 import egoist.sim.realtime.internal.LostHostException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Future;
@@ -36,7 +39,7 @@ class MeetingTest {
                 place,
                 new byte[] {(byte) key},
                 6,
-                List.of(new Hosts.Input("scenario", scenario, "copy it")),
+                List.of(new HostInput("scenario", scenario, Map.of("k", scenario), "copy it")),
                 timeout,
                 progress::add);
     }
@@ -77,7 +80,10 @@ class MeetingTest {
                 Socket stranger = new Socket(silent.getInetAddress(), silent.getPort())) {
             stranger.getOutputStream().write(new byte[RunKey.NONCE_BYTES + RunKey.CODE_BYTES]);
             assertEquals(-1, stranger.getInputStream().read());
-            assertHas("has another key", start(1, 2, "a").get());
+            Hosts.Setup otherKey = setup(1, 2, "a", Duration.ZERO);
+            assertHas(
+                    "has another key",
+                    assertThrows(UserError.class, () -> Meeting.of(otherKey)).getMessage());
             String delays = start(1, 1, "a").get();
             assertEquals(delays, first.get());
             assertTrue(HostDelays.parse(delays).micros(0, 1) > 0, delays);
@@ -87,8 +93,42 @@ class MeetingTest {
     @Test
     void bothHostsNameTheOneWithAnotherInput() throws Exception {
         for (Future<String> host : List.of(start(1, 1, "b"), start(0, 1, "a"))) {
-            assertHas(hosts.get(1) + " has another scenario than the host " + hosts.get(0) + "; copy it", host.get());
+            assertHas(
+                    hosts.get(1) + " has another scenario than the host " + hosts.get(0)
+                            + ": k is b instead of a; copy it",
+                    host.get());
         }
+    }
+
+    @Test
+    void anEarlyHostKeepsCallingAPortForwardThatClosesItsCalls() throws Exception {
+        Future<String> early;
+        try (ServerSocket forward = new ServerSocket(hosts.get(0).port(), 1, InetAddress.getLoopbackAddress())) {
+            forward.setSoTimeout(120_000);
+            early = start(1, 1, "a");
+            for (int calls = 0; calls < 2; calls++) {
+                try (Socket call = forward.accept()) {
+                    call.getInputStream().readNBytes(RunKey.NONCE_BYTES + RunKey.CODE_BYTES);
+                }
+            }
+        }
+        assertEquals(2, HostDelays.parse(start(0, 1, "a").get()).hosts());
+        assertEquals(2, HostDelays.parse(early.get()).hosts());
+        assertEquals(
+                1,
+                progress.stream().filter(line -> line.contains("port forward")).count());
+    }
+
+    @Test
+    void aLoopbackEntryAmongOtherMachinesIsNamed() {
+        for (String name : List.of("localhost", "127.0.1.1", "::1")) {
+            Host loopback = new Host(name, 9);
+            assertHas(
+                    "cannot reach " + loopback,
+                    Host.loopbackAdvice(List.of(new Host("2001:db8::1", 9), loopback))
+                            .orElseThrow());
+        }
+        assertTrue(Host.loopbackAdvice(hosts).isEmpty());
     }
 
     @Test
