@@ -42,20 +42,12 @@ final class DirectDelivery implements Delivery {
     private long messages;
     private long strays;
 
-    DirectDelivery(
-            Simulator simulator,
-            Setting setting,
-            EventQueue queue,
-            TraceHash trace,
-            Population population,
-            Network network) {
+    DirectDelivery(Setting setting, EventQueue queue, TraceHash trace, Population population, Network network) {
         this.queue = queue;
         this.trace = trace;
         this.population = population;
         this.network = network;
-        this.roster = new Roster(
-                new SimEnvironment(simulator, ROSTER, null, null),
-                setting.seeds().random("bootstrap"));
+        this.roster = new Roster(population.rosterEnvironment, setting.seeds().random("bootstrap"));
     }
 
     @Override

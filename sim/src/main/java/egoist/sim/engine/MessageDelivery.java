@@ -55,7 +55,6 @@ final class MessageDelivery implements Delivery {
     private long strays;
 
     MessageDelivery(
-            Simulator simulator,
             Setting setting,
             EventQueue queue,
             TraceHash trace,
@@ -83,9 +82,8 @@ final class MessageDelivery implements Delivery {
                     ? new FloodBatch(queue, trace, population, inFlight, floods, fanouts, schedule, traffic)
                     : null;
         }
-        this.bootstrap = new Bootstrap(
-                new SimEnvironment(simulator, ROSTER, null, null),
-                setting.seeds().random("bootstrap"));
+        this.bootstrap =
+                new Bootstrap(population.rosterEnvironment, setting.seeds().random("bootstrap"));
     }
 
     @Override

@@ -28,6 +28,7 @@ final class Population {
     private final SeedStreams seeds;
     private final IdWidth width;
     private final SimEnvironment[] environments;
+    final SimEnvironment rosterEnvironment;
     /**
      * The announcements that the engine has stored for peers but not yet delivered to them; null if the fast path (the
      * engine's shortcuts for predictable messages) is off.
@@ -50,7 +51,7 @@ final class Population {
     @Nullable
     HistoryLog history;
 
-    Population(Simulator simulator, Setting setting, Network network, @Nullable DeferredAnnouncements deferred) {
+    Population(Setting setting, Network network, @Nullable DeferredAnnouncements deferred) {
         this.workspace = setting.partialViews() ? new Workspace() : null;
         this.deferred = deferred;
         this.table = deferred == null ? null : deferred.table();
@@ -59,6 +60,7 @@ final class Population {
         this.seeds = setting.seeds();
         this.width = setting.idWidth();
         this.environments = new SimEnvironment[setting.peers()];
+        this.rosterEnvironment = new SimEnvironment(width.roster(), null, null);
         this.online = new boolean[setting.peers()];
         this.honest = new boolean[setting.peers()];
         Claims claims = setting.options().claims();
@@ -66,7 +68,15 @@ final class Population {
             MisbehaviourFilter filter =
                     claims.misbehaves(id) ? new MisbehaviourFilter(claims, id, config.hearsFarEnds()) : null;
             honest[id] = filter == null;
-            environments[id] = new SimEnvironment(simulator, id, network.drifts(id) ? network : null, filter);
+            environments[id] = new SimEnvironment(id, network.drifts(id) ? network : null, filter);
+        }
+    }
+
+    /** Directs the requests of the peers and the roster to a simulator. It must precede their first input. */
+    void attachTo(Simulator simulator) {
+        rosterEnvironment.attachTo(simulator);
+        for (SimEnvironment environment : environments) {
+            environment.attachTo(simulator);
         }
     }
 

@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 final class SimEnvironment implements Environment {
     private static final int MILLION = 1_000_000;
 
-    private final Simulator simulator;
+    /** Set by {@link #attachTo}, because a simulator is built from its peers' environments. A checkpoint omits it. */
+    @SuppressWarnings("NullAway.Init")
+    private transient Simulator simulator;
+
     private final int id;
     /** The source of this peer's clock drift; null if its clock never drifts. */
     private final @Nullable Network clock;
@@ -35,11 +38,14 @@ final class SimEnvironment implements Environment {
     /** The true time of the latest request for {@link Timer#POLICY}, until that fires. */
     private long policyDueMicros;
 
-    SimEnvironment(Simulator simulator, int id, @Nullable Network clock, @Nullable MisbehaviourFilter filter) {
-        this.simulator = simulator;
+    SimEnvironment(int id, @Nullable Network clock, @Nullable MisbehaviourFilter filter) {
         this.id = id;
         this.clock = clock;
         this.filter = filter;
+    }
+
+    void attachTo(Simulator owner) {
+        simulator = owner;
     }
 
     @Nullable

@@ -31,6 +31,7 @@ import egoist.sim.random.SeedStreams;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -101,14 +102,14 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
      * @throws IllegalArgumentException if there are too many peers, or a churn event names one that does not exist
      */
     public Simulator(Setting setting) {
-        this(setting, made -> SimulatorState.fresh(made, setting, made.network));
+        this(setting, (network, groups) -> SimulatorState.fresh(setting, network));
         delivery.start();
         InitialJoins.schedule(queue, setting.peers(), options, setting.seeds());
         churnDriver.schedule(0);
     }
 
     /** Creates a simulation with the state that {@code from} supplies, either fresh or restored from a checkpoint. */
-    Simulator(Setting setting, Function<Simulator, SimulatorState> from) {
+    Simulator(Setting setting, BiFunction<Network, GroupConfigs, SimulatorState> from) {
         this.width = setting.idWidth();
         if (setting.peers() < 1 || setting.peers() > width.roster()) {
             throw new RefusalException(setting.peers() + " peers; a simulation takes 1 to " + width.roster());
@@ -118,7 +119,7 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
         this.policy = setting.config().policy();
         this.groupConfigs = new GroupConfigs(setting);
         this.network = new Network(setting.underlay(), options, setting.seeds().seed("network", 0));
-        SimulatorState state = from.apply(this);
+        SimulatorState state = from.apply(network, groupConfigs);
         this.queue = state.queue();
         this.trace = state.trace();
         this.population = state.population();
@@ -130,6 +131,7 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
                 policy, MixedPolicy.hasScript(policy) || Talk.isUsedBy(policy) ? 1 : options.threads(), tickets);
         this.rewirings = state.rewirings();
         this.events = state.events();
+        population.attachTo(this);
     }
 
     /** Returns all mutable state, for a checkpoint. */
@@ -425,19 +427,19 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
     }
 
     /**
-     * Returns the running instance of an online peer. The caller must not modify it.
+     * Returns the running instance of an online peer with a full view. The caller must not modify it.
      *
-     * @throws IllegalStateException if the peer is offline
+     * @throws IllegalStateException if the peer is offline or has a partial view
      */
     public Peer life(int id) {
         Peer peer = population.peer(id);
         if (peer == null) {
-            throw new IllegalStateException("peer " + id + " is offline");
+            throw new IllegalStateException("peer " + id + (present(id) ? " has a partial view" : " is offline"));
         }
         return peer;
     }
 
-    /** Returns the peer's status, or null if it is offline. */
+    /** Returns the peer's status, or null if it is offline or has a partial view. */
     public @Nullable PeerStatus status(int id) {
         Peer peer = population.peer(id);
         return peer == null ? null : peer.status();

@@ -16,17 +16,17 @@ record SimulatorState(
         long events) {
 
     /** Returns the initial state. */
-    static SimulatorState fresh(Simulator simulator, Setting setting, Network network) {
+    static SimulatorState fresh(Setting setting, Network network) {
         EventQueue queue = new EventQueue();
         TraceHash trace = new TraceHash();
         boolean partial = setting.partialViews();
         DeferredAnnouncements deferred =
                 setting.options().quick() && !partial ? new DeferredAnnouncements(setting.peers()) : null;
 
-        Population population = new Population(simulator, setting, network, deferred);
+        Population population = new Population(setting, network, deferred);
         Delivery delivery = partial
-                ? new DirectDelivery(simulator, setting, queue, trace, population, network)
-                : new MessageDelivery(simulator, setting, queue, trace, population, network, deferred);
+                ? new DirectDelivery(setting, queue, trace, population, network)
+                : new MessageDelivery(setting, queue, trace, population, network, deferred);
         MessagePlan plan = setting.messages();
         MessageTransport spreading =
                 plan == null ? null : new MessageTransport(plan, setting, queue, population, network);

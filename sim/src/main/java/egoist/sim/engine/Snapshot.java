@@ -71,7 +71,8 @@ public final class Snapshot<T> {
      */
     public void write(Simulator simulator, T seen, OutputStream out) throws IOException {
         try {
-            codec(simulator).write(new Moment(simulator.state(), new ArrayList<>(List.of(seen))), out);
+            codec(simulator.network(), simulator.groupConfigs())
+                    .write(new Moment(simulator.state(), new ArrayList<>(List.of(seen))), out);
         } catch (IllegalStateException e) {
             throw new IOException(
                     e.getMessage()
@@ -84,9 +85,9 @@ public final class Snapshot<T> {
     public Resumed<T> read(InputStream in) throws IOException {
         List<Object> seen = new ArrayList<>();
         try {
-            Simulator simulator = new Simulator(setting, around -> {
+            Simulator simulator = new Simulator(setting, (network, groups) -> {
                 try {
-                    Moment moment = codec(around).read(Moment.class, in);
+                    Moment moment = codec(network, groups).read(Moment.class, in);
                     seen.addAll(moment.seen());
                     return moment.state();
                 } catch (IOException e) {
@@ -99,11 +100,10 @@ public final class Snapshot<T> {
         }
     }
 
-    private GraphCodec codec(Simulator simulator) {
+    private GraphCodec codec(Network network, GroupConfigs groups) {
         PeerConfig config = setting.config();
         List<Object> external = new ArrayList<>(List.of(
-                simulator,
-                simulator.network(),
+                network,
                 setting.seeds(),
                 setting.options().claims(),
                 config,
@@ -117,8 +117,8 @@ public final class Snapshot<T> {
                 config.coordinates(),
                 config.metric(),
                 Memory.NONE));
-        external.addAll(simulator.groupConfigs().all());
-        external.addAll(simulator.groupConfigs().ownPartnerships());
+        external.addAll(groups.all());
+        external.addAll(groups.ownPartnerships());
         MessagePlan messages = setting.messages();
         if (messages != null) {
             messages.load().published().values().forEach(load -> external.add(load.rule()));
@@ -141,7 +141,7 @@ public final class Snapshot<T> {
             }
         }
         return new GraphTypes()
-                .outside(Simulator.class, Network.class, SeedStreams.class, PeerConfig.class, Metric.class)
+                .outside(Network.class, SeedStreams.class, PeerConfig.class, Metric.class)
                 .outside(PeerConfig.Joining.class, PeerConfig.Probing.class, PeerConfig.Partnership.class)
                 .outside(
                         PeerConfig.Announcing.class, PeerConfig.Rewiring.class, PeerConfig.Auditing.class, Claims.class)
