@@ -27,7 +27,7 @@ final class Collector {
     private final @Nullable DeliveryLog deliveries;
 
     /** The latest publication of each source. */
-    private final Map<Integer, PeerEvent> published = new HashMap<>();
+    private final Map<Integer, PeerEvent.Published> published = new HashMap<>();
 
     /** The deliveries that seem to precede their publications, because the hosts' clocks are not exactly equal. */
     private final List<PeerEvent> early = new ArrayList<>();
@@ -56,35 +56,29 @@ final class Collector {
     private void apply(PeerEvent event) {
         int peer = event.peer();
         long now = event.micros();
-        switch (event.kind()) {
-            case JOINED -> {
-                states[peer] = new Moment.PeerState(true, Wiring.EMPTY, Wiring.EMPTY, null);
-                history.joined(now, peer, OverlayEvent.Cause.START);
-            }
-            case LEFT -> {
-                states[peer] = Moment.PeerState.OFFLINE;
-                history.left(now, peer, OverlayEvent.Cause.values()[event.integer(0)]);
-            }
-            case LINK_CHANGED -> {
-                OverlayEvent.Kind kind = OverlayEvent.Kind.values()[event.integer(0)];
-                rewirings.note(kind, peer);
-                history.linkChanged(now, kind, peer, event.integer(1), OverlayEvent.Cause.values()[event.integer(2)]);
-            }
-            case LINK_JUDGED -> history.linkJudged(now, event.integer(0), peer, event.flag(1));
-            case WIRING -> states[peer] = new Moment.PeerState(true, event.links(), states[peer].carrying(), null);
-            case CARRYING -> {
-                Wiring carrying = event.links();
-                states[peer] = new Moment.PeerState(true, states[peer].wiring(), carrying, null);
-                int[] twoWay = Arrays.stream(carrying.toArray())
-                        .filter(cell.conditions()::opensBothWays)
-                        .toArray();
-                history.sendsBack(now, peer, Wiring.of(twoWay));
-            }
-            case RECORDED -> {
-                history.drain(watcher::happened);
-                watcher.recorded(peer, now, event.name(), Double.longBitsToDouble(event.values()[0]));
-            }
-            default -> {}
+        PeerEvent.Detail detail = event.detail();
+        if (detail instanceof PeerEvent.Joined) {
+            states[peer] = new Moment.PeerState(true, Wiring.EMPTY, Wiring.EMPTY, null);
+            history.joined(now, peer, OverlayEvent.Cause.START);
+        } else if (detail instanceof PeerEvent.Left left) {
+            states[peer] = Moment.PeerState.OFFLINE;
+            history.left(now, peer, left.cause());
+        } else if (detail instanceof PeerEvent.LinkChanged link) {
+            rewirings.note(link.kind(), peer);
+            history.linkChanged(now, link.kind(), peer, link.farEnd(), link.cause());
+        } else if (detail instanceof PeerEvent.LinkJudged link) {
+            history.linkJudged(now, link.opener(), peer, link.rejected());
+        } else if (detail instanceof PeerEvent.OwnLinks own) {
+            states[peer] = new Moment.PeerState(true, own.links(), states[peer].carrying(), null);
+        } else if (detail instanceof PeerEvent.CarryingLinks carrying) {
+            states[peer] = new Moment.PeerState(true, states[peer].wiring(), carrying.links(), null);
+            int[] twoWay = Arrays.stream(carrying.links().toArray())
+                    .filter(cell.conditions()::opensBothWays)
+                    .toArray();
+            history.sendsBack(now, peer, Wiring.of(twoWay));
+        } else if (detail instanceof PeerEvent.Recorded recorded) {
+            history.drain(watcher::happened);
+            watcher.recorded(peer, now, recorded.name(), recorded.value());
         }
         if (deliveries != null) {
             apply(event, deliveries);
@@ -94,38 +88,38 @@ final class Collector {
     private void apply(PeerEvent event, DeliveryLog log) {
         int peer = event.peer();
         long now = event.micros();
-        long[] values = event.values();
-        switch (event.kind()) {
-            case JOINED -> log.joined(peer, now);
-            case LEFT -> log.left(peer, now);
-            case PUBLISHED -> {
-                published.put(peer, event);
-                log.published(peer, values[0], values[1], now);
-                early.removeIf(delivery -> deliver(delivery, log));
+        PeerEvent.Detail detail = event.detail();
+        if (detail instanceof PeerEvent.Joined) {
+            log.joined(peer, now);
+        } else if (detail instanceof PeerEvent.Left) {
+            log.left(peer, now);
+        } else if (detail instanceof PeerEvent.Published message) {
+            published.put(peer, message);
+            log.published(peer, message.incarnation(), message.number(), now);
+            early.removeIf(delivery -> deliver(delivery, log));
+        } else if (detail instanceof PeerEvent.Delivered) {
+            if (!deliver(event, log)) {
+                early.add(event);
             }
-            case DELIVERED -> {
-                if (!deliver(event, log)) {
-                    early.add(event);
-                }
-            }
-            case THROTTLED -> log.throttled(now);
-            case MISSED -> log.missed(peer, event.integer(0), values[1], values[2], values[3], now);
-            case PACKET_SENT -> log.sent(peer, DeliveryLog.Sent.values()[event.integer(0)], values[1], now);
-            case PIECE_RECEIVED -> log.received(peer, values[0], event.flag(1), event.flag(2), now);
-            default -> {}
+        } else if (detail instanceof PeerEvent.Throttled) {
+            log.throttled(now);
+        } else if (detail instanceof PeerEvent.Missed gap) {
+            log.missed(peer, gap.source(), gap.incarnation(), gap.first(), gap.end(), now);
+        } else if (detail instanceof PeerEvent.PacketSent packet) {
+            log.sent(peer, packet.kind(), packet.bytes(), now);
+        } else if (detail instanceof PeerEvent.PieceReceived piece) {
+            log.received(peer, piece.bytes(), piece.fresh(), piece.requested(), now);
         }
     }
 
     /** Logs a delivery, or returns false if its publication is still to come. */
     private boolean deliver(PeerEvent delivery, DeliveryLog log) {
-        int source = delivery.integer(0);
-        long incarnation = delivery.values()[1];
-        long number = delivery.values()[2];
-        PeerEvent latest = published.get(source);
-        if (latest == null || Arrays.compare(latest.values(), new long[] {incarnation, number}) < 0) {
+        PeerEvent.Delivered message = (PeerEvent.Delivered) delivery.detail();
+        PeerEvent.Published latest = published.get(message.source());
+        if (latest == null || latest.precedes(message)) {
             return false;
         }
-        log.delivered(delivery.peer(), source, incarnation, number, delivery.micros());
+        log.delivered(delivery.peer(), message.source(), message.incarnation(), message.number(), delivery.micros());
         return true;
     }
 

@@ -24,13 +24,8 @@ final class HostLog {
     }
 
     /** The clock is read under the lock, so that no event is older than a report that has been taken. */
-    synchronized void add(PeerEvent.Kind kind, int peer, long... values) {
-        events.add(new PeerEvent(clock.nowMicros(), kind, peer, values, ""));
-    }
-
-    synchronized void recorded(int peer, String name, double value) {
-        long[] bits = {Double.doubleToLongBits(value)};
-        events.add(new PeerEvent(clock.nowMicros(), PeerEvent.Kind.RECORDED, peer, bits, name));
+    synchronized void add(int peer, PeerEvent.Detail detail) {
+        events.add(new PeerEvent(clock.nowMicros(), peer, detail));
     }
 
     synchronized void sent(Message message) {

@@ -47,7 +47,7 @@ public final class HostReport {
 
     public void write(WireWriter out) {
         out.number(events.size());
-        events.forEach(event -> event.write(out));
+        events.forEach(event -> PeerEventCodec.write(event, out));
         out.numbers(traffic).numbers(counts).numbers(rejections).flag(distortion != null);
         if (distortion != null) {
             DoubleStream.of(
@@ -63,7 +63,7 @@ public final class HostReport {
     public static HostReport read(WireReader in) {
         List<PeerEvent> events = new ArrayList<>();
         for (int left = in.length(); left > 0; left--) {
-            events.add(PeerEvent.read(in));
+            events.add(PeerEventCodec.read(in));
         }
         return new HostReport(
                 events,

@@ -1,75 +1,46 @@
 package egoist.sim.live.socket.internal;
 
+import egoist.protocol.overlay.OverlayEvent;
 import egoist.protocol.overlay.Wiring;
-import egoist.sim.live.wire.internal.WireReader;
-import egoist.sim.live.wire.internal.WireWriter;
-import java.util.Arrays;
+import egoist.sim.messages.internal.DeliveryLog;
 
-/**
- * Something that a peer reports for the measurements. It has only numbers and text, so that it can travel to the first host.
- *
- * @param values as its kind describes; an enum constant is its ordinal, and a flag is 0 or 1
- * @param name empty unless the kind is {@link Kind#RECORDED}
- */
-record PeerEvent(long micros, Kind kind, int peer, long[] values, String name) {
-    enum Kind {
-        JOINED,
-        /** The cause. */
-        LEFT,
-        /** The kind of change, the far end and the cause. */
-        LINK_CHANGED,
-        /** The opener, and whether its link was rejected. */
-        LINK_JUDGED,
-        /** The far ends of all the peer's own links; that of a donated link is complemented. */
-        WIRING,
-        /** The same for the links that carry its traffic. */
-        CARRYING,
-        /** The bits of the value. */
-        RECORDED,
-        /** The incarnation and the message's number. */
-        PUBLISHED,
-        THROTTLED,
-        /** The source, its incarnation and the message's number. */
-        DELIVERED,
-        /** The source, its incarnation, and the range of numbers. */
-        MISSED,
-        /** The kind of traffic, and its bytes. */
-        PACKET_SENT,
-        /** The bytes, and whether they were new and requested. */
-        PIECE_RECEIVED
+/** Something that a peer reports for the measurements. {@link PeerEventCodec} encodes it for the first host. */
+record PeerEvent(long micros, int peer, Detail detail) {
+    /** What has happened. */
+    sealed interface Detail {}
+
+    record Joined() implements Detail {}
+
+    record Left(OverlayEvent.Cause cause) implements Detail {}
+
+    record LinkChanged(OverlayEvent.Kind kind, int farEnd, OverlayEvent.Cause cause) implements Detail {}
+
+    record LinkJudged(int opener, boolean rejected) implements Detail {}
+
+    /** All links that the peer has opened, after a change. */
+    record OwnLinks(Wiring links) implements Detail {}
+
+    /** All links that carry the peer's traffic, after a change. */
+    record CarryingLinks(Wiring links) implements Detail {}
+
+    record Recorded(String name, double value) implements Detail {}
+
+    record Published(long incarnation, long number) implements Detail {
+        /** Returns whether this message is older than a delivered one of the same source. */
+        boolean precedes(Delivered other) {
+            return incarnation == other.incarnation ? number < other.number : incarnation < other.incarnation;
+        }
     }
 
-    static long[] valuesOf(Wiring links) {
-        long[] values = new long[links.size()];
-        Arrays.setAll(values, i -> links.donated(i) ? ~links.neighbour(i) : links.neighbour(i));
-        return values;
-    }
+    /** The peer skipped a publication, because it would have had to wait. */
+    record Throttled() implements Detail {}
 
-    Wiring links() {
-        return Wiring.of(
-                Arrays.stream(values)
-                        .filter(value -> value >= 0)
-                        .mapToInt(value -> (int) value)
-                        .toArray(),
-                Arrays.stream(values)
-                        .filter(value -> value < 0)
-                        .mapToInt(value -> (int) ~value)
-                        .toArray());
-    }
+    record Delivered(int source, long incarnation, long number) implements Detail {}
 
-    int integer(int index) {
-        return (int) values[index];
-    }
+    /** The peer gave up on the messages from {@code first} to {@code end}, exclusive. */
+    record Missed(int source, long incarnation, long first, long end) implements Detail {}
 
-    boolean flag(int index) {
-        return values[index] != 0;
-    }
+    record PacketSent(DeliveryLog.Sent kind, int bytes) implements Detail {}
 
-    void write(WireWriter out) {
-        out.number(micros).number(kind.ordinal()).number(peer).numbers(values).text(name);
-    }
-
-    static PeerEvent read(WireReader in) {
-        return new PeerEvent(in.micros(), in.choice(Kind.values()), in.count(), in.numbers(), in.text());
-    }
+    record PieceReceived(int bytes, boolean fresh, boolean requested) implements Detail {}
 }

@@ -67,7 +67,7 @@ final class SocketPeer implements Environment {
 
     void start() {
         if (id != Bootstrap.ID) {
-            host.log.add(PeerEvent.Kind.JOINED, id);
+            host.log.add(id, new PeerEvent.Joined());
         }
         machine.start();
         reportLinks();
@@ -81,10 +81,7 @@ final class SocketPeer implements Environment {
         if (spreader != null) {
             spreader.end();
         }
-        host.log.add(
-                PeerEvent.Kind.LEFT,
-                id,
-                (gracefully ? OverlayEvent.Cause.DEPARTURE : OverlayEvent.Cause.CRASH).ordinal());
+        host.log.add(id, new PeerEvent.Left(gracefully ? OverlayEvent.Cause.DEPARTURE : OverlayEvent.Cause.CRASH));
     }
 
     void publish() {
@@ -115,17 +112,17 @@ final class SocketPeer implements Environment {
     /** Samples are built from these reports, so that taking one never waits for a peer. */
     private void reportLinks() {
         if (machine instanceof OverlayPeer peer) {
-            reportedWiring = report(PeerEvent.Kind.WIRING, reportedWiring, peer.wiring());
-            reportedCarrying = report(PeerEvent.Kind.CARRYING, reportedCarrying, peer.carrying());
+            Wiring wiring = peer.wiring();
+            if (!wiring.equals(reportedWiring)) {
+                reportedWiring = wiring;
+                host.log.add(id, new PeerEvent.OwnLinks(wiring));
+            }
+            Wiring carrying = peer.carrying();
+            if (!carrying.equals(reportedCarrying)) {
+                reportedCarrying = carrying;
+                host.log.add(id, new PeerEvent.CarryingLinks(carrying));
+            }
         }
-    }
-
-    private Wiring report(PeerEvent.Kind kind, Wiring before, Wiring now) {
-        if (now.equals(before)) {
-            return before;
-        }
-        host.log.add(kind, id, PeerEvent.valuesOf(now));
-        return now;
     }
 
     @Override
@@ -174,12 +171,12 @@ final class SocketPeer implements Environment {
 
     @Override
     public void linkChanged(OverlayEvent.Kind kind, int other, OverlayEvent.Cause cause) {
-        host.log.add(PeerEvent.Kind.LINK_CHANGED, id, kind.ordinal(), other, cause.ordinal());
+        host.log.add(id, new PeerEvent.LinkChanged(kind, other, cause));
     }
 
     @Override
     public void inLinkJudged(int opener, boolean rejected) {
-        host.log.add(PeerEvent.Kind.LINK_JUDGED, id, opener, rejected ? 1 : 0);
+        host.log.add(id, new PeerEvent.LinkJudged(opener, rejected));
     }
 
     @Override
@@ -189,7 +186,7 @@ final class SocketPeer implements Environment {
 
     @Override
     public void recorded(String name, double value) {
-        host.log.recorded(id, name, value);
+        host.log.add(id, new PeerEvent.Recorded(name, value));
     }
 
     @Override

@@ -100,10 +100,10 @@ final class SocketSpreader implements SpreadEnvironment {
     void publish() {
         call(() -> {
             if (spreader.publishDelayMicros(settings.load.bytes()) > 0) {
-                host.log.add(PeerEvent.Kind.THROTTLED, id);
+                host.log.add(id, new PeerEvent.Throttled());
             } else {
                 Batch batch = spreader.nextBatch(1, settings.load.bytes());
-                host.log.add(PeerEvent.Kind.PUBLISHED, id, batch.incarnation(), batch.first());
+                host.log.add(id, new PeerEvent.Published(batch.incarnation(), batch.first()));
                 spreader.publish(batch, List.of());
             }
         });
@@ -136,28 +136,24 @@ final class SocketSpreader implements SpreadEnvironment {
             return;
         }
         DeliveryLog.Sent kind = packet instanceof Packet.Piece ? DeliveryLog.Sent.PAYLOAD : DeliveryLog.Sent.NOTICES;
-        host.log.add(PeerEvent.Kind.PACKET_SENT, id, kind.ordinal(), packet.wireBytes());
+        host.log.add(id, new PeerEvent.PacketSent(kind, packet.wireBytes()));
         station.send(to, packet);
     }
 
     @Override
     public void deliver(Batch batch, List<Object> contents) {
-        host.log.add(PeerEvent.Kind.DELIVERED, id, batch.source(), batch.incarnation(), batch.first());
+        host.log.add(id, new PeerEvent.Delivered(batch.source(), batch.incarnation(), batch.first()));
     }
 
     @Override
     public void gap(int source, long incarnation, long first, long end) {
-        host.log.add(PeerEvent.Kind.MISSED, id, source, incarnation, first, end);
+        host.log.add(id, new PeerEvent.Missed(source, incarnation, first, end));
     }
 
     @Override
     public void arrived(int from, Packet.Piece piece, boolean fresh) {
         host.log.add(
-                PeerEvent.Kind.PIECE_RECEIVED,
-                id,
-                piece.batch().chunkBytes(piece.index()),
-                fresh ? 1 : 0,
-                piece.requested() ? 1 : 0);
+                id, new PeerEvent.PieceReceived(piece.batch().chunkBytes(piece.index()), fresh, piece.requested()));
     }
 
     @Override
