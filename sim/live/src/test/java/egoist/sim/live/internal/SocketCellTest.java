@@ -49,8 +49,7 @@ class SocketCellTest {
     void aStudyRunsAsUsualAndItsDatagramsAddUp() throws Exception {
         Study study = Study.in(folder, SMALL);
         String output = study.run(0);
-        // A stall of seconds can take all the time that the peers have for linking and publishing.
-        for (int repeats = 0; repeats < 5 && measure(study, "live", "late-timers-ms", "max") > 1500; repeats++) {
+        for (int repeats = 0; repeats < 5 && study.reportStall(); repeats++) {
             output = study.run(0, "--force");
         }
         assertTrue(output.contains("live / protocol"), output);
@@ -70,7 +69,7 @@ class SocketCellTest {
     }
 
     @Test
-    void aReceiverHoldsEachDatagramForItsDelay() throws IOException {
+    void aDelayThatOutlastsTheCellPreventsAllLinks() throws IOException {
         Study study = Study.in(folder, """
                 mode: [protocol, live]
                 protocol: {view: partial, boot-delay: 100ms, epoch: 1s}

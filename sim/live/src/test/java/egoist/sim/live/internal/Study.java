@@ -3,9 +3,13 @@ package egoist.sim.live.internal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import egoist.sim.cli.SimCli;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -90,5 +94,25 @@ record Study(Path file, Path results) {
                 .anyMatch(thread -> thread.getName().startsWith("egoist "))) {
             Thread.sleep(50);
         }
+    }
+
+    /**
+     * Prints a warning and returns true if a live cell has stalled for so long that its peers may have had no time to link. The
+     * caller repeats the run. On an idle machine, the warning means that Egoist itself has caused a stall.
+     */
+    boolean reportStall() throws IOException {
+        double millis = rows("measures.csv").stream()
+                .filter(row -> row.text("measure").equals("late-timers-ms")
+                        && row.text("at").equals("max"))
+                .mapToDouble(row -> row.number("value"))
+                .max()
+                .orElse(0);
+        boolean stalled = millis > 1500;
+        if (stalled) {
+            // Maven hides System.err of a test that passes.
+            new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8)
+                    .println("warning: repeating a live run after a stall of " + Math.round(millis) + " ms");
+        }
+        return stalled;
     }
 }

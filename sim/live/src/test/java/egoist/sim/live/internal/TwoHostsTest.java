@@ -75,14 +75,6 @@ class TwoHostsTest {
         return process;
     }
 
-    /** A cell ends on time even if a host has stalled, so its peers may have had no time to join and to link. */
-    private static boolean hasStalled(Study study) throws IOException {
-        return study.rows("measures.csv").stream()
-                .filter(row -> row.text("measure").equals("late-timers-ms")
-                        && row.text("at").equals("max"))
-                .anyMatch(row -> row.number("value") > 1500);
-    }
-
     @Test
     void aHostThatDiesFailsItsCellAndTheSameCommandResumes() throws Exception {
         List<Host> hosts = LoopbackHosts.two();
@@ -108,7 +100,7 @@ class TwoHostsTest {
         assertEquals(0, again.waitFor());
         assertEquals(2, study.rows("runs.csv").size());
         assertEquals(finished.get(0), study.rows("runs.csv").get(0));
-        for (int repeats = 0; repeats < 5 && hasStalled(study); repeats++) {
+        for (int repeats = 0; repeats < 5 && study.reportStall(); repeats++) {
             Process repeated = second();
             study.run(
                     0,

@@ -4,6 +4,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 
 /** The real time since the start of a cell, in the microseconds that the scenario uses. Thread-safe. */
 public final class CellClock implements AutoCloseable {
@@ -11,8 +12,18 @@ public final class CellClock implements AutoCloseable {
 
     private final ScheduledThreadPoolExecutor timers = new ScheduledThreadPoolExecutor(
             1, action -> daemon(action, "egoist live timers"), new ThreadPoolExecutor.DiscardPolicy());
+    private final LongSupplier nanoClock;
     private volatile long startNanos;
     private volatile boolean started;
+
+    public CellClock() {
+        this(System::nanoTime);
+    }
+
+    /** Creates a clock that reads {@code nanoClock} instead of {@link System#nanoTime}. */
+    public CellClock(LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
+    }
 
     public static Thread daemon(Runnable action, String name) {
         Thread thread = new Thread(action, name);
@@ -22,7 +33,7 @@ public final class CellClock implements AutoCloseable {
 
     /** Starts the clock, which shows 0 until then. */
     public void start() {
-        startAt(System.nanoTime());
+        startAt(nanoClock.getAsLong());
     }
 
     /** Makes the clock show 0 at a value of {@link System#nanoTime}, and negative times before it. */
@@ -32,7 +43,7 @@ public final class CellClock implements AutoCloseable {
     }
 
     public long nowMicros() {
-        return started ? (System.nanoTime() - startNanos) / NANOS_PER_MICRO : 0;
+        return started ? (nanoClock.getAsLong() - startNanos) / NANOS_PER_MICRO : 0;
     }
 
     public void sleepUntil(long micros) throws InterruptedException {

@@ -60,7 +60,7 @@ public final class HostCell implements HostReport.Source, AutoCloseable {
      * @throws IllegalArgumentException if the machine lacks a port, a descriptor or a thread
      */
     public HostCell(LiveCell cell, Addresses addresses, RunKey key) {
-        this.host = new HostContext(cell, addresses);
+        this.host = new HostContext(cell, addresses, new CellClock());
         this.addresses = addresses;
         // The threads of the sockets need the other half.
         int cores = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class HostContext {
     final LiveCell cell;
     final Addresses addresses;
-    final CellClock clock = new CellClock();
-    final HostLog log = new HostLog(clock);
+    final CellClock clock;
+    final HostLog log;
     final DistortionMeter distortion;
 
     /** Null unless peers publish messages. */
@@ -36,9 +36,11 @@ final class HostContext {
     /** The first reason why the cell has no valid result. */
     final AtomicReference<Throwable> failure = new AtomicReference<>();
 
-    HostContext(LiveCell cell, Addresses addresses) {
+    HostContext(LiveCell cell, Addresses addresses, CellClock clock) {
         this.cell = cell;
         this.addresses = addresses;
+        this.clock = clock;
+        this.log = new HostLog(clock);
         this.distortion = new DistortionMeter(cell.peers(), () -> isMeasured(clock.nowMicros()));
         this.silence = new AtomicIntegerArray(addresses.hosts());
         MessagePlan plan = cell.setting().messages();
