@@ -94,6 +94,7 @@ class LiveOverlayTest {
      * links as measurements arrive, and not wait for its next periodic rewiring, which is an hour away.
      */
     @Test
+    @Tag("slow")
     void linksComeWithTheMeasurementsNotWithTheEpoch() throws Exception {
         PeerRecipe recipe = LocalOverlay.fast(3).with("epoch", "1h").with("boot-delay", "100ms");
         try (LocalOverlay overlay = new LocalOverlay(directory, recipe)) {
@@ -120,6 +121,7 @@ class LiveOverlayTest {
     }
 
     @Test
+    @Tag("slow")
     void aRestartNeedsNoBootstrapAndSupersedesTheOldIncarnation() throws Exception {
         try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
             Node bootstrap = overlay.bootstrap();
@@ -153,6 +155,7 @@ class LiveOverlayTest {
      * A node with a new key at a former member's address is admitted, and the former member disappears from all nodes.
      */
     @Test
+    @Tag("slow")
     void aNewKeyAtAnOldAddressTakesItsPlace() throws Exception {
         try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
             overlay.bootstrap();
@@ -178,6 +181,7 @@ class LiveOverlayTest {
     }
 
     @Test
+    @Tag("slow")
     void partitionHealsByItself() throws Exception {
         try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
             Node bootstrap = overlay.bootstrap();
@@ -198,6 +202,7 @@ class LiveOverlayTest {
     }
 
     @Test
+    @Tag("slow")
     void whereDatagramsAreDroppedLinksCarryTheProbes() throws Exception {
         try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
             overlay.datagrams = false;
@@ -220,6 +225,7 @@ class LiveOverlayTest {
 
     /** With the metric bandwidth, packet trains replace pings, and the receiver reports the estimate back. */
     @Test
+    @Tag("slow")
     void bandwidthIsMeasuredByChirps() throws Exception {
         PeerRecipe wide = new PeerRecipe(
                 1, "best-response", Map.of(), "bandwidth", LocalOverlay.fast(1).protocol());
@@ -254,6 +260,7 @@ class LiveOverlayTest {
      * by the ids that all nodes share.
      */
     @Test
+    @Tag("slow")
     void allNodesFollowOneRing() throws Exception {
         PeerRecipe ring = new PeerRecipe(
                 1, "k-regular", Map.of(), "delay", LocalOverlay.fast(1).protocol());
@@ -292,6 +299,7 @@ class LiveOverlayTest {
     }
 
     @Test
+    @Tag("slow")
     void aLiveJournalReplaysToTheSameDecisions() throws Exception {
         Path journal = directory.resolve("journal");
         try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
