@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The overlays that versions 0.4 (c128a94), 0.5 (1feff4f7), 0.8 (482cc6a0) and 0.9 (4d590983) founded keep working. */
+/** The overlays that versions 0.4 (c128a94), 0.5 (1feff4f7), 0.8 (482cc6a0), 0.9 (4d590983) and 0.10 (88cfc420) founded keep working. */
 @Timeout(600)
 @Tag("slow")
 class StoredFleetTest {
@@ -125,7 +125,7 @@ class StoredFleetTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"482cc6a0", "4d590983"})
+    @ValueSource(strings = {"482cc6a0", "4d590983", "88cfc420"})
     void theStoreOfTheServerKeepsItsRetainedMessage(String commit) throws Exception {
         StoredNode.copy(commit, folder);
         try (Node server = start("server", address)) {

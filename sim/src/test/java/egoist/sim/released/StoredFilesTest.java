@@ -132,6 +132,18 @@ class StoredFilesTest {
         assertTrue(Files.readString(results.resolve("report.html")).contains("hyparview"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"88cfc420/results-records, averaging", "88cfc420/results-hosts, bounded-best-response"})
+    void resultsWithRecordsOrFromHostsAreReportedAndPlotted(String sample, String policy) throws IOException {
+        Path results = copy(sample);
+        egoist("report", results.toString());
+        assertTrue(Files.readString(results.resolve("report.html")).contains(policy));
+        egoist("plot", results.toString(), "--format", "svg");
+        try (Stream<Path> plots = Files.list(results.resolve("plots"))) {
+            assertTrue(plots.anyMatch(file -> file.toString().endsWith(".svg")));
+        }
+    }
+
     /** Returns the mean cost in milliseconds by policy and k. */
     private static Map<String, Double> costs(Path results) throws IOException {
         return ResultFolder.open(results).summary().stream()
