@@ -148,11 +148,6 @@
         <artifactId>fastcsv</artifactId>
         <version>4.4.0</version>
       </dependency>
-      <dependency><!-- the result table on a terminal -->
-        <groupId>com.github.freva</groupId>
-        <artifactId>ascii-table</artifactId>
-        <version>1.12.1</version>
-      </dependency>
       <dependency><!-- progress bar with ETA on a terminal -->
         <groupId>me.tongfei</groupId>
         <artifactId>progressbar</artifactId>

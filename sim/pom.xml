@@ -37,10 +37,6 @@
       <artifactId>fastexcel-reader</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.github.freva</groupId>
-      <artifactId>ascii-table</artifactId>
-    </dependency>
-    <dependency>
       <groupId>me.tongfei</groupId>
       <artifactId>progressbar</artifactId>
     </dependency>
