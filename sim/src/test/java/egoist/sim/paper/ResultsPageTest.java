@@ -126,6 +126,7 @@ class ResultsPageTest {
 
     @Test
     @Tag("results")
+    @Tag("slow")
     @EnabledIfSystemProperty(named = "egoist.results", matches = ".+")
     void noFindingIsStale() throws IOException {
         Fingerprints fingerprints = new Fingerprints(pagesAndTables().values());
@@ -169,6 +170,7 @@ class ResultsPageTest {
      */
     @Test
     @Tag("results")
+    @Tag("slow")
     @EnabledIfSystemProperty(named = "egoist.results", matches = ".+")
     void theCommandsGiveTheNumbersOnThePage() throws IOException {
         String source = System.getProperty("egoist.results");
