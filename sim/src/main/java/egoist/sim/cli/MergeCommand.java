@@ -7,6 +7,7 @@ import egoist.sim.dataset.DataSets;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.ExperimentRunner;
 import egoist.sim.experiment.Grid;
+import egoist.sim.network.internal.HostDelays;
 import egoist.sim.program.KeptProgram;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.report.Summary;
@@ -18,6 +19,7 @@ import egoist.sim.run.ProgramCopies;
 import egoist.sim.run.RunFolder;
 import egoist.sim.run.RunSpec;
 import egoist.sim.run.Shard;
+import egoist.sim.run.internal.HostFiles;
 import egoist.sim.run.internal.RecordedRun;
 import egoist.sim.scenario.ScenarioRegistries;
 import egoist.sim.scenario.Sweep;
@@ -35,10 +37,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -125,7 +129,7 @@ final class MergeCommand implements Callable<Integer> {
     }
 
     /** Returns the specification of the whole run. Rejects parts that are missing or belong to different runs. */
-    private RunSpec wholeOf(Map<Integer, Path> byIndex) {
+    private RunSpec wholeOf(Map<Integer, Path> byIndex) throws IOException {
         RunSpec first = null;
         int count = 0;
         for (Path part : parts) {
@@ -169,18 +173,46 @@ final class MergeCommand implements Callable<Integer> {
      * Returns the values that must be equal in all parts (shards) of one run. The locations of files may differ and
      * are not included.
      */
-    private static List<Object> identity(Path part, RunSpec spec) {
+    private static List<Object> identity(Path part, RunSpec spec) throws IOException {
         JsonNode manifest = new ResultFolder(part).manifest();
         List<String> data = new ArrayList<>();
         manifest.path("data_sha256").forEach(hash -> data.add(hash.asString("")));
         Collections.sort(data);
+        boolean onHosts = measuredDelays(part).isPresent();
         return List.of(
                 spec.text(),
-                spec.overrides(),
+                spec.overrides().subList(0, spec.overrides().size() - (onHosts ? 1 : 0)),
+                onHosts,
                 spec.only(),
                 data,
                 ProgramCopies.of(part).stream().map(KeptProgram::identity).toList(),
                 manifest.path("build").asString(""));
+    }
+
+    /** Returns the delays that a part has measured between its hosts, which are its last override. */
+    private static Optional<HostDelays> measuredDelays(Path part) throws IOException {
+        List<String> overrides = Manifest.spec(part).overrides();
+        String last = overrides.isEmpty() ? "" : overrides.get(overrides.size() - 1);
+        return new HostFiles(part)
+                .delays(true)
+                .filter(delays -> delays.override().equals(last));
+    }
+
+    /** Returns the parts that have measured other delays than the first. Refuses those that a resumed run would refuse. */
+    private Set<Path> withOtherDelays(HostDelays first) throws IOException {
+        Set<Path> others = new HashSet<>();
+        for (Path part : parts) {
+            HostDelays delays = measuredDelays(part).orElseThrow();
+            Optional<String> change = delays.changeSince(first, host -> "host " + host);
+            if (change.isPresent()) {
+                throw new UserError("in " + part + ", " + change.get() + " in " + parts.get(0)
+                        + "; run one of them again with --force, on the hosts of the other");
+            }
+            if (!delays.text().equals(first.text())) {
+                others.add(part);
+            }
+        }
+        return others;
     }
 
     private static RunSpec whole(RunSpec part) {
@@ -209,10 +241,20 @@ final class MergeCommand implements Callable<Integer> {
         }
         String otherBuild = recorded.isOfThisBuild() ? "" : "; " + recorded.otherBuild();
         List<Cell> cells = whole.cells(grid, Map.of());
+        Optional<HostDelays> delays = measuredDelays(parts.get(0));
+        Set<Path> otherDelays = delays.isPresent() ? withOtherDelays(delays.get()) : Set.of();
+        for (Path part : parts) {
+            if (delays.isPresent() && Files.exists(out) && Files.isSameFile(part, out)) {
+                throw new UserError("--out " + out + " is one of the parts; give another folder");
+            }
+        }
         try (RunFolder folder = RunFolder.open(out, whole, sweep, keys)) {
             folder.lockWarning().ifPresent(line -> err.println("warning: " + line));
             folder.keep(programs);
             folder.takenFrom(first);
+            if (delays.isPresent()) {
+                new HostFiles(parts.get(0)).copyTo(out);
+            }
             ExperimentRunner.Listener listener = folder.begin(done -> {}, () -> {});
             Map<Path, FinishedCells> finished = new HashMap<>();
             for (Cell cell : cells) {
@@ -236,6 +278,9 @@ final class MergeCommand implements Callable<Integer> {
                 CellRecord found = record.orElseThrow(() -> new UserError(part + " lacks " + cell
                         + ": it was run with other data, or is damaged; run the part again" + otherBuild));
                 folder.store().write(key, CellCodec.encode(found));
+                if (otherDelays.contains(part)) {
+                    folder.store().markOtherDelays(key);
+                }
                 store.copyFiles(keyInPart, folder.store(), key);
                 listener.result(found.figures());
             }

@@ -28,6 +28,7 @@ import egoist.sim.run.Stopwatch;
 import egoist.sim.run.SweepRun;
 import egoist.sim.run.ThreadPoolEngine;
 import egoist.sim.run.internal.HistorySize;
+import egoist.sim.run.internal.HostFiles;
 import egoist.sim.run.internal.HostInputs;
 import egoist.sim.run.internal.HostsRun;
 import egoist.sim.run.internal.LivePlan;
@@ -35,6 +36,7 @@ import egoist.sim.scenario.Mode;
 import egoist.sim.scenario.ScenarioCodes;
 import egoist.sim.scenario.Sweep;
 import egoist.sim.store.CellKeys;
+import egoist.sim.store.CellStore;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -42,7 +44,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -183,7 +188,7 @@ final class RunCommand implements Callable<Integer> {
                 ? FolderNames.defaultFolder(Path.of("results"), sweep.base().name())
                 : out;
         try {
-            Job job = job(sweep, directory, own);
+            Job job = job(sweep, choice.spec(arguments, sweep), directory, own);
             return listed.isEmpty() ? prepare(job, engine) : meet(job, listed, engine.atOnce());
         } catch (IOException | UncheckedIOException e) {
             throw new UserError(
@@ -204,10 +209,24 @@ final class RunCommand implements Callable<Integer> {
             List<Cell> cells,
             CellKeys keys,
             Path directory,
-            OwnPrograms programs) {}
+            OwnPrograms programs) {
 
-    private Job job(Sweep sweep, Path directory, OwnPrograms own) throws IOException {
-        RunSpec asked = choice.spec(arguments, sweep);
+        /** Makes the hosts' delays a setting, so that all modes use them and the manifest stores them. */
+        Job with(HostDelays delays) throws IOException {
+            RunSpec changed = asked.with(delays.override());
+            return job(changed.sweep(programs).orThrow(), changed, directory, programs);
+        }
+
+        /** Returns the keys of those of the given cells that have finished. */
+        Set<String> finished(List<Cell> among) {
+            return among.stream()
+                    .map(keys::key)
+                    .filter(CellStore.existing(directory)::has)
+                    .collect(Collectors.toSet());
+        }
+    }
+
+    private static Job job(Sweep sweep, RunSpec asked, Path directory, OwnPrograms own) throws IOException {
         Grid grid = Grid.of(sweep);
         List<Cell> cells = asked.cells(grid, Map.of());
         if (cells.isEmpty()) {
@@ -224,7 +243,11 @@ final class RunCommand implements Callable<Integer> {
         hosts.warn(listed, spec.commandLine().getErr());
         if (dryRun) {
             hosts.checkGiven(listed);
-            return prepare(job, ThreadPoolEngine.across(threads, listed.size(), null));
+            Optional<HostDelays> earlier =
+                    new HostFiles(job.directory).delays(force).filter(delays -> delays.hosts() == listed.size());
+            return prepare(
+                    earlier.isPresent() ? job.with(earlier.get()) : job,
+                    ThreadPoolEngine.across(threads, listed.size(), null));
         }
         RunMessages messages = new RunMessages(spec.commandLine().getErr(), quiet);
         Hosts met = LiveModule.driver()
@@ -238,11 +261,13 @@ final class RunCommand implements Callable<Integer> {
             new LivePlan(job.grid, job.cells, 1, listed.size()).check();
             int outcome = ExitCodes.OK;
             if (met instanceof Hosts.First first) {
-                HostDelays delays = force ? first.measure() : HostsRun.resumed(job.directory, first.measure(), listed);
+                HostDelays delays = delays(job, first.measure(), listed);
                 first.agree(delays);
-                outcome = prepare(withDelays(job, delays), ThreadPoolEngine.across(threads, listed.size(), first));
+                // The command that repeats a failed cell needs them too.
+                arguments.set(HostDelays.KEY, delays.text());
+                outcome = prepare(job.with(delays), ThreadPoolEngine.across(threads, listed.size(), first));
             } else if (met instanceof Hosts.Further further) {
-                HostsRun.serve(further, withDelays(job, further.delays()).grid, messages::info);
+                HostsRun.serve(further, job.with(further.delays()).grid, messages::info);
                 messages.info("done; the results are on " + listed.get(0));
             }
             failure = outcome == ExitCodes.OK || outcome == SimExitCodes.FAILED ? "" : failure;
@@ -255,10 +280,29 @@ final class RunCommand implements Callable<Integer> {
         }
     }
 
-    /** Makes the hosts' delays a setting, so that all modes use them and the manifest stores them. */
-    private Job withDelays(Job job, HostDelays delays) throws IOException {
-        arguments.set(HostDelays.KEY, delays.text());
-        return job(choice.spec(arguments, job.sweep).sweep(job.programs).orThrow(), job.directory, job.programs);
+    /** Returns the measured delays, unless the folder keeps cells that have earlier ones. */
+    private HostDelays delays(Job job, HostDelays measured, List<Host> listed) throws IOException {
+        Optional<HostDelays> earlier = new HostFiles(job.directory).delays(force);
+        if (earlier.isEmpty()) {
+            return measured;
+        }
+        Job before = job.with(earlier.get());
+        Set<String> repeated = force ? before.finished(before.cells) : Set.of();
+        if (force && repeated.size() == CellStore.existing(job.directory).size()) {
+            return measured;
+        }
+        boolean replaceable = force && repeated.containsAll(before.finished(before.grid.cells()));
+        return HostsRun.resumed(job.directory, earlier.get(), measured, listed, replaceable);
+    }
+
+    /** Deletes the results of the job's cells, including those with the delays that the hosts had before. */
+    private static void forget(Job job, CellStore store, boolean onHosts) throws IOException {
+        Optional<HostDelays> earlier = onHosts ? new HostFiles(job.directory).delays(true) : Optional.empty();
+        for (Job each : earlier.isPresent() ? List.of(job, job.with(earlier.get())) : List.of(job)) {
+            for (Cell cell : each.cells) {
+                store.forget(each.keys.key(cell));
+            }
+        }
     }
 
     /** Runs the cells (the single runs) of the scenario, or only lists them if {@code --dry-run} is given. */
@@ -296,9 +340,7 @@ final class RunCommand implements Callable<Integer> {
         try (RunFolder folder = RunFolder.open(job.directory, job.asked, job.sweep, job.keys)) {
             folder.lockWarning().ifPresent(line -> messages.always("warning: " + line + "\n"));
             if (force) {
-                for (Cell cell : job.cells) {
-                    folder.store().forget(job.keys.key(cell));
-                }
+                forget(job, folder.store(), engine.liveHosts() > 1);
             }
             folder.keep(job.programs.opened());
             job.programs.keepOutputIn(job.directory);
@@ -308,7 +350,8 @@ final class RunCommand implements Callable<Integer> {
                     job.sweep, job.cells.size(), folder.known(job.cells), earlier, engine.place(), job.directory);
             messages.announce(before);
             if (engine.liveHosts() > 1) {
-                messages.info("note: " + HostsRun.write(job.directory, job.asked, job.sweep.base(), job.programs)
+                HostDelays delays = HostDelays.parse(job.sweep.base().setting(HostDelays.KEY));
+                messages.info("note: " + new HostFiles(job.directory).write(job.asked, delays, job.programs)
                         + " simulates this run, with the measured delays between the hosts");
             }
             if (!kept.isEmpty()) {

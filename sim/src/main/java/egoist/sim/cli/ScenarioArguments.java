@@ -2,9 +2,11 @@ package egoist.sim.cli;
 
 import egoist.config.Checked;
 import egoist.config.Problem;
+import egoist.config.Source;
 import egoist.sim.dataset.DataSets;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.run.ShippedScenarios;
+import egoist.sim.run.internal.HostFiles;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.ScenarioReader;
 import egoist.sim.scenario.ScenarioRegistries;
@@ -75,7 +77,17 @@ final class ScenarioArguments {
      */
     @Nullable
     Sweep readSweep(OwnPrograms programs, PrintWriter err) {
-        Checked<Sweep> checked = reader(programs, err).readSweep(file(), overrides());
+        Checked<Source> read = Source.read(file());
+        Source source = read.value();
+        Checked<Sweep> checked = source == null
+                ? Checked.failed(read.problems())
+                : reader(programs, err)
+                        .readSweep(
+                                file(),
+                                source.text(),
+                                overrides(),
+                                Path.of(""),
+                                HostFiles.relocation(file(), source.text()));
         if (checked.value() == null) {
             print(checked.problems(), err);
         }
@@ -85,11 +97,8 @@ final class ScenarioArguments {
     /** Reads the scenario. If there are errors, prints them all and returns null. */
     @Nullable
     Scenario read(OwnPrograms programs, PrintWriter err) {
-        Checked<Scenario> checked = reader(programs, err).read(file(), overrides());
-        if (checked.value() == null) {
-            print(checked.problems(), err);
-        }
-        return checked.value();
+        Sweep sweep = readSweep(programs, err);
+        return sweep == null ? null : sweep.base();
     }
 
     private ScenarioReader reader(OwnPrograms programs, PrintWriter err) {

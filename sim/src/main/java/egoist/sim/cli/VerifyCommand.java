@@ -18,11 +18,13 @@ import egoist.sim.run.RunFolder;
 import egoist.sim.run.RunSpec;
 import egoist.sim.run.SweepRun;
 import egoist.sim.run.internal.CsvComparison;
+import egoist.sim.run.internal.LivePlan;
 import egoist.sim.run.internal.LiveVerification;
 import egoist.sim.run.internal.RecordedRun;
 import egoist.sim.scenario.ScenarioRegistries;
 import egoist.sim.scenario.Sweep;
 import egoist.sim.store.CellKeys;
+import egoist.sim.store.CellStore;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -126,6 +128,12 @@ final class VerifyCommand implements Callable<Integer> {
         own.notes().forEach(spec.commandLine().getOut()::println);
         Grid grid = Grid.of(sweep);
         CellKeys keys = CellKeys.of(sweep, grid);
+        CellStore stored = CellStore.existing(directory);
+        if (asked.cells(grid, Map.of()).stream()
+                .anyMatch(cell -> !LivePlan.isLive(grid, cell) && stored.hasOtherDelays(keys.key(cell)))) {
+            throw new UserError(directory
+                    + " was merged from parts that simulated different delays between their hosts; verify each part");
+        }
         Path again = scratch.resolve("run");
         List<String> differences = new ArrayList<>();
         LiveVerification live = new LiveVerification(directory, grid, keys);

@@ -146,6 +146,11 @@ public final class OwnPrograms {
         outputs.values().forEach(output -> output.keepIn(folder));
     }
 
+    /** Returns whether a policy only stands for a program that was not started, so that its properties are unknown. */
+    public static boolean isUnstarted(WiringPolicy policy) {
+        return ForwardingPolicy.unwrap(policy) instanceof Unstarted;
+    }
+
     /** Returns the programs opened so far. */
     public List<KeptProgram> opened() {
         if (rule == Rule.NONE) {

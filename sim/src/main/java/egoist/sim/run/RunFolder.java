@@ -86,6 +86,7 @@ public final class RunFolder implements AutoCloseable {
     private OwnResults own = new OwnResults();
     private ResultFiles files;
     private Optional<FolderLock> lock = Optional.empty();
+    private Optional<EarlierFiles> earlier = Optional.empty();
 
     /**
      * A cell (one policy run in one setting with one seed) that could not be run.
@@ -135,11 +136,13 @@ public final class RunFolder implements AutoCloseable {
         CellStore store = CellStore.in(directory);
         FolderLock lock = FolderLock.take(directory, FileChannel::tryLock);
         try {
+            EarlierFiles earlier = EarlierFiles.remove(directory, spec);
             Manifest manifest = new Manifest(directory, spec, sweep, keys);
             manifest.write("running", 0, 0);
             store.sweepUp();
             RunFolder folder = new RunFolder(directory, sweep, keys, manifest, store);
             folder.lock = Optional.of(lock);
+            folder.earlier = Optional.of(earlier);
             return folder;
         } catch (IOException | RuntimeException e) {
             lock.close();
@@ -424,6 +427,10 @@ public final class RunFolder implements AutoCloseable {
                 ? stored
                 : own.addTo(stored, new CellMeasures(grid, cell, store.history(keys.key(cell))));
         own.addRecords(stored);
+        if (store.hasOtherDelays(keys.key(cell))) {
+            note(
+                    "each merged part has measured its own delays between the hosts; compare their host-delays.txt before you trust a small lead");
+        }
         finished.add(record.figures());
         Point point = cell.point();
         if (placed.add(new World(point, cell.peers(), cell.seed()))) {
@@ -448,6 +455,9 @@ public final class RunFolder implements AutoCloseable {
             throws IOException {
         String ending = failures.isEmpty() && failedMeasures().isEmpty() ? "complete" : "partial";
         summarize(reference, rows, seconds, interrupted ? "interrupted" : ending);
+        if (earlier.isPresent()) {
+            earlier.get().moveStalePlots();
+        }
         if (!rows.isEmpty()) {
             HtmlReport.write(directory);
         }

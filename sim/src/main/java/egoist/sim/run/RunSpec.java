@@ -7,6 +7,7 @@ import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.report.internal.PolicyNotes;
+import egoist.sim.run.internal.HostFiles;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.ScenarioReader;
 import egoist.sim.scenario.ScenarioRegistries;
@@ -64,7 +65,15 @@ public record RunSpec(
      * @param programs loads the user's programs
      */
     public Checked<Sweep> sweep(OwnPrograms programs) {
-        return new ScenarioReader(ScenarioRegistries.standard(), programs).readSweep(file, text, overrides, directory);
+        return new ScenarioReader(ScenarioRegistries.standard(), programs)
+                .readSweep(file, text, overrides, directory, HostFiles.relocation(file, text));
+    }
+
+    /** Returns this specification with one more override, which takes precedence. */
+    public RunSpec with(String override) {
+        List<String> all = new ArrayList<>(overrides);
+        all.add(override);
+        return new RunSpec(file, text, all, directory, only, shard, untilCi, mostSeeds);
     }
 
     /** Returns the cells that the option {@code --only} selects, before they are divided among several machines. */

@@ -4,6 +4,7 @@ import egoist.config.ConfigCodes;
 import egoist.config.Problem;
 import egoist.protocol.partial.internal.PartialViews;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.sim.program.OwnPrograms;
 import egoist.sim.scenario.SettingUses.Use;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +50,9 @@ final class UpkeepRules {
     }
 
     private static String need(Scenario.Chosen<WiringPolicy> policy, SelectedCells.Cell cell) {
+        if (OwnPrograms.isUnstarted(policy.made())) {
+            return "";
+        }
         return PartialViews.needOfUpkeep(policy.made(), policy.made().degree(cell.degree(), cell.peers()))
                 .orElse("");
     }

@@ -67,6 +67,13 @@ public final class CellStore {
         return Files.exists(file(key));
     }
 
+    /** Returns the number of finished cells, of all runs that have used the folder. */
+    public long size() throws IOException {
+        try (Stream<Path> files = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
+            return files.filter(file -> file.toString().endsWith(".gz")).count();
+        }
+    }
+
     /** Reads the record of a cell; returns empty if it is missing or damaged. */
     public Optional<CellRecord> read(String key, Cell cell) throws IOException {
         byte[] bytes;
@@ -91,6 +98,7 @@ public final class CellStore {
             }
         });
         Files.deleteIfExists(checkpoint(key));
+        Files.deleteIfExists(otherDelays(key));
     }
 
     /** Returns the checkpoint path of an unfinished cell. The file is deleted when the cell is stored or forgotten. */
@@ -121,6 +129,9 @@ public final class CellStore {
     /** Copies those files to a store in which the cell has another key. */
     public void copyFiles(String key, CellStore other, String otherKey) throws IOException {
         journals(key).copyTo(other.journals(otherKey));
+        if (Files.exists(nodeBuild(key))) {
+            Files.copy(nodeBuild(key), other.nodeBuild(otherKey), StandardCopyOption.REPLACE_EXISTING);
+        }
         try (Stream<Path> files = Files.isDirectory(history(key)) ? Files.list(history(key)) : Stream.empty()) {
             for (Path file : files.toList()) {
                 Files.copy(
@@ -168,10 +179,25 @@ public final class CellStore {
         return directory.resolve(key + ".nodes");
     }
 
+    /** Notes that a merged cell ran with slightly other delays between its hosts than its key says. */
+    public void markOtherDelays(String key) throws IOException {
+        Files.writeString(otherDelays(key), "");
+    }
+
+    /** Returns whether a cell was {@linkplain #markOtherDelays marked} since it was written. */
+    public boolean hasOtherDelays(String key) {
+        return Files.exists(otherDelays(key));
+    }
+
+    private Path otherDelays(String key) {
+        return directory.resolve(key + ".other-delays");
+    }
+
     /** Deletes a cell's record, checkpoint, journals, history and raw data. */
     public void forget(String key) throws IOException {
         Files.deleteIfExists(file(key));
         Files.deleteIfExists(nodeBuild(key));
+        Files.deleteIfExists(otherDelays(key));
         journals(key).delete();
         Journals.delete(deliveries(key));
         Journals.delete(history(key));

@@ -3,6 +3,8 @@ package egoist.sim.network.internal;
 import egoist.protocol.error.internal.RefusalException;
 import java.math.BigDecimal;
 import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
 /** The one-way delays between the hosts of a run, which add to those of the scenario's network. Peers are dealt to the hosts in turn. */
@@ -11,6 +13,11 @@ public final class HostDelays {
     public static final String KEY = "network.host-delays";
 
     private static final int MAX_MILLIS = 10_000;
+
+    /** A delay counts as unchanged within this time plus {@link #TOLERANCE}. */
+    private static final int TOLERANCE_MICROS = 2000;
+
+    private static final double TOLERANCE = 0.1;
 
     private final int[][] micros;
 
@@ -54,6 +61,29 @@ public final class HostDelays {
     /** Returns the delay between the hosts of two peers. The first peer of a host has that host's number. */
     public int micros(int from, int to) {
         return micros[from % micros.length][to % micros.length];
+    }
+
+    /** Describes the first difference from earlier delays that noise does not explain. */
+    public Optional<String> changeSince(HostDelays earlier, IntFunction<String> names) {
+        if (earlier.hosts() != hosts()) {
+            return Optional.of("there are " + hosts() + " hosts, but were " + earlier.hosts());
+        }
+        for (int from = 0; from < hosts(); from++) {
+            for (int to = 0; to < from; to++) {
+                int before = earlier.micros(from, to);
+                int now = micros(from, to);
+                if (Math.abs(now - before) > TOLERANCE_MICROS + TOLERANCE * before) {
+                    return Optional.of("the delay between " + names.apply(to) + " and " + names.apply(from) + " is "
+                            + millis(now) + " ms, but was " + millis(before) + " ms");
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the override that gives a scenario these delays. */
+    public String override() {
+        return KEY + "=" + text();
     }
 
     /** Returns the rows in milliseconds, separated by semicolons. */

@@ -5,18 +5,9 @@ import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Experiment;
 import egoist.sim.experiment.Grid;
 import egoist.sim.network.internal.HostDelays;
-import egoist.sim.program.OwnPrograms;
 import egoist.sim.realtime.internal.Host;
 import egoist.sim.realtime.internal.Hosts;
-import egoist.sim.run.RunSpec;
-import egoist.sim.scenario.Scenario;
-import egoist.sim.scenario.ScenarioReader;
-import egoist.sim.scenario.ScenarioRegistries;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
@@ -24,16 +15,6 @@ import java.util.function.Consumer;
 
 /** A run whose live cells span several hosts, and what each of them does. */
 public final class HostsRun {
-    /** The delays that the folder's results use. A resumed run keeps them, because other delays would make other cells. */
-    private static final String DELAYS = "host-delays.txt";
-
-    private static final String SCENARIO = "simulation.yaml";
-
-    /** A delay counts as unchanged within this time plus {@link #TOLERANCE}. */
-    private static final int TOLERANCE_MICROS = 2000;
-
-    private static final double TOLERANCE = 0.1;
-
     private HostsRun() {}
 
     /** Returns the peers of the largest live cell, and refuses cells that cannot span hosts. */
@@ -52,51 +33,20 @@ public final class HostsRun {
         return peers.getMax();
     }
 
-    /** Returns the delays of an earlier run in the folder if they still hold, and the measured ones if there was none. */
-    public static HostDelays resumed(Path directory, HostDelays measured, List<Host> hosts) throws IOException {
-        Path file = directory.resolve(DELAYS);
-        if (!Files.exists(file)) {
-            return measured;
+    /**
+     * Returns the delays that a run uses: the earlier ones if they still hold, because other delays would make other cells.
+     *
+     * @param replaceable whether no finished cell of the study needs the earlier delays
+     * @throws UserError if the delays have changed, and are not replaceable
+     */
+    public static HostDelays resumed(
+            Path directory, HostDelays earlier, HostDelays measured, List<Host> hosts, boolean replaceable) {
+        Optional<String> change =
+                measured.changeSince(earlier, host -> hosts.get(host).toString());
+        if (change.isPresent() && !replaceable) {
+            throw new UserError(change.get() + " for the cells in " + directory + HostFiles.REMEDY);
         }
-        String remedy = "; choose another --out, or run all cells again with --force";
-        HostDelays kept;
-        try {
-            kept = HostDelays.parse(Files.readString(file));
-        } catch (IllegalArgumentException e) {
-            throw new UserError(file + " is damaged: " + e.getMessage() + remedy, e);
-        }
-        if (kept.hosts() != measured.hosts()) {
-            throw new UserError("the cells in " + directory + " ran on " + kept.hosts() + " hosts, not "
-                    + measured.hosts() + remedy);
-        }
-        for (int from = 0; from < kept.hosts(); from++) {
-            for (int to = 0; to < from; to++) {
-                int before = kept.micros(from, to);
-                int now = measured.micros(from, to);
-                if (Math.abs(now - before) > TOLERANCE_MICROS + TOLERANCE * before) {
-                    throw new UserError("the delay between " + hosts.get(to) + " and " + hosts.get(from) + " is "
-                            + HostDelays.millis(now) + " ms, but was " + HostDelays.millis(before)
-                            + " ms for the cells in " + directory + remedy);
-                }
-            }
-        }
-        return kept;
-    }
-
-    /** Stores the delays, and a scenario that simulates the run with them. Returns that scenario's file. */
-    public static Path write(Path directory, RunSpec spec, Scenario scenario, OwnPrograms programs) throws IOException {
-        Path temporary = Files.writeString(
-                directory.resolve(DELAYS + ".tmp"),
-                scenario.setting(HostDelays.KEY).replace("; ", "\n") + "\n");
-        Files.move(temporary, directory.resolve(DELAYS), StandardCopyOption.ATOMIC_MOVE);
-        List<String> overrides = new ArrayList<>(spec.overrides());
-        // With the run's own name, its results would replace these. Assertions may refer to mode live.
-        overrides.addAll(List.of("mode=protocol", "name=simulation", "assert=''"));
-        String text =
-                new ScenarioReader(ScenarioRegistries.standard(), programs).merged(spec.file(), spec.text(), overrides);
-        return Files.writeString(
-                directory.resolve(SCENARIO),
-                "# Simulates the run in this folder, with the measured delays between its hosts.\n" + text);
+        return change.isPresent() ? measured : earlier;
     }
 
     /** Runs the cells that the first host names, until it ends the run. */

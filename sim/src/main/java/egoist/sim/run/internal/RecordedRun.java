@@ -82,6 +82,34 @@ public final class RecordedRun {
         return sweep;
     }
 
+    /** Returns where a program or data file of the run is now, given its absolute path at the time of the run. */
+    Path moved(Path named) {
+        if (Files.exists(named)) {
+            return named;
+        }
+        Map<Path, Path> byTail = new HashMap<>();
+        for (JsonNode program : manifest.path("programs")) {
+            List<Path> copies = new ArrayList<>();
+            program.path("copies").forEach(copy -> copies.add(paths.resolve(copy.asString(""))));
+            copies.forEach(copy -> byTail.putIfAbsent(Path.of(name(copy)), copy));
+            // The original comes first, because the program may read files beside it that have no copies.
+            Stream.concat(
+                            Stream.of(paths.resolve(program.path("file").asString(""))),
+                            copies.stream().limit(1))
+                    .filter(Files::isRegularFile)
+                    .findFirst()
+                    .ifPresent(file -> byTail.put(
+                            ManifestPaths.tail(program.path("name").asString(""))
+                                    .normalize(),
+                            file));
+        }
+        return byTail.keySet().stream()
+                .filter(named::endsWith)
+                .max(Comparator.comparingInt(Path::getNameCount))
+                .map(byTail::get)
+                .orElseGet(() -> located.computeIfAbsent(named, this::locate));
+    }
+
     /**
      * Returns the current location of a file or folder that the scenario names. Returns the given path if that path is
      * not an input of the run, or if the input is not found elsewhere.
