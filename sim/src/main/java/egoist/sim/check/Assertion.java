@@ -144,6 +144,15 @@ public final class Assertion {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
+    /** Returns the names of the measures that the terms read. */
+    public List<String> measures() {
+        return references.stream()
+                .map(Reference::figure)
+                .filter(figure -> figure.endsWith(")"))
+                .map(figure -> figure.substring(figure.indexOf('(') + 1, figure.length() - 1))
+                .toList();
+    }
+
     /** Returns a message for each term that a run with the given policies and groups cannot evaluate. */
     public List<String> problems(List<String> policies, List<String> groups) {
         return references.stream()

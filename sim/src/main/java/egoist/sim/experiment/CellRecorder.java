@@ -18,7 +18,8 @@ final class CellRecorder implements RecordListener {
     /** @param history null if none is kept */
     CellRecorder(Scenario scenario, Cell cell, @Nullable HistoryWriter history) {
         this.history = history;
-        this.statistics = new RecordStatistics(cell.peers(), CellHistory.timing(scenario));
+        this.statistics = new RecordStatistics(
+                cell.peers(), CellHistory.timing(scenario), RecordStatistics.addedMicros(scenario, cell));
     }
 
     @Nullable

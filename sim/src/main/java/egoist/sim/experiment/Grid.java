@@ -189,4 +189,9 @@ public record Grid(Map<Point, Scenario> scenarios, Condition where) {
         WiringPolicy policy = scenario(cell).policies().get(cell.policy()).made();
         return policy.degree(cell.degree(), cell.peers(), 1) != policy.degree(cell.degree(), cell.peers());
     }
+
+    /** Returns the times, in microseconds, at which a cell samples its records only because the question or an assertion names them. */
+    public long[] addedSamples(Cell cell) {
+        return RecordStatistics.addedMicros(scenario(cell), cell);
+    }
 }

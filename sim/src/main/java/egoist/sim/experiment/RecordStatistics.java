@@ -4,6 +4,8 @@ import egoist.sim.history.internal.HistoryWriter;
 import egoist.sim.history.internal.StoredHistory;
 import egoist.sim.measure.Measured;
 import egoist.sim.result.internal.RecordNames;
+import egoist.sim.scenario.Scenario;
+import egoist.sim.scenario.internal.RecordingPolicies;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -21,6 +23,7 @@ final class RecordStatistics {
     private final long warmupMicros;
     private final long endMicros;
     private final long stepMicros;
+    private final long[] addedMicros;
     private final TreeMap<String, Values> byName = new TreeMap<>();
     private long nextSampleMicros;
 
@@ -53,11 +56,33 @@ final class RecordStatistics {
         }
     }
 
-    RecordStatistics(int peers, StoredHistory.Timing timing) {
+    /** @param addedMicros the times of samples to keep beside the regular ones */
+    RecordStatistics(int peers, StoredHistory.Timing timing, long... addedMicros) {
         this.peers = peers;
         this.warmupMicros = timing.warmupMicros();
         this.endMicros = timing.endMicros();
-        this.stepMicros = timing.sampleMicros() * (1 + (endMicros - 1) / timing.sampleMicros() / MAX_SAMPLES);
+        this.stepMicros = stepMicros(timing);
+        this.addedMicros = addedMicros;
+    }
+
+    private static long stepMicros(StoredHistory.Timing timing) {
+        return timing.sampleMicros() * (1 + (timing.endMicros() - 1) / timing.sampleMicros() / MAX_SAMPLES);
+    }
+
+    /** Returns the times that a scenario asks about, but at which a cell keeps no regular sample. */
+    static long[] addedMicros(Scenario scenario, Cell cell) {
+        if (!RecordingPolicies.labels(List.of(scenario)).contains(cell.label())) {
+            return new long[0];
+        }
+        StoredHistory.Timing timing = CellHistory.timing(scenario);
+        return RecordingPolicies.asked(scenario)
+                .flatMapToDouble(name -> RecordNames.time(name).stream())
+                .mapToLong(seconds -> Math.round(seconds * 1e6))
+                .filter(at ->
+                        at < timing.endMicros() && at % timing.sampleMicros() == 0 && at % stepMicros(timing) != 0)
+                .sorted()
+                .distinct()
+                .toArray();
     }
 
     boolean has(String name) {
@@ -83,7 +108,9 @@ final class RecordStatistics {
         while (nextSampleMicros < micros) {
             long at = nextSampleMicros;
             byName.values().forEach(values -> values.samples.add(Sample.of(at, values.latest)));
-            nextSampleMicros = at == endMicros ? Long.MAX_VALUE : Math.min(at + stepMicros, endMicros);
+            long regular = at == endMicros ? Long.MAX_VALUE : Math.min((at / stepMicros + 1) * stepMicros, endMicros);
+            nextSampleMicros =
+                    Arrays.stream(addedMicros).filter(added -> added > at).reduce(regular, Math::min);
         }
     }
 

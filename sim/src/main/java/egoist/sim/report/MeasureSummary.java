@@ -6,9 +6,12 @@ import egoist.sim.experiment.Replication;
 import egoist.sim.measure.Measured;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.SeedValues;
+import egoist.sim.result.internal.Outcome;
+import egoist.sim.result.internal.Outcomes;
 import egoist.sim.sweep.Point;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +62,11 @@ public final class MeasureSummary {
         }
     }
 
-    private record Key(Treatment treatment, String measure, String at) {}
+    private record Key(Treatment treatment, String measure, String at) {
+        Outcome outcome() {
+            return Outcomes.describe(at.isEmpty() ? measure : measure + ":" + at);
+        }
+    }
 
     public static Treatment treatment(Row row) {
         return new Treatment(row.policy, row.degree, row.peers, row.metric, row.point);
@@ -68,14 +75,22 @@ public final class MeasureSummary {
     /** Summarizes the replications. Rows are in order of first appearance. */
     public static List<Row> of(Collection<Replication> replications, String reference) {
         Map<Key, Map<Integer, Double>> values = new LinkedHashMap<>();
+        Map<Treatment, List<Integer>> seeds = new HashMap<>();
         for (Replication replication : replications) {
             Cell cell = replication.cell();
             Treatment treatment = Summary.treatment(cell, cell.label());
+            seeds.computeIfAbsent(treatment, ignored -> new ArrayList<>()).add(cell.seed());
             for (Measured measured : replication.measures()) {
                 Key key = new Key(treatment, measured.name(), measured.at());
                 values.computeIfAbsent(key, ignored -> new LinkedHashMap<>()).put(cell.seed(), measured.value());
             }
         }
+        values.forEach((key, bySeed) -> {
+            List<Integer> all = seeds.getOrDefault(key.treatment, List.of());
+            if (bySeed.size() < all.size() && key.outcome().absence() == Outcome.Absence.ZERO) {
+                all.forEach(seed -> bySeed.putIfAbsent(seed, 0.0));
+            }
+        });
         List<Row> rows = new ArrayList<>();
         values.forEach((key, bySeed) -> {
             Treatment of = key.treatment;

@@ -1,5 +1,7 @@
 package egoist.sim.result;
 
+import static egoist.sim.result.internal.ColumnBuilder.figure;
+
 import egoist.sim.game.EpochSample;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,7 +10,8 @@ import java.util.function.ToDoubleFunction;
 
 /**
  * Declares a <em>figure</em>: a number that every replication reports. Result files, stored cells, tables,
- * comparisons, assertions, the report and the manual all read {@link #ALL}, so a new figure needs only an entry there.
+ * comparisons, assertions, the report and the manual all read {@link #ALL}, so a new figure needs only an entry there,
+ * and its unit and direction in {@code outcomes.txt}.
  *
  * @param name its name in assertions, comparisons and the report
  * @param column its column in {@code runs.csv}
@@ -59,223 +62,116 @@ public record ResultColumn(
     }
 
     /** The cost that policies are compared by. */
-    public static final ResultColumn COST = new ResultColumn(
-            "cost",
-            "cost_mean",
-            "metric",
-            "mean over peers of the individual cost, including the penalty for pairs without a path",
-            false,
-            Form.NUMBER,
-            OverSeeds.INTERVAL,
-            "cost",
-            "",
-            2,
-            RunSamples::cost);
+    public static final ResultColumn COST = figure("cost", "cost_mean")
+            .meaning("mean over peers of the individual cost, including the penalty for pairs without a path")
+            .overSeeds(OverSeeds.INTERVAL)
+            .title("cost")
+            .decimals(2)
+            .build(RunSamples::cost);
 
-    public static final ResultColumn REWIRED = new ResultColumn(
-            "rewired",
-            "rewired_peers_per_epoch",
-            "",
-            "peers that opened a link, per epoch after the warm-up",
-            false,
-            Form.NUMBER,
-            OverSeeds.MEAN,
-            "peers rewired / epoch",
-            "rewired/epoch",
-            1,
-            run -> run.changes(EpochSample::rewiredPeers));
+    public static final ResultColumn REWIRED = figure("rewired", "rewired_peers_per_epoch")
+            .meaning("peers that opened a link, per epoch after the warm-up")
+            .title("peers rewired / epoch")
+            .heading("rewired/epoch")
+            .decimals(1)
+            .build(run -> run.changes(EpochSample::rewiredPeers));
 
-    public static final ResultColumn LINKS = new ResultColumn(
-            "links",
-            "links_changed_per_epoch",
-            "",
-            "new links per epoch after the warm-up",
-            false,
-            Form.NUMBER,
-            OverSeeds.MEAN,
-            "links changed / epoch",
-            "links/epoch",
-            1,
-            run -> run.changes(EpochSample::linksChanged));
+    public static final ResultColumn LINKS = figure("links", "links_changed_per_epoch")
+            .meaning("new links per epoch after the warm-up")
+            .title("links changed / epoch")
+            .heading("links/epoch")
+            .decimals(1)
+            .build(run -> run.changes(EpochSample::linksChanged));
 
-    public static final ResultColumn EFFICIENCY = new ResultColumn(
-            "efficiency",
-            "efficiency_mean",
-            "1/ms",
-            "mean over ordered pairs of 1/delay, 0 without a path",
-            true,
-            Form.NUMBER,
-            OverSeeds.MEAN,
-            "efficiency (1/ms)",
-            "",
-            0,
-            RunSamples::efficiency);
+    public static final ResultColumn EFFICIENCY = figure("efficiency", "efficiency_mean")
+            .meaning("mean over ordered pairs of 1/delay, 0 without a path")
+            .title("efficiency (1/ms)")
+            .build(RunSamples::efficiency);
 
     /**
      * The number of ordered pairs of peers without a path in the last sample of a run. In contrast,
      * {@link #UNREACHABLE_SHARE} covers all samples over which the cost is averaged.
      */
-    public static final ResultColumn UNREACHABLE = new ResultColumn(
-            "unreachable",
-            "unreachable_pairs",
-            "",
-            "ordered pairs without a path at the end",
-            false,
-            Form.WHOLE,
-            OverSeeds.MEAN,
-            "pairs without a path",
-            "unreachable",
-            0,
-            RunSamples::unreachablePairs);
+    public static final ResultColumn UNREACHABLE = figure("unreachable", "unreachable_pairs")
+            .meaning("ordered pairs without a path at the end")
+            .form(Form.WHOLE)
+            .title("pairs without a path")
+            .heading("unreachable")
+            .build(RunSamples::unreachablePairs);
 
-    public static final ResultColumn BITS = new ResultColumn(
-            "bits",
-            "control_bits_per_s",
-            "bit/s",
-            "messages sent per present peer, with any policy running inside Egoist's protocol (mode protocol)",
-            false,
-            Form.NUMBER,
-            OverSeeds.MEAN,
-            "control bit/s per peer in Egoist's protocol",
-            "",
-            0,
-            RunSamples::bitsPerSecond);
+    public static final ResultColumn BITS = figure("bits", "control_bits_per_s")
+            .meaning("messages sent per present peer, with any policy running inside Egoist's protocol (mode protocol)")
+            .title("control bit/s per peer in Egoist's protocol")
+            .build(RunSamples::bitsPerSecond);
 
-    public static final ResultColumn UNCONVERGED = new ResultColumn(
-            "unconverged",
-            "converged",
-            "",
-            "whether the game converged; the summary counts seeds that did not",
-            false,
-            Form.FLAG,
-            OverSeeds.ZEROS,
-            "",
-            "",
-            0,
-            RunSamples::atRest);
+    public static final ResultColumn UNCONVERGED = figure("unconverged", "converged")
+            .meaning("whether the game converged; the summary counts seeds that did not")
+            .form(Form.FLAG)
+            .overSeeds(OverSeeds.ZEROS)
+            .build(RunSamples::atRest);
 
     /**
      * The mean cost without the penalty for pairs of peers that have no path. This value equals {@link #COST} if every
      * pair has a path.
      */
-    public static final ResultColumn PATH_COST = new ResultColumn(
-            "path-cost",
-            "path_cost_mean",
-            "metric",
-            "mean over the pairs that have a path, in the same samples as the cost",
-            false,
-            Form.NUMBER,
-            OverSeeds.MEAN,
-            "cost of existing paths",
-            "",
-            2,
-            RunSamples::pathCost);
+    public static final ResultColumn PATH_COST = figure("path-cost", "path_cost_mean")
+            .meaning("mean over the pairs that have a path, in the same samples as the cost")
+            .title("cost of existing paths")
+            .decimals(2)
+            .build(RunSamples::pathCost);
 
     /** The share of ordered pairs without a path, from 0 to 1. */
-    public static final ResultColumn UNREACHABLE_SHARE = new ResultColumn(
-            "unreachable-share",
-            "unreachable_share",
-            "",
-            "share of ordered pairs without a path, in the same samples as the cost",
-            false,
-            Form.NUMBER,
-            OverSeeds.MEAN,
-            "share of pairs without a path",
-            "",
-            4,
-            RunSamples::unreachableShare);
+    public static final ResultColumn UNREACHABLE_SHARE = figure("unreachable-share", "unreachable_share")
+            .meaning("share of ordered pairs without a path, in the same samples as the cost")
+            .title("share of pairs without a path")
+            .decimals(4)
+            .build(RunSamples::unreachableShare);
 
     /** The share of {@link #COST} that is penalty for pairs without a path. */
-    public static final ResultColumn PENALTY_SHARE = new ResultColumn(
-            "penalty-share",
-            "penalty_share",
-            "",
-            "share of the cost that is the penalty for pairs without a path",
-            false,
-            Form.NUMBER,
-            OverSeeds.MEAN,
-            "",
-            "",
-            2,
-            RunSamples::penaltyShare);
+    public static final ResultColumn PENALTY_SHARE = figure("penalty-share", "penalty_share")
+            .meaning("share of the cost that is the penalty for pairs without a path")
+            .decimals(2)
+            .build(RunSamples::penaltyShare);
 
     /** The penalty for one pair without a path. It depends on the network, so it differs between seeds. */
-    public static final ResultColumn PENALTY = new ResultColumn(
-            "pair-penalty",
-            "pair_penalty",
-            "metric",
-            "cost of one pair without a path",
-            false,
-            Form.NUMBER,
-            OverSeeds.NOTHING,
-            "",
-            "",
-            0,
-            RunSamples::penalty);
+    public static final ResultColumn PENALTY = figure("pair-penalty", "pair_penalty")
+            .meaning("cost of one pair without a path")
+            .overSeeds(OverSeeds.NOTHING)
+            .build(RunSamples::penalty);
 
     /**
      * The number of directed links in the overlay that a policy has built, which can differ from the k links per peer
      * that were requested.
      */
-    public static final ResultColumn DIRECTED_LINKS = new ResultColumn(
-            "directed-links",
-            "directed_links",
-            "",
-            "links of all peers, in the same samples as the cost; a link used both ways counts twice",
-            false,
-            Form.NUMBER,
-            OverSeeds.MEAN,
-            "directed links",
-            "",
-            0,
-            RunSamples::directedLinks);
+    public static final ResultColumn DIRECTED_LINKS = figure("directed-links", "directed_links")
+            .meaning("links of all peers, in the same samples as the cost; a link used both ways counts twice")
+            .title("directed links")
+            .build(RunSamples::directedLinks);
 
     /** The epoch in which a game converged; NaN if it did not. */
-    public static final ResultColumn REST_EPOCH = new ResultColumn(
-            "rest-epoch",
-            "rest_epoch",
-            "",
-            "the epoch from which no peer changed links, if the game converged",
-            false,
-            Form.WHOLE,
-            OverSeeds.NOTHING,
-            "",
-            "",
-            0,
-            RunSamples::restEpoch);
+    public static final ResultColumn REST_EPOCH = figure("rest-epoch", "rest_epoch")
+            .meaning("the epoch from which no peer changed links, if the game converged")
+            .form(Form.WHOLE)
+            .overSeeds(OverSeeds.NOTHING)
+            .build(RunSamples::restEpoch);
 
     /**
      * The number of epochs after which the links repeat, in a game that cycles instead of converging; NaN otherwise.
      */
-    public static final ResultColumn CYCLE_EPOCHS = new ResultColumn(
-            "cycle-epochs",
-            "cycle_epochs",
-            "",
-            "the period of a game that repeats itself for ever",
-            false,
-            Form.WHOLE,
-            OverSeeds.NOTHING,
-            "",
-            "",
-            0,
-            RunSamples::cycle);
+    public static final ResultColumn CYCLE_EPOCHS = figure("cycle-epochs", "cycle_epochs")
+            .meaning("the period of a game that repeats itself for ever")
+            .form(Form.WHOLE)
+            .overSeeds(OverSeeds.NOTHING)
+            .build(RunSamples::cycle);
 
     /**
      * The highest minus the lowest cost after the warm-up, as a share of the mean cost. A small value shows that the
      * cost is stable even if the links never converge.
      */
-    public static final ResultColumn COST_RANGE = new ResultColumn(
-            "cost-range",
-            "cost_range",
-            "",
-            "highest minus lowest cost after the warm-up, as a share of the mean",
-            false,
-            Form.NUMBER,
-            OverSeeds.NOTHING,
-            "",
-            "",
-            0,
-            RunSamples::costRange);
+    public static final ResultColumn COST_RANGE = figure("cost-range", "cost_range")
+            .meaning("highest minus lowest cost after the warm-up, as a share of the mean")
+            .overSeeds(OverSeeds.NOTHING)
+            .build(RunSamples::costRange);
 
     /** All figures (the numbers that every replication reports), in the order of their columns in the result files. */
     public static final List<ResultColumn> ALL = List.of(
@@ -285,18 +181,11 @@ public record ResultColumn(
             EFFICIENCY,
             UNREACHABLE,
             BITS,
-            new ResultColumn(
-                    "epochs",
-                    "epochs",
-                    "",
-                    "epochs played or observed",
-                    false,
-                    Form.WHOLE,
-                    OverSeeds.NOTHING,
-                    "",
-                    "",
-                    0,
-                    run -> run.all().size()),
+            figure("epochs", "epochs")
+                    .meaning("epochs played or observed")
+                    .form(Form.WHOLE)
+                    .overSeeds(OverSeeds.NOTHING)
+                    .build(run -> run.all().size()),
             UNCONVERGED,
             PATH_COST,
             UNREACHABLE_SHARE,

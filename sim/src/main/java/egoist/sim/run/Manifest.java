@@ -24,6 +24,7 @@ import egoist.sim.result.internal.Question;
 import egoist.sim.scenario.Mode;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.Sweep;
+import egoist.sim.scenario.internal.RecordingPolicies;
 import egoist.sim.store.CellKeys;
 import egoist.sim.store.Hash;
 import java.io.IOException;
@@ -121,6 +122,10 @@ public final class Manifest {
         measures = declared;
     }
 
+    boolean isShard() {
+        return spec.shard() != null;
+    }
+
     /** Records where the run is executed, for example on local threads or on a cluster. */
     void engine(String place) {
         engine = place;
@@ -190,6 +195,9 @@ public final class Manifest {
         if (document.containsKey("history") || !measures.isEmpty()) {
             document.put(
                     OwnOutcome.FIELD, measures.stream().map(OwnOutcome::entry).toList());
+            document.put(
+                    OwnOutcome.RECORDERS,
+                    RecordingPolicies.labels(sweep.scenarios().values()));
         }
         document.put("only", spec.only());
         document.put("shard", spec.shard() == null ? "" : spec.shard().toString());

@@ -6,6 +6,7 @@ import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.messages.internal.DeliveryLog;
 import egoist.sim.messages.internal.MessageLoad;
 import egoist.sim.report.MeasureSummary;
+import egoist.sim.report.internal.NumberStyle;
 import egoist.sim.report.internal.ResultNotes;
 import egoist.sim.report.results.ResultRows.MeasureMean;
 import egoist.sim.report.results.internal.MessageAdvice;
@@ -96,12 +97,12 @@ final class MeasureNotes {
                 .filter(row -> row.measure().equals(Measured.WITHOUT_ROOM))
                 .forEach(row -> most.merge(row.policy(), row.value().mean(), Math::max));
         List<String> counts = new ArrayList<>();
-        most.forEach((policy, links) -> counts.add(Math.round(links) + " with " + policy));
+        most.forEach((policy, links) -> counts.add(NumberStyle.rounded(links, 1) + " with " + policy));
         return counts.isEmpty()
                 ? List.of()
                 : List.of(
                         "some links found no room, because peers were at their link limit or refused them; lower 'k' or raise the limit. Their number is "
-                                + String.join(", ", counts) + " (mean of the affected seeds in the worst setting; "
+                                + String.join(", ", counts) + " (mean of the seeds in the worst setting; "
                                 + Measured.WITHOUT_ROOM + " in measures.csv)");
     }
 

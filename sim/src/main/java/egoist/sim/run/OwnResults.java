@@ -4,8 +4,12 @@ import egoist.config.InvalidProgramException;
 import egoist.sim.experiment.Replication;
 import egoist.sim.measure.Measured;
 import egoist.sim.result.internal.Limit;
+import egoist.sim.result.internal.Outcome;
 import egoist.sim.result.internal.OwnOutcome;
 import egoist.sim.result.internal.RecordNames;
+import egoist.sim.scenario.Scenario;
+import egoist.sim.scenario.Sweep;
+import egoist.sim.scenario.internal.RecordingPolicies;
 import egoist.sim.store.CellRecord;
 import egoist.sim.store.internal.CellMeasures;
 import java.io.IOException;
@@ -38,21 +42,43 @@ final class OwnResults {
                 .forEach(outcome -> outcomes.putIfAbsent(outcome.name(), outcome));
     }
 
+    /**
+     * Declares the events whose counts a study asks for, even if they have never happened.
+     *
+     * @param isShard whether other parts of the run may have them
+     */
+    void addAskedEvents(Sweep sweep, boolean isShard) {
+        for (Scenario scenario : sweep.scenarios().values()) {
+            RecordNames.among(RecordingPolicies.asked(scenario).filter(name -> !outcomes.containsKey(name))).stream()
+                    .filter(name -> isShard || RecordingPolicies.mentions(scenario, name))
+                    .flatMap(RecordNames::outcomes)
+                    .forEach(outcome -> outcomes.putIfAbsent(outcome.name(), outcome));
+        }
+    }
+
+    List<OwnOutcome> outcomes() {
+        return List.copyOf(outcomes.values());
+    }
+
     List<RunFolder.Failure> failures() {
         return failures;
     }
 
-    /** Returns a result with a missing value for each number that only other cells have, so that a mean says what it lacks. */
-    Replication completed(Replication run) {
+    /**
+     * Returns a result with each number that only other cells have: as 0 if it counts events, and otherwise as missing, so that a
+     * mean says what it lacks.
+     */
+    Replication completed(Replication run, boolean canRecord) {
         Set<String> has = run.measures().stream().map(Measured::name).collect(Collectors.toSet());
         return run.with(outcomes.values().stream()
                 .filter(outcome -> !outcome.series() && !has.contains(outcome.name()))
-                .map(outcome -> new Measured(outcome.name(), Double.NaN))
+                .map(outcome -> new Measured(
+                        outcome.name(), canRecord && outcome.absence() == Outcome.Absence.NO_EVENT ? 0 : Double.NaN))
                 .toList());
     }
 
     void describeIn(Manifest manifest) {
-        manifest.measures(List.copyOf(outcomes.values()));
+        manifest.measures(outcomes());
         failures.stream()
                 .map(failure -> "a measure has no value in some cells: "
                         + String.valueOf(failure.cause().getMessage())

@@ -5,7 +5,7 @@ import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.Replication;
 import egoist.sim.measure.Measured;
-import egoist.sim.report.Numbers;
+import egoist.sim.report.internal.NumberStyle;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.Question;
@@ -105,7 +105,7 @@ final class ProvisionalValues {
     }
 
     private static String number(double value) {
-        return Numbers.fixed(value, Math.abs(value) < 10 ? 4 : 1);
+        return new NumberStyle(Math.abs(value) < 10 ? 4 : 1).text(value);
     }
 
     private static Optional<Double> value(Replication run, String outcome) {

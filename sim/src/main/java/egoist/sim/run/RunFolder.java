@@ -29,6 +29,7 @@ import egoist.sim.result.internal.Question;
 import egoist.sim.run.internal.LiveNotes;
 import egoist.sim.run.internal.RecordedRun;
 import egoist.sim.scenario.Sweep;
+import egoist.sim.scenario.internal.RecordingPolicies;
 import egoist.sim.store.CellKeys;
 import egoist.sim.store.CellRecord;
 import egoist.sim.store.CellStore;
@@ -310,7 +311,13 @@ public final class RunFolder implements AutoCloseable {
 
     /** Summarizes the additional measures (those of {@code measures.csv}) of the cells finished so far. */
     public List<MeasureSummary.Row> measures(String reference) {
-        return MeasureSummary.of(finished.stream().map(own::completed).toList(), reference);
+        List<String> recorders = RecordingPolicies.labels(sweep.scenarios().values());
+        return MeasureSummary.of(
+                finished.stream()
+                        .map(run ->
+                                own.completed(run, recorders.contains(run.cell().label())))
+                        .toList(),
+                reference);
     }
 
     /** Summarizes the groups of the cells finished so far; empty if the scenario has no groups. */
@@ -341,12 +348,25 @@ public final class RunFolder implements AutoCloseable {
         return own.failures();
     }
 
-    /** Returns whether the question names a result that the user's measures and policies have not given. That is unknown before the run. */
+    /** Stores what the user's measures and records are, which readers need in order to understand the rows so far. */
+    void declareOutcomes() throws IOException {
+        own.addAskedEvents(sweep, manifest.isShard());
+        if (!own.outcomes().isEmpty()) {
+            manifest.measures(own.outcomes());
+            manifest.write("running", 0, 0);
+        }
+    }
+
+    /**
+     * Returns whether the question names a result that the user's measures and policies have not given. That is unknown before the
+     * run, and in a shard.
+     */
     public boolean lacksAskedMeasure() {
         boolean mayBeRecorded = sweep.question()
                 .filter(asked -> Outcomes.find(asked.by()).isEmpty())
                 .isPresent();
         return sweep.question().isPresent()
+                && !manifest.isShard()
                 && sweep.scenarios().values().stream()
                         .anyMatch(scenario -> !scenario.measures().isEmpty() || mayBeRecorded)
                 && Answer.stored(new ResultFolder(directory), note -> {}).isEmpty();
@@ -464,6 +484,7 @@ public final class RunFolder implements AutoCloseable {
     }
 
     private void summarize(String reference, List<Summary.Row> rows, double seconds, String status) throws IOException {
+        declareOutcomes();
         files.writeSummary(rows);
         List<MeasureSummary.Row> measures = measures(reference);
         files.writeMeasures(measures);

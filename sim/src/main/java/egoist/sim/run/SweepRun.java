@@ -121,6 +121,7 @@ public final class SweepRun {
             preparation.before(cells);
             round();
             rows = folder.summary(reference());
+            folder.declareOutcomes();
             if (spec.untilCi() == 0
                     || interruption.happened()
                     || !folder.failures().isEmpty()

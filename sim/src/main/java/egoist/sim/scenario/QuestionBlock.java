@@ -14,6 +14,7 @@ import egoist.config.YamlValue.YamlScalar;
 import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.Question;
+import egoist.sim.scenario.internal.RecordingPolicies;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -13,6 +13,7 @@ import egoist.sim.sweep.Point;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -134,7 +135,9 @@ public final class CellKeys {
                 + identity(scenario.metric(cell.metric()))
                 + "\nn " + cell.peers() + " links " + grid.degreeKey(cell)
                 + " seed " + cell.seed();
-        return Hash.of(text).substring(0, 40);
+        long[] added = grid.addedSamples(cell);
+        return Hash.of(text + (added.length == 0 ? "" : " samples " + Arrays.toString(added)))
+                .substring(0, 40);
     }
 
     /**

@@ -26,4 +26,19 @@ class RecordStatisticsTest {
                 List.of(new Measured("x", "999", 999), new Measured("x", "1001", 1001)),
                 means.subList(334, means.size()));
     }
+
+    @Test
+    void anAddedSampleLeavesTheRegularOnesInPlace() {
+        RecordStatistics statistics = new RecordStatistics(
+                1, new StoredHistory.Timing(0, 1_001_000_000, 1_000_000, false), 4_000_000, 5_000_000);
+        statistics.add(0, 0, "x", 1);
+
+        assertEquals(
+                List.of("", "0", "3", "4", "5", "6", "9"),
+                statistics.finish().stream()
+                        .filter(row -> row.name().equals("x"))
+                        .map(Measured::at)
+                        .limit(7)
+                        .toList());
+    }
 }

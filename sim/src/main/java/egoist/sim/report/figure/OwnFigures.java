@@ -6,6 +6,7 @@ import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.ObservationTable;
 import egoist.sim.result.internal.OwnOutcome;
+import egoist.sim.result.internal.Question;
 import egoist.sim.result.internal.RecordNames;
 import egoist.sim.sweep.Point;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ final class OwnFigures {
     private static final String MIN = ", min";
 
     private final Map<String, OwnOutcome> outcomes;
+    private final Question question;
     private final Map<String, Map<Treatment, Interval>> means = new HashMap<>();
 
     /** The points of each series, by treatment and seed. */
@@ -34,6 +36,7 @@ final class OwnFigures {
 
     OwnFigures(ResultFolder folder) {
         this.outcomes = OwnOutcome.in(folder.manifest());
+        this.question = Question.in(folder.manifest()).orElse(Question.DEFAULT);
         if (outcomes.isEmpty()) {
             return;
         }
@@ -179,14 +182,15 @@ final class OwnFigures {
         return "measure-" + outcome.name().replaceAll("[/ ]", "-");
     }
 
-    private static String caption(OwnOutcome outcome) {
+    private String caption(OwnOutcome outcome) {
         return outcome.isRecorded()
                 ? "Mean of the values that the policy recorded after the warm-up, averaged over seeds."
                 : "Mean over seeds of your measure " + outcome.program() + "; "
-                        + (outcome.moreIsBetter() ? "more" : "less") + " is better.";
+                        + (outcome.moreIsBetter() || question.prefersMore(outcome.name()) ? "more" : "less")
+                        + " is better.";
     }
 
-    private static String captionOverTime(OwnOutcome outcome) {
+    private String captionOverTime(OwnOutcome outcome) {
         if (!outcome.isRecorded()) {
             return caption(outcome) + " A value holds until the next one.";
         }

@@ -7,6 +7,7 @@ import egoist.sim.report.internal.ModeTables;
 import egoist.sim.report.results.internal.ModeSummary;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Outcomes;
+import egoist.sim.result.internal.OwnOutcome;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -18,18 +19,21 @@ import org.jspecify.annotations.Nullable;
 final class ModeData {
     private ModeData() {}
 
-    static Map<String, Object> of(ModeSummary summary) {
+    static Map<String, Object> of(ModeSummary summary, Map<String, OwnOutcome> own) {
         List<ModeSummary.Row> rows = summary.main();
         Map<String, Integer> decimals = ModeTables.decimals(rows);
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("names", summary.modes());
         data.put(
                 "rows",
-                rows.stream().map(row -> row(row, summary.modes(), decimals)).toList());
+                rows.stream()
+                        .map(row -> row(row, title(row, own), summary.modes(), decimals))
+                        .toList());
         return data;
     }
 
-    private static Map<String, Object> row(ModeSummary.Row row, List<String> modes, Map<String, Integer> decimals) {
+    private static Map<String, Object> row(
+            ModeSummary.Row row, String title, List<String> modes, Map<String, Integer> decimals) {
         Map<String, Object> map = new LinkedHashMap<>();
         map.put("policy", row.treatment().policy());
         map.put("k", row.treatment().degree());
@@ -37,7 +41,7 @@ final class ModeData {
         map.put("metric", row.treatment().metric());
         map.put("at", row.treatment().point().values());
         map.put("figure", row.figure());
-        map.put("title", title(row));
+        map.put("title", title);
         map.put("decimals", decimals.getOrDefault(ModeTables.title(row), 0));
         map.put("values", modes.stream().map(mode -> pair(row.value(mode))).toList());
         map.put("ratio", pair(row.ratio()));
@@ -45,11 +49,13 @@ final class ModeData {
     }
 
     /** Returns the title of a row, with words in place of the key of a measure. */
-    private static String title(ModeSummary.Row row) {
+    private static String title(ModeSummary.Row row, Map<String, OwnOutcome> own) {
         if (Outcomes.figure(row.figure()).isPresent()) {
             return ModeTables.title(row);
         }
-        ResultColumn measure = Outcomes.column(row.figure(), false);
+        OwnOutcome ofUser = own.get(row.figure());
+        ResultColumn measure =
+                (ofUser == null ? Outcomes.describe(row.figure()) : ofUser.describe(row.figure(), false)).column(false);
         String unit = Outcomes.unit(measure, row.treatment().metric());
         // The application has the same titles as the messages of the run.
         return measure.title()

@@ -23,6 +23,7 @@ import egoist.sim.report.results.internal.FolderNames;
 import egoist.sim.report.results.internal.GroupSummary;
 import egoist.sim.report.results.internal.ModeSummary;
 import egoist.sim.result.internal.Limit;
+import egoist.sim.result.internal.OwnOutcome;
 import egoist.sim.scenario.SpeedUp;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -92,7 +93,7 @@ final class ReportData {
                         .filter(GroupSummary::hasPeers)
                         .map(ReportData::group)
                         .toList());
-        data.put("modes", ModeData.of(ModeSummary.of(folder)));
+        data.put("modes", ModeData.of(ModeSummary.of(folder), OwnOutcome.in(folder.manifest())));
         data.put("decimals", decimals(summary));
         data.put("dimensions", SweepMap.dimensions(summary));
         data.put(

@@ -4,10 +4,10 @@ import egoist.cli.internal.Terminal;
 import egoist.sim.report.Decimals;
 import egoist.sim.report.Interval;
 import egoist.sim.report.ResultTable;
-import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.ModeSummary;
 import egoist.sim.report.results.internal.ModeSummary.Row;
 import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.Outcomes;
 import egoist.sim.scenario.Mode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -93,13 +93,14 @@ public final class ModeTables {
                 .filter(column ->
                         column.name().equals(row.figure()) && !column.title().isEmpty())
                 .findFirst()
-                .map(column -> column.unit().equals("metric")
-                                && !Treatment.unit(metric).isEmpty()
-                        ? column.title() + " (" + Treatment.unit(metric) + ")"
-                        : metric.equals("delay")
-                                ? column.title()
-                                : column.title().replace(" (1/ms)", ""))
+                .map(column -> title(column, Outcomes.unit(column, metric)))
                 .orElse(row.figure());
+    }
+
+    private static String title(ResultColumn figure, String unit) {
+        return figure.unit().isEmpty()
+                ? figure.title()
+                : Outcomes.describe(figure.name()).title() + (unit.isEmpty() ? "" : " (" + unit + ")");
     }
 
     /** Writes {@value #FILE} if there are several modes, and otherwise removes that of an earlier run. */

@@ -60,36 +60,36 @@ public final class Outcomes {
      * @param moreIsBetter whether more is better even if the declaration says otherwise
      */
     public static ResultColumn column(String name, boolean moreIsBetter) {
-        Optional<Declared> declared = find(name);
-        return column(
-                name,
-                declared.map(Declared::unit).orElse(""),
-                moreIsBetter
-                        || declared.filter(each -> each.better.equals("more")).isPresent(),
-                declared.map(each -> title(each, name)).orElse(name));
+        return describe(name).column(moreIsBetter);
     }
 
-    static ResultColumn column(String name, String unit, boolean moreIsBetter, String title) {
-        return new ResultColumn(
+    /** Returns the name under which an outcome is declared. A user may also call a figure by its column. */
+    public static String declaredName(String name) {
+        return find(name).isPresent()
+                ? name
+                : figure(name).map(ResultColumn::name).orElse(name);
+    }
+
+    /** Describes a built-in outcome. */
+    public static Outcome describe(String name) {
+        Optional<Declared> declared = find(name);
+        String omits = declared.map(Declared::omits).orElse("");
+        boolean omitsZero = omits.equals("0");
+        return new Outcome(
                 name,
-                name,
-                unit,
-                "",
-                moreIsBetter,
-                ResultColumn.Form.NUMBER,
-                ResultColumn.OverSeeds.MEAN,
-                title,
-                "",
-                2,
-                run -> Double.NaN);
+                declared.map(each -> title(each, name, each.showsAt)).orElse(name),
+                declared.map(Declared::unit).orElse(""),
+                declared.filter(each -> each.better.equals("more")).isPresent(),
+                Outcome.Samples.OVERLAY,
+                omitsZero ? Outcome.Absence.ZERO : Outcome.Absence.NO_VALUE,
+                omitsZero ? "" : omits,
+                declared.map(Declared::worst).orElse(""));
     }
 
     /** Returns the title of an outcome when it is read for groups. */
     public static String titleForGroups(ResultColumn outcome) {
         String name = outcome.name() + ":group-G";
-        return find(name)
-                .map(declared -> title(declared, name).replaceFirst(" \\(group-G\\)|, group-G", ""))
-                .orElse(outcome.title());
+        return find(name).map(declared -> title(declared, name, false)).orElse(outcome.title());
     }
 
     /** Returns whether higher values of an outcome are better under a metric. */
@@ -110,7 +110,7 @@ public final class Outcomes {
 
     private static String quantity(String name) {
         String base = MeasureLabels.plain(name).split(":", 2)[0];
-        return figure(base).map(ResultColumn::name).orElseGet(() -> base.replaceFirst("\\.(min|max)$", ""));
+        return declaredName(base).replaceFirst("\\.(min|max)$", "");
     }
 
     /** Returns whether the metric decides if more is better, as it does for costs. */
@@ -134,10 +134,10 @@ public final class Outcomes {
                 .findFirst();
     }
 
-    private static String title(Declared declared, String name) {
+    private static String title(Declared declared, String name, boolean showsAt) {
         String title =
                 declared.pattern.matcher(MeasureLabels.plain(name)).replaceFirst(declared.title.replace("#", "$1"));
-        String details = Stream.of(MeasureLabels.label(name), declared.showsAt ? name.split(":", 2)[1] : "")
+        String details = Stream.of(MeasureLabels.label(name), showsAt ? name.split(":", 2)[1] : "")
                 .filter(detail -> !detail.isEmpty())
                 .collect(Collectors.joining(", "));
         return details.isEmpty() ? title : title + " (" + details + ")";

@@ -1,6 +1,5 @@
 package egoist.sim.result.internal;
 
-import egoist.sim.result.ResultColumn;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,6 +17,9 @@ import tools.jackson.databind.JsonNode;
 public record OwnOutcome(String name, String unit, boolean moreIsBetter, boolean series, String program) {
     /** The manifest's field. */
     public static final String FIELD = "measures";
+
+    /** The manifest's field for the labels of the policies that can record. Results of 0.10 and earlier lack it. */
+    public static final String RECORDERS = "recording_policies";
 
     /** Names that a user's result must not have, because an answer would take it for a built-in measure of messages, or for a ratio of costs. */
     private static final Pattern RESERVED = Pattern.compile("(messages|propagation|reception)-.*|ratio");
@@ -67,13 +69,26 @@ public record OwnOutcome(String name, String unit, boolean moreIsBetter, boolean
     }
 
     /**
-     * Returns a column that describes this outcome.
+     * Describes this outcome.
      *
      * @param asked its name, with the time if it is a series
      * @param more whether more is better even if the declaration says otherwise
      */
-    public ResultColumn column(String asked, boolean more) {
-        return Outcomes.column(
-                asked, unit, more || moreIsBetter, "value of " + asked.replaceFirst(":(.*)", " at $1 s"));
+    public Outcome describe(String asked, boolean more) {
+        boolean isMeanOfRecord = isRecorded() && absence() == Outcome.Absence.NO_VALUE;
+        Outcome.Samples samples = isMeanOfRecord ? Outcome.Samples.RECORDED : Outcome.Samples.OVERLAY;
+        return new Outcome(
+                asked,
+                "value of " + asked.replaceFirst(":(.*)", " at $1 s"),
+                unit,
+                more || moreIsBetter,
+                asked.contains(":") ? Outcome.Samples.NONE : samples,
+                absence(),
+                "",
+                "");
+    }
+
+    public Outcome.Absence absence() {
+        return isRecorded() && name.endsWith(RecordNames.COUNT) ? Outcome.Absence.NO_EVENT : Outcome.Absence.NO_VALUE;
     }
 }

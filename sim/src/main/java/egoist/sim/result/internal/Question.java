@@ -7,10 +7,12 @@ import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.sweep.Condition;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -216,11 +218,24 @@ public record Question(String by, String among, String against, String group, St
         }
     }
 
+    /** The nearest spelling of {@code error:300} may be {@code error:200}, although there is {@code error:304}. */
+    private static Optional<String> nearestInSeries(String name, Collection<String> valid) {
+        OptionalDouble wanted = RecordNames.time(name);
+        String series = name.substring(0, name.indexOf(':') + 1);
+        return valid.stream()
+                .filter(each -> wanted.isPresent()
+                        && each.startsWith(series)
+                        && RecordNames.time(each).isPresent())
+                .min(Comparator.comparingDouble(
+                        each -> Math.abs(RecordNames.time(each).orElseThrow() - wanted.orElseThrow())));
+    }
+
     /** Returns the message for a wrong name, with the nearest valid one. */
     public static String unknown(String kind, String name, Collection<String> valid) {
         String nearest = valid.stream()
                 .filter(each -> each.endsWith("/" + name) || each.endsWith("." + name) || each.startsWith(name + ":"))
                 .findFirst()
+                .or(() -> nearestInSeries(name, valid))
                 .or(() -> Nearest.of(name, valid))
                 .map(near -> "did you mean '" + near + "'? ")
                 .orElse("");

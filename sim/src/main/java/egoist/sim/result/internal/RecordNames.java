@@ -1,6 +1,9 @@
 package egoist.sim.result.internal;
 
 import java.util.List;
+import java.util.OptionalDouble;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -13,6 +16,8 @@ public final class RecordNames {
     public static final String LEAST = ".min";
     public static final String GREATEST = ".max";
 
+    private static final Pattern TIMED = Pattern.compile("[^:]+:(\\d+(\\.\\d+)?)");
+
     private RecordNames() {}
 
     /** Returns the names of the records, given those of a cell's measures without the user's. */
@@ -20,6 +25,12 @@ public final class RecordNames {
         return measures.filter(name -> name.endsWith(COUNT))
                 .map(name -> name.substring(0, name.length() - COUNT.length()))
                 .toList();
+    }
+
+    /** Returns the seconds of a name such as {@code error:300}; empty if it ends in no number. */
+    public static OptionalDouble time(String name) {
+        Matcher timed = TIMED.matcher(name);
+        return timed.matches() ? OptionalDouble.of(Double.parseDouble(timed.group(1))) : OptionalDouble.empty();
     }
 
     /** Declares the measures of a record. */

@@ -198,8 +198,7 @@ public final class Assertions implements Doubts {
     private Candidate candidate(Term term) {
         Assertion.Setting at = term.finding().setting();
         Treatment treatment = new Treatment(term.finding().policy(), at.degree(), at.peers(), at.metric(), at.point());
-        String omits =
-                observations.declared(name(term)).map(Outcomes.Declared::omits).orElse("");
+        String omits = observations.outcome(name(term)).omits();
         return outcome(treatment, name(term), term.finding().group())
                 .candidate(treatment, omits, "")
                 .among(isPart ? Set.of() : observations.planned(treatment));

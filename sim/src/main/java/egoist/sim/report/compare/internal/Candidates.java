@@ -85,7 +85,7 @@ final class Candidates {
      * @throws Question.InvalidException if none has it
      */
     List<Candidate> all() {
-        String omits = observations.declared(by).map(Outcomes.Declared::omits).orElse("");
+        String omits = observations.outcome(by).omits();
         Map<String, String> noEffect = new HashMap<>();
         observations.limits().stream()
                 .filter(limit -> limit.axis().equals(question.among()))

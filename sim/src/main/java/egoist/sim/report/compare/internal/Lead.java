@@ -117,8 +117,8 @@ final class Lead {
         Series leading = leader.paths().trend().measured();
         // A group has no samples of its own, so those of all peers say nothing about its order.
         return rival.paths().trend().figure().isCalled(outcome.name())
-                && own.hasMeans(rival.values())
-                && leading.hasMeans(leader.values())
+                && rival.paths().trend().describes(rival.values())
+                && leader.paths().trend().describes(leader.values())
                 && (sign > 0 ? own.endsBelow(leading) : leading.endsBelow(own));
     }
 

@@ -9,7 +9,6 @@ import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Outcomes;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -68,7 +67,7 @@ final class OutcomeValues {
             addMessages();
         } else if (plain.matches("(propagation|reception)-.*")) {
             addPropagation();
-        } else if (omits.length() > 1) {
+        } else if (!omits.isEmpty()) {
             SeedValues ofAll = values(omits.replace("-to-", "-"));
             beside.put(
                     Beside.DELIVERED,
@@ -112,7 +111,11 @@ final class OutcomeValues {
                         .average(),
                 beside.getOrDefault(Beside.NO_PATH, percent(ResultColumn.UNREACHABLE_SHARE.name() + ofGroup))
                         .average(),
-                observations.trend(treatment, plain.substring(0, plain.length() - ofGroup.length())));
+                observations.trend(treatment, MeasureLabels.labelled(label, ofAllPeers())));
+    }
+
+    private String ofAllPeers() {
+        return plain.substring(0, plain.length() - ofGroup.length());
     }
 
     /** Returns the outcome of each finished seed. */
@@ -123,10 +126,9 @@ final class OutcomeValues {
     }
 
     private Missing missing() {
-        Optional<Outcomes.Declared> declared = observations
-                .declared(plain)
-                .or(() -> observations.declared(plain.substring(0, plain.length() - ofGroup.length())));
-        String worst = declared.map(Outcomes.Declared::worst).orElse("");
+        String worst = observations
+                .outcome(Outcomes.find(plain).isPresent() ? plain : ofAllPeers())
+                .worst();
         if (plain.equals(ResultColumn.COST.name()) && observations.rewardsMissingPaths(treatment)) {
             worst = "path-cost:max";
         }

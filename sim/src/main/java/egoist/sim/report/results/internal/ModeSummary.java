@@ -7,6 +7,7 @@ import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.Outcome;
 import egoist.sim.scenario.Mode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -59,6 +60,17 @@ public record ModeSummary(List<String> modes, List<Row> rows) {
             }
         }
         MeasuredFigure.forEach(folder, add);
+        ObservationTable table = ObservationTable.of(folder, true);
+        for (Treatment treatment : table.treatments()) {
+            for (String name : table.names(treatment)) {
+                // The file leaves out the zeros of these.
+                if (table.outcome(name).absence() != Outcome.Absence.NO_VALUE) {
+                    table.values(treatment, name)
+                            .bySeed()
+                            .forEach((seed, value) -> add.visit(treatment, seed, name, value));
+                }
+            }
+        }
         ModeSummary summary = new ModeSummary(modes, new ArrayList<>());
         values.forEach((key, byMode) -> summary.rows.add(summary.row(key, byMode)));
         return summary;

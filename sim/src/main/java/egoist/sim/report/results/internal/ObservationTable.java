@@ -8,8 +8,11 @@ import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.GroupColumns;
 import egoist.sim.result.internal.Limit;
+import egoist.sim.result.internal.Outcome;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.OwnOutcome;
+import egoist.sim.result.internal.Question;
+import egoist.sim.result.internal.RecordNames;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -20,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -46,11 +51,12 @@ public final class ObservationTable {
     private final Set<Treatment> withFailures = new HashSet<>();
     private final Set<String> names = new TreeSet<>();
     private final Set<String> groups = new LinkedHashSet<>();
-    private final Map<String, Boolean> zeroIfAbsent = new HashMap<>();
+    private final Map<String, Outcome> described = new HashMap<>();
     private final Map<Treatment.Setting, Boolean> smallPenalty = new HashMap<>();
     private Trends trends;
     private final JsonNode manifest;
     private final Map<String, OwnOutcome> own;
+    private final Question question;
     private final List<Limit> limits = new ArrayList<>();
 
     /** The seeds that the run should have. {@code --until-ci} gives each setting its own. */
@@ -60,6 +66,7 @@ public final class ObservationTable {
         this.manifest = manifest;
         this.trends = new Trends(manifest, List.of(), List.of());
         this.own = OwnOutcome.in(manifest);
+        this.question = Question.in(manifest).orElse(Question.DEFAULT);
     }
 
     /** @param whole whether to read the measures and groups too, besides the figures of all peers */
@@ -74,6 +81,7 @@ public final class ObservationTable {
         if (whole) {
             MeasuredFigure.forEach(folder, read::add);
             folder.groupRuns().forEach(read::addGroup);
+            read.addCountsOfZero();
         }
         return read;
     }
@@ -101,6 +109,28 @@ public final class ObservationTable {
         table.computeIfAbsent(treatment, key -> new LinkedHashMap<>())
                 .computeIfAbsent(name, key -> new HashMap<>())
                 .put(seed, Double.isFinite(value) ? value : Double.NaN);
+    }
+
+    private void addCountsOfZero() {
+        List<String> counts = own.values().stream()
+                .filter(outcome -> outcome.absence() == Outcome.Absence.NO_EVENT)
+                .map(OwnOutcome::name)
+                .toList();
+        Set<String> recorders = new HashSet<>();
+        manifest.path(OwnOutcome.RECORDERS).forEach(label -> recorders.add(label.asString("")));
+        // In older results, only a record shows that a policy can make one.
+        treatments().stream()
+                .filter(treatment -> !Collections.disjoint(names(treatment), counts))
+                .forEach(treatment -> recorders.add(treatment.policy()));
+        for (Treatment treatment : finished.keySet()) {
+            if (recorders.contains(treatment.policy())) {
+                for (String name : counts) {
+                    values(treatment, name)
+                            .bySeed()
+                            .forEach((seed, count) -> add(treatment, seed, name, count.isNaN() ? 0 : count));
+                }
+            }
+        }
     }
 
     private void addGroup(ResultRows.GroupRun row) {
@@ -207,8 +237,23 @@ public final class ObservationTable {
     }
 
     /** Returns the trend of an outcome, or that of the cost if the outcome has no samples. */
-    public Trend trend(Treatment treatment, String outcome) {
-        return trends.of(treatment, outcome);
+    public Trend trend(Treatment treatment, String name) {
+        return switch (outcome(name).samples()) {
+            case OVERLAY -> trends.of(treatment, name);
+            case RECORDED -> trends.ofRecord(treatment, column(name, false), series(treatment, name));
+            case NONE -> Trend.NONE;
+        };
+    }
+
+    /** Returns the values of a record by their time in seconds. */
+    private SortedMap<Double, SeedValues> series(Treatment treatment, String name) {
+        SortedMap<Double, SeedValues> series = new TreeMap<>();
+        for (String sample : names(treatment)) {
+            if (sample.startsWith(name + ":")) {
+                RecordNames.time(sample).ifPresent(time -> series.put(time, values(treatment, sample)));
+            }
+        }
+        return series;
     }
 
     public Set<Treatment> treatments() {
@@ -251,16 +296,17 @@ public final class ObservationTable {
                 seed -> values.getOrDefault(seed, absent));
     }
 
-    /** Returns Egoist's declaration of an outcome; empty if there is none, or if in this run the name is that of a user's result. */
-    public Optional<Outcomes.Declared> declared(String name) {
-        return own(name).isPresent() ? Optional.empty() : Outcomes.find(name);
+    /** Describes an outcome of this run. A user's result takes precedence, and has the direction that the run's question gives it. */
+    public Outcome outcome(String name) {
+        return described.computeIfAbsent(
+                name,
+                key -> own(key).map(outcome -> outcome.describe(key, question.prefersMore(key)))
+                        .orElseGet(() -> Outcomes.describe(Outcomes.declaredName(key))));
     }
 
-    /** Returns a column that describes one of Egoist's or of the user's outcomes; see {@link Outcomes#column}. */
+    /** Returns an outcome as a column; see {@link Outcome#column}. */
     public ResultColumn column(String name, boolean moreIsBetter) {
-        return own(name)
-                .map(outcome -> outcome.column(name, moreIsBetter))
-                .orElseGet(() -> Outcomes.column(name, moreIsBetter));
+        return outcome(name).column(moreIsBetter);
     }
 
     /** A name without a label stands for all labels, unless Egoist has measured something of that name. */
@@ -275,10 +321,6 @@ public final class ObservationTable {
 
     /** Returns whether a run leaves an outcome out if it is 0. */
     public boolean isZeroIfAbsent(String name) {
-        return zeroIfAbsent.computeIfAbsent(
-                name,
-                key -> declared(key)
-                        .filter(declared -> declared.omits().equals("0"))
-                        .isPresent());
+        return outcome(name).absence() == Outcome.Absence.ZERO;
     }
 }

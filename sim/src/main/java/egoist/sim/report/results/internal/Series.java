@@ -9,14 +9,15 @@ import org.apache.commons.math3.stat.inference.TTest;
 
 /**
  * The samples of one figure during a part of a run. Successive samples resemble each other, so only seeds are independent, and
- * only they allow a test. With few seeds, a heuristic compares a change with the <em>noise</em>: the movement that leads nowhere.
+ * only they allow a test. That test is weak if the seeds are few or differ, so a change is also compared with the <em>noise</em>:
+ * the movement that leads nowhere.
  *
  * @param bySeed at least one sample for each seed
  */
 public record Series(Map<Integer, double[]> bySeed) {
     static final Series NONE = new Series(Map.of());
 
-    /** From this number of seeds on, only tests decide whether a figure has settled. */
+    /** From this number of seeds on, a test alone can show a steady change. */
     static final int TESTED_SEEDS = 5;
 
     static final double STRICT_LEVEL = 0.01;
@@ -37,7 +38,7 @@ public record Series(Map<Integer, double[]> bySeed) {
     }
 
     /** Returns whether the given values are the means of these samples, apart from the rounding of result files. */
-    public boolean hasMeans(SeedValues values) {
+    boolean hasMeans(SeedValues values) {
         SeedValues means = each(StatUtils::mean);
         return values.seeds().stream()
                 .allMatch(seed -> Math.abs(means.at(seed) - values.at(seed)) <= 1e-5 * values.at(seed));
@@ -47,8 +48,8 @@ public record Series(Map<Integer, double[]> bySeed) {
     boolean isShifted() {
         SeedValues shift = late().with(each(StatUtils::mean), (late, all) -> late - all);
         double size = Math.abs(shift.average());
-        return size > MIN_SHIFT * each(StatUtils::mean).average()
-                && (isSignificant(shift, STRICT_LEVEL) || (bySeed.size() < TESTED_SEEDS && size > noise()));
+        return size > MIN_SHIFT * Math.abs(each(StatUtils::mean).average())
+                && (isSignificant(shift, STRICT_LEVEL) || size > noise());
     }
 
     /** Returns whether the last quarter is clearly lower than that of another series. */

@@ -1,7 +1,9 @@
 package egoist.sim.report.results.internal;
 
 import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.Outcomes;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.StatUtils;
 
@@ -36,6 +38,11 @@ public record Trend(ResultColumn figure, double change, Series measured, RunPeri
         return change != 0 || (!period.hasFault() && measured.isShifted());
     }
 
+    /** Returns whether the samples stand for the given values. Those of a record do, although its mean covers all calls. */
+    public boolean describes(SeedValues values) {
+        return Outcomes.figure(figure.name()).isEmpty() || measured.hasMeans(values);
+    }
+
     /** Returns whether the seeds are too few for a test. */
     public boolean isHeuristic() {
         return measured.bySeed().size() < Series.TESTED_SEEDS;
@@ -48,29 +55,36 @@ public record Trend(ResultColumn figure, double change, Series measured, RunPeri
      * @param end at least {@link #MIN_BLOCKS} samples for each seed
      */
     static double change(Series end, double further, boolean inGame) {
-        double level = end.each(StatUtils::mean).average();
-        double change =
-                Math.max(-end.late().average(), further * end.each(Trend::pace).average());
+        double level = Math.abs(end.each(StatUtils::mean).average());
+        // A figure that has never been negative is taken to stop at 0.
+        boolean hasFloor = end.bySeed().values().stream().allMatch(samples -> StatUtils.min(samples) >= 0);
+        double continued = further * end.each(Trend::pace).average();
+        double change = hasFloor ? Math.max(-end.late().average(), continued) : continued;
         SeedValues scores = end.each(samples -> Math.signum(change) * score(blocks(samples)));
         SeedValues counts = end.each(samples -> blocks(samples).length);
         double pairs = counts.map(n -> n * (n - 1) / 2).average();
         double variance = counts.map(n -> n * (n - 1) * (2 * n + 5) / 18).average()
                 / end.bySeed().size();
-        boolean clear = end.bySeed().size() >= Series.TESTED_SEEDS
-                ? Series.isSignificant(scores, Series.STRICT_LEVEL)
-                : scores.average() >= MIN_Z * Math.sqrt(variance) && exceedsNoise(end);
+        SeedValues moved = end.each(Trend::movement);
+        // A series with memory often drifts one way for a while, but not far, and not alike in all seeds.
+        boolean far = Math.abs(moved.average()) > end.noise();
+        boolean clear =
+                (end.bySeed().size() >= Series.TESTED_SEEDS && Series.isSignificant(scores, Series.STRICT_LEVEL))
+                        || (scores.average() >= MIN_Z * Math.sqrt(variance)
+                                && (far || Series.isSignificant(moved, Series.LEVEL)));
         boolean steady = clear && scores.average() >= MIN_TAU * pairs;
         boolean steep = inGame && scores.average() == pairs && Math.abs(change) >= STEEP_CHANGE * level;
-        return Math.abs(change) >= MIN_CHANGE * level && (steady || steep) ? change : 0;
+        // Seeds that have settled must not outvote those that move the mean.
+        boolean inSomeSeeds = far
+                && end.bySeed().size() > 1
+                && end.bySeed().values().stream()
+                        .anyMatch(samples -> change * change(new Series(Map.of(0, samples)), further, inGame) > 0);
+        return Math.abs(change) >= MIN_CHANGE * level && (steady || steep || inSomeSeeds) ? change : 0;
     }
 
-    /** A series with memory often drifts one way for a while, but not far, and not alike in all seeds. */
-    private static boolean exceedsNoise(Series end) {
-        SeedValues moved = end.each(samples -> {
-            double[] blocks = blocks(samples);
-            return blocks[blocks.length - 1] - blocks[0];
-        });
-        return Math.abs(moved.average()) > end.noise() || Series.isSignificant(moved, Series.LEVEL);
+    private static double movement(double[] samples) {
+        double[] blocks = blocks(samples);
+        return blocks[blocks.length - 1] - blocks[0];
     }
 
     /** Returns the change for each sample in the later blocks. */

@@ -4,12 +4,16 @@ import egoist.sim.report.results.ResultRows.Run;
 import egoist.sim.report.results.ResultRows.Sample;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.Outcomes;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.DoubleUnaryOperator;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,6 +24,9 @@ import tools.jackson.databind.JsonNode;
 final class Trends {
     /** @param isRate whether the figure is given for each epoch after the warm-up, although its samples may cover other times */
     private record Sampled(ResultColumn figure, ToDoubleFunction<Sample> value, boolean isRate) {}
+
+    /** @param time in the unit of the run's period */
+    private record Reading(double time, double value) {}
 
     private static final Sampled COST = new Sampled(ResultColumn.COST, Sample::cost, false);
     private static final Sampled PATH_COST = new Sampled(ResultColumn.PATH_COST, Sample::pathCost, false);
@@ -47,41 +54,75 @@ final class Trends {
                 .filter(each -> each.figure.isCalled(outcome))
                 .findAny()
                 .orElse(COST);
-        List<Run> own = runs.getOrDefault(treatment, List.of());
-        Optional<Sample> last =
-                own.stream().flatMap(run -> samples(run).stream()).max(Comparator.comparingInt(Sample::epoch));
-        if (last.isEmpty()) {
-            return Trend.NONE;
-        }
-        // Only a game has no control traffic to count.
-        boolean inGame = Double.isNaN(own.get(0).value(ResultColumn.BITS));
-        RunPeriod period = RunPeriod.of(manifest, last.get(), inGame, sampled.isRate);
-        double change = change(own, sampled, period, last.get().epoch());
-        if (change == 0 && sampled.equals(COST)) {
-            // A few penalties can hide the trend of all other pairs.
-            change = change(own, PATH_COST, period, last.get().epoch());
-        }
-        Map<Integer, double[]> measured = new TreeMap<>();
-        own.forEach(run -> measured.put(run.seed(), inUnit(measured(run, sampled, period), run, sampled, period)));
-        measured.values().removeIf(values -> values.length == 0);
-        return new Trend(sampled.figure, change, new Series(measured), period);
+        return lastSample(treatment).map(last -> of(sampled, last)).orElse(Trend.NONE);
     }
 
-    /** Judges the second half of the run, after its last fault. A game at rest adds no change. */
-    private double change(List<Run> own, Sampled sampled, RunPeriod period, int count) {
-        Map<Integer, double[]> ends = new TreeMap<>();
-        for (Run run : own) {
-            List<Sample> all = samples(run);
-            double[] end = values(
-                    sampled,
-                    all.stream()
-                            .skip(Math.max(0, Math.min((all.size() - 1) / 2, all.size() - Trend.MIN_BLOCKS)))
-                            .filter(sample -> period.timeOf(sample) > period.lastFault()));
-            if (end.length >= Trend.MIN_BLOCKS && !isAtRest(run, end, period)) {
-                ends.put(run.seed(), inUnit(end, run, sampled, period));
-            }
+    private Trend of(Sampled sampled, Sample last) {
+        RunPeriod period = period(last, sampled.isRate);
+        Trend trend = trend(
+                last.treatment(),
+                Outcomes.column(sampled.figure.name(), false),
+                period,
+                run -> readings(run, sampled, period));
+        // A few penalties can hide the trend of all other pairs.
+        return trend.change() == 0 && sampled.equals(COST)
+                ? new Trend(trend.figure(), of(PATH_COST, last).change(), trend.measured(), period)
+                : trend;
+    }
+
+    /** Returns the trend of a record, given its samples by their time in seconds. */
+    Trend ofRecord(Treatment treatment, ResultColumn figure, SortedMap<Double, SeedValues> series) {
+        Sample last = lastSample(treatment).orElse(null);
+        if (last == null) {
+            return Trend.NONE;
         }
-        return Trend.change(new Series(ends), (double) count * ends.size() / own.size(), period.inGame());
+        RunPeriod period = period(last, true);
+        DoubleUnaryOperator time =
+                seconds -> period.inGame() ? Math.rint(seconds / last.timeSeconds() * last.epoch()) : seconds;
+        return trend(
+                treatment,
+                figure,
+                period,
+                run -> series.entrySet().stream()
+                        .map(sample -> new Reading(
+                                time.applyAsDouble(sample.getKey()),
+                                sample.getValue().at(run.seed())))
+                        .toList());
+    }
+
+    private Optional<Sample> lastSample(Treatment treatment) {
+        return runs(treatment).stream()
+                .flatMap(run -> samples(run).stream())
+                .max(Comparator.comparingInt(Sample::epoch));
+    }
+
+    private RunPeriod period(Sample last, boolean afterWarmup) {
+        // Only a game has no control traffic to count.
+        boolean inGame = Double.isNaN(runs(last.treatment()).get(0).value(ResultColumn.BITS));
+        return RunPeriod.of(manifest, last, inGame, afterWarmup);
+    }
+
+    /** The change is that of the second half of the run, after its last fault. A game at rest adds none. */
+    private Trend trend(
+            Treatment treatment, ResultColumn figure, RunPeriod period, Function<Run, List<Reading>> readings) {
+        Map<Integer, double[]> ends = new TreeMap<>();
+        Map<Integer, double[]> measured = new TreeMap<>();
+        int count = 0;
+        for (Run run : runs(treatment)) {
+            List<Reading> all = readings.apply(run);
+            double[] end = values(all.stream()
+                    .skip(Math.max(0, Math.min((all.size() - 1) / 2, all.size() - Trend.MIN_BLOCKS)))
+                    .filter(reading -> reading.time > period.lastFault()));
+            if (end.length >= Trend.MIN_BLOCKS && !isAtRest(run, end, period)) {
+                ends.put(run.seed(), end);
+            }
+            measured.put(run.seed(), measured(all, period));
+            count = Math.max(count, all.size());
+        }
+        measured.values().removeIf(values -> values.length == 0);
+        double further = (double) count * ends.size() / runs(treatment).size();
+        return new Trend(
+                figure, Trend.change(new Series(ends), further, period.inGame()), new Series(measured), period);
     }
 
     /** The results also call a game at rest whose peers only close links, so its figure must have stopped too. */
@@ -92,26 +133,34 @@ final class Trends {
     }
 
     /** A game that has stopped early keeps its final state. */
-    private double[] measured(Run run, Sampled sampled, RunPeriod period) {
-        List<Sample> all = samples(run);
-        long skipped =
-                period.inGame() && !all.isEmpty() ? Math.round(period.end() - Math.max(period.start(), all.size())) : 0;
-        return values(
-                sampled,
-                Stream.concat(
-                        all.stream().filter(sample -> period.timeOf(sample) > period.start()),
-                        Stream.generate(() -> all.get(all.size() - 1)).limit(Math.max(0, skipped))));
+    private static double[] measured(List<Reading> all, RunPeriod period) {
+        long skipped = period.inGame() && !all.isEmpty()
+                ? Math.round(period.end() - Math.max(period.start(), all.get(all.size() - 1).time))
+                : 0;
+        return values(Stream.concat(
+                all.stream().filter(reading -> reading.time > period.start()),
+                Stream.generate(() -> all.get(all.size() - 1)).limit(Math.max(0, skipped))));
     }
 
-    private double[] inUnit(double[] values, Run run, Sampled sampled, RunPeriod period) {
-        double factor = sampled.isRate ? run.value(sampled.figure) / StatUtils.mean(measured(run, sampled, period)) : 1;
+    /** Returns the samples of a figure in its unit. */
+    private List<Reading> readings(Run run, Sampled sampled, RunPeriod period) {
+        List<Reading> all = samples(run).stream()
+                .map(sample -> new Reading(period.timeOf(sample), sampled.value.applyAsDouble(sample)))
+                .toList();
+        double factor = sampled.isRate ? run.value(sampled.figure) / StatUtils.mean(measured(all, period)) : 1;
         return Double.isFinite(factor)
-                ? Arrays.stream(values).map(value -> factor * value).toArray()
-                : values;
+                ? all.stream()
+                        .map(reading -> new Reading(reading.time, factor * reading.value))
+                        .toList()
+                : all;
     }
 
-    private static double[] values(Sampled sampled, Stream<Sample> samples) {
-        return samples.mapToDouble(sampled.value).filter(Double::isFinite).toArray();
+    private static double[] values(Stream<Reading> readings) {
+        return readings.mapToDouble(Reading::value).filter(Double::isFinite).toArray();
+    }
+
+    private List<Run> runs(Treatment treatment) {
+        return runs.getOrDefault(treatment, List.of());
     }
 
     private List<Sample> samples(Run run) {

@@ -84,7 +84,8 @@ class SentenceTest {
                     byCost
                             ? ResultColumn.COST
                             : new OwnOutcome("dial-cost", unit, random.nextBoolean(), false, "m.py")
-                                    .column("dial-cost", false));
+                                    .describe("dial-cost", false)
+                                    .column(false));
             List<Answer.Entry> entries = answer.entries().toList();
             String sentence = new AnswerSummary(answer).sentences().get(0);
             String where = "seed " + seed + ": " + sentence;

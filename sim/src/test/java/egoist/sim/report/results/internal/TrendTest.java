@@ -41,4 +41,29 @@ class TrendTest {
         assertTrue(trends(seeds, epoch -> 120 - 0.5 * epoch) >= 190);
         assertTrue(trends(seeds, epoch -> 80 + 0.5 * epoch) >= 190);
     }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 4, 5, 10, 30})
+    void settledSeedsDoNotHideThoseThatMove(int seeds) {
+        SplitMix64 random = new SplitMix64(seeds);
+        for (int trial = 0; trial < 40; trial++) {
+            int sign = trial % 2 == 0 ? 1 : -1;
+            Map<Integer, double[]> samples =
+                    window(seeds, epoch -> sign * 100, random).bySeed();
+            samples.putAll(
+                    window((seeds + 2) / 3, epoch -> sign * 5 * epoch, random).bySeed());
+            Series series = new Series(samples);
+
+            assertTrue(series.isShifted(), "trial " + trial);
+            assertTrue(sign * Trend.change(series, 40, trial < 20) > 50, "trial " + trial);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3, 10})
+    void aNegativeFigureSettlesLikeAPositiveOne(int seeds) {
+        assertTrue(trends(seeds, epoch -> -100) <= 4);
+        assertTrue(trends(seeds, epoch -> -100_000 - epoch) <= 4);
+        assertTrue(trends(seeds, epoch -> -80 - 0.5 * epoch) >= 190);
+    }
 }
