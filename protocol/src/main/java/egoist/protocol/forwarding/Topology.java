@@ -135,7 +135,13 @@ public final class Topology {
     @Internal
     public TreePlanner planner() {
         if (planner == null) {
-            planner = new TreePlanner(this, keys);
+            planner = new TreePlanner(
+                    neighbours,
+                    costs,
+                    keys,
+                    peer -> member(peer).uplinkMbps,
+                    peer -> member(peer).relays,
+                    peer -> member(peer).legacy);
         }
         return planner;
     }

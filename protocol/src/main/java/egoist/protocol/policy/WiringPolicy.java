@@ -90,7 +90,7 @@ public interface WiringPolicy {
     @Internal
     @Deprecated
     default Discovery discovery(int degree) {
-        return Discovery.of(this, degree);
+        return Discovery.of(reads(degree), degree);
     }
 
     /**

@@ -95,7 +95,7 @@ public final class Assertion {
      * @hidden
      */
     @Internal
-    public record Setting(String metric, int peers, int degree, Point point) {
+    public record Setting(String metric, int peers, int degree, Point point) implements Doubts.Conditions {
         /**
          * Creates the conditions of a comparison (metric, n and k) for an experiment that varies no other parameters.
          */

@@ -64,8 +64,10 @@ record Scope(Map<Reference, List<Finding>> findings, List<String> policies, List
     private Map<Reference, Doubts.Term> terms() {
         Map<Reference, Doubts.Term> terms = new LinkedHashMap<>();
         findings.keySet()
-                .forEach(term ->
-                        find(term).ifPresent(finding -> terms.put(term, new Doubts.Term(term.figure(), finding))));
+                .forEach(term -> find(term)
+                        .ifPresent(finding -> terms.put(
+                                term,
+                                new Doubts.Term(term.figure(), finding.policy(), finding.group(), finding.setting()))));
         return terms;
     }
 

@@ -294,7 +294,7 @@ final class UnusedRules {
             WiringPolicy policy = scenario.policies().get(i).made();
             int degree = policy.degree(Collections.max(scenario.degrees()), Collections.max(scenario.peers()));
             unless(
-                    Discovery.of(policy, degree).measures(),
+                    Discovery.of(policy.reads(degree), degree).measures(),
                     "a policy that measures no links",
                     Pattern.quote("policies[" + i + "].budget-kbps"),
                     "it has no searches to save");

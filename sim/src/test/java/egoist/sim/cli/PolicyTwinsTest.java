@@ -58,8 +58,8 @@ class PolicyTwinsTest {
                 OwnPrograms.all().open(file, WiringPolicy.class).entry().create(Map.of());
         try (CheckedPolicy checked = ForwardingPolicy.find(script, CheckedPolicy.class)) {
             assertEquals(
-                    Discovery.of(twin, DEGREE),
-                    Discovery.of(script, DEGREE),
+                    Discovery.of(twin.reads(DEGREE), DEGREE),
+                    Discovery.of(script.reads(DEGREE), DEGREE),
                     checked.program().entry().name());
             assertEquals(twin.nearestNeeded(DEGREE), script.nearestNeeded(DEGREE));
             for (int seed = 0; seed < 40; seed++) {

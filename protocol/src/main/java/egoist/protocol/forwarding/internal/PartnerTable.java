@@ -2,7 +2,6 @@ package egoist.protocol.forwarding.internal;
 
 import egoist.protocol.forwarding.ForwardingProblem;
 import egoist.protocol.forwarding.ForwardingRule;
-import egoist.protocol.forwarding.Topology;
 import egoist.protocol.random.SplitMix64;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -56,15 +55,15 @@ final class PartnerTable {
      * Returns this peer's links in the format of {@link TreePlanner#links}, or none if the topology has the same. It
      * lags behind, because announcements are delayed.
      */
-    List<Long> linksUnlessIn(Topology topology) {
-        int[] announced = topology.neighbours(context.self);
+    List<Long> linksUnlessIn(TreePlanner planner) {
+        int[] announced = planner.neighbours(context.self);
         boolean same = announced.length == carrying.length;
         for (int i = 0; same && i < announced.length; i++) {
             same = find(announced[i]) != null;
         }
         List<Long> links = new ArrayList<>();
         for (int i = 0; !same && i < carrying.length; i++) {
-            if (carrying[i] < topology.peers()) {
+            if (carrying[i] < planner.peers()) {
                 links.add(TreePlanner.pair(costs[i], carrying[i]));
             }
         }

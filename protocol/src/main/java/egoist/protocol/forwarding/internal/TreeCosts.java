@@ -92,7 +92,7 @@ final class TreeCosts {
         if (demand.classic()) {
             return 0;
         }
-        if (peer != demand.source() && !planner.topology.member(peer).relays()) {
+        if (peer != demand.source() && !planner.relays.test(peer)) {
             return UNWILLING;
         }
         // Spare parents come too late for a long batch, so it is not used to try a peer again.

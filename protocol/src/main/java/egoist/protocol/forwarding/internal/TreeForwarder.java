@@ -67,7 +67,7 @@ final class TreeForwarder {
         turn = load > TreeCosts.HEAVY_LOAD * conditions.medianMbps() ? (turn + 1) % TreeDemand.TURNS : 0;
         SourceTree tree = planner.tree(new TreeDemand(
                 context.self,
-                partners.linksUnlessIn(planner.topology),
+                partners.linksUnlessIn(planner),
                 TreeDemand.sizeClass(batch.bytes()),
                 rule.uplinkMbps(),
                 context.environment.audience(batch),

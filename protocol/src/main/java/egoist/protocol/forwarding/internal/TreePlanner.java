@@ -1,27 +1,34 @@
 package egoist.protocol.forwarding.internal;
 
-import egoist.protocol.forwarding.Topology;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.IntPredicate;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
-/** Caches the trees of one {@link Topology}, and what their computations share. Not thread-safe. */
+/** Caches the trees of one topology, and what their computations share. Not thread-safe. */
 public final class TreePlanner {
     /** The cache is emptied when its trees span this many peers in total, which takes a few megabytes. */
     private static final int MAX_CACHED_PEERS = 1 << 17;
 
     private static final double MIN_MBPS = 0.001;
 
-    final Topology topology;
+    /** The rate in Mbit/s that each peer announces for its uplink; 0 if it announces none. */
+    private final IntToDoubleFunction uplinkMbps;
+
+    /** Whether a peer forwards the messages of others. */
+    final IntPredicate relays;
     /** Whether a linked peer is a node of version 0.4. */
     final boolean hasLegacy;
 
     /** The peers that have links. */
     final BitSet present = new BitSet();
 
+    private final int[][] neighbours;
+    private final int[][] costs;
     private final long[] keys;
     private final Map<TreeDemand, SourceTree> trees = new HashMap<>();
     /** Each peer's position in the order of the keys. Like the links, it is computed for the first tree. */
@@ -32,13 +39,22 @@ public final class TreePlanner {
     private double medianMbps;
 
     /** @param keys a number for each peer on which all peers agree */
-    public TreePlanner(Topology topology, long[] keys) {
-        this.topology = topology;
+    public TreePlanner(
+            int[][] neighbours,
+            int[][] costs,
+            long[] keys,
+            IntToDoubleFunction uplinkMbps,
+            IntPredicate relays,
+            IntPredicate legacy) {
+        this.neighbours = neighbours;
+        this.costs = costs;
+        this.uplinkMbps = uplinkMbps;
+        this.relays = relays;
         this.keys = keys;
         for (int peer = 0; peer < keys.length; peer++) {
-            present.set(peer, topology.neighbours(peer).length > 0);
+            present.set(peer, neighbours[peer].length > 0);
         }
-        this.hasLegacy = present.stream().anyMatch(peer -> topology.member(peer).legacy());
+        this.hasLegacy = present.stream().anyMatch(legacy);
     }
 
     int peers() {
@@ -48,6 +64,10 @@ public final class TreePlanner {
     /** Returns the name of a peer in a {@link Route}. */
     int name(int peer) {
         return Route.name(keys[peer]);
+    }
+
+    int[] neighbours(int peer) {
+        return neighbours[peer];
     }
 
     int rank(int peer) {
@@ -61,7 +81,7 @@ public final class TreePlanner {
 
     /** Returns the uplink rate that a peer announces, or else the assumed one. */
     double mbps(int peer, double assumed) {
-        double announced = topology.member(peer).uplinkMbps();
+        double announced = uplinkMbps.applyAsDouble(peer);
         return announced > 0 ? Math.max(MIN_MBPS, announced) : assumed;
     }
 
@@ -69,7 +89,7 @@ public final class TreePlanner {
     double medianMbps(double assumed) {
         if (assumed != assumedMbps) {
             double[] rates = present.stream()
-                    .filter(peer -> topology.member(peer).relays())
+                    .filter(relays)
                     .mapToDouble(peer -> mbps(peer, assumed))
                     .sorted()
                     .toArray();
@@ -107,10 +127,10 @@ public final class TreePlanner {
         }
         links = new long[peers()][];
         for (int peer = 0; peer < peers(); peer++) {
-            int[] targets = topology.neighbours(peer);
-            int[] costs = topology.costs(peer);
+            int[] targets = neighbours[peer];
+            int[] linkCosts = costs[peer];
             long[] sorted = new long[targets.length];
-            Arrays.setAll(sorted, i -> pair(costs[i], ranks[targets[i]]));
+            Arrays.setAll(sorted, i -> pair(linkCosts[i], ranks[targets[i]]));
             Arrays.sort(sorted);
             Arrays.setAll(sorted, i -> pair(sorted[i] >> Integer.SIZE, byRank[(int) sorted[i]]));
             links[peer] = sorted;

@@ -89,7 +89,7 @@ public final class PartialPeer implements OverlayPeer {
                     .orElseGet(
                             () -> "the policy " + PartialViews.refusal(policy).orElseThrow()));
         }
-        Discovery needs = Discovery.of(policy, config.degree());
+        Discovery needs = Discovery.of(policy.reads(config.degree()), config.degree());
         MemberSample view = new MemberSample(id, config.viewing().size());
         this.shuffler = new Shuffler(self, view);
         this.nearest = new NearestPeers(needs.kept());

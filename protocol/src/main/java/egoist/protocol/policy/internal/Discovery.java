@@ -2,7 +2,6 @@ package egoist.protocol.policy.internal;
 
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.Reads.Input;
-import egoist.protocol.policy.WiringPolicy;
 
 /**
  * What a peer with a partial view must find out before its policy decides. The peer sends no other requests.
@@ -24,9 +23,8 @@ public record Discovery(
     /** The near peers that a search remembers beyond those that the policy links to. */
     private static final int EXTRA_KEPT = 8;
 
-    /** Returns the search for a declared policy that opens {@code degree} links. */
-    public static Discovery of(WiringPolicy policy, int degree) {
-        Reads reads = policy.reads(degree);
+    /** Returns the search for the declaration of a policy that opens {@code degree} links. */
+    public static Discovery of(Reads reads, int degree) {
         int close = reads.count(Input.NEAREST);
         boolean all = close == 0 && reads.hasAny(Input.COSTS, Input.LINKS) && !reads.hasAny(Input.SAMPLE, Input.VIEW);
         int kept = reads.has(Input.VIEW)

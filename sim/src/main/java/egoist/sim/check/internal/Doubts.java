@@ -1,6 +1,6 @@
 package egoist.sim.check.internal;
 
-import egoist.sim.check.Assertion;
+import egoist.sim.sweep.Point;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -10,8 +10,19 @@ import java.util.function.ToDoubleFunction;
 public interface Doubts {
     Doubts NONE = (term, others) -> Optional.empty();
 
-    /** A figure, named as in an assertion, of one result. */
-    record Term(String figure, Assertion.Finding finding) {}
+    /** The conditions of a result, apart from its policy. Their text is meant for messages. */
+    interface Conditions {
+        String metric();
+
+        int peers();
+
+        int degree();
+
+        Point point();
+    }
+
+    /** A figure, named as in an assertion, of one result. The group is empty for all peers. */
+    record Term(String figure, String policy, String group, Conditions setting) {}
 
     /** @param worst NaN if nothing can be said about the value */
     record Doubt(String reason, double worst) {}

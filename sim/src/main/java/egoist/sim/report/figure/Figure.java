@@ -2,7 +2,6 @@ package egoist.sim.report.figure;
 
 import egoist.protocol.annotation.Internal;
 import egoist.sim.measure.internal.MeasureLabels;
-import egoist.sim.report.compare.internal.ReachCurves;
 import egoist.sim.report.results.Treatment;
 import java.util.List;
 
@@ -24,6 +23,9 @@ public record Figure(
         List<String> categories,
         List<Series> series,
         double warmup) {
+    /** The id of the chart of the share of peers that messages have reached over time. */
+    public static final String REACH_ID = "reach";
+
     /**
      * The type of a chart.
      *
@@ -84,9 +86,7 @@ public record Figure(
      * that share is reached.
      */
     public boolean isDistribution() {
-        return id.equals(PathFigures.ID)
-                || id.equals(ReachCurves.ID)
-                || PropagationFigures.isCurve(MeasureLabels.plain(id));
+        return id.equals(PathFigures.ID) || id.equals(REACH_ID) || PropagationFigures.isCurve(MeasureLabels.plain(id));
     }
 
     /** Returns the seconds in one unit of the x axis; NaN if that axis is not a time. */

@@ -40,7 +40,7 @@ final class KnowledgeNotes {
                             .knows(policy.selection().values());
             if (knows != Knowledge.MESH) {
                 String text = scenario.partialViews() && knows != Knowledge.LANDMARKS
-                        ? search(Discovery.of(made, degree))
+                        ? search(Discovery.of(made.reads(degree), degree))
                         : knows.toString();
                 boolean scores = scenario.partialViews()
                         ? made.reads(degree).scoresDeliveries()
@@ -50,7 +50,7 @@ final class KnowledgeNotes {
                                 key -> new TreeSet<>())
                         .add(policy.label());
                 int extent = scenario.partialViews() && knows != Knowledge.LANDMARKS
-                        ? extent(Discovery.of(made, degree))
+                        ? extent(Discovery.of(made.reads(degree), degree))
                         : extent(knows);
                 boolean extra = scores || !further(own).isEmpty();
                 byExtent.computeIfAbsent(2 * extent + (extra ? 1 : 0), key -> new TreeSet<>())

@@ -2,7 +2,7 @@ package egoist.sim.report.plot;
 
 import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.report.Summary;
-import egoist.sim.report.compare.internal.ReachCurves;
+import egoist.sim.report.figure.Figure;
 import egoist.sim.report.figure.SweepMap;
 import egoist.sim.report.results.Treatment;
 import java.util.ArrayList;
@@ -90,7 +90,7 @@ final class MainDrawings {
     private boolean isDefault(Drawing drawing) {
         if (drawing instanceof AnswerDrawing
                 || drawing instanceof TradeOffDrawing
-                || drawing.id().equals(ReachCurves.ID)) {
+                || drawing.id().equals(Figure.REACH_ID)) {
             return true;
         }
         if (drawing.id().startsWith("sweep-ratio")) {

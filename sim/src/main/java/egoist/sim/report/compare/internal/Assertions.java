@@ -113,16 +113,13 @@ public final class Assertions implements Doubts {
             return Optional.empty();
         }
         Candidate own = candidate(term);
-        String subject = term.figure() + " of "
-                + (term.finding().policy() + " " + term.finding().group()).strip() + " ("
-                + term.finding().setting() + ")";
-        if (!term.finding().group().isEmpty()
-                && name(term).endsWith("-ms")
-                && Question.hasOnlyMessages(observations.names())) {
+        String subject =
+                term.figure() + " of " + (term.policy() + " " + term.group()).strip() + " (" + term.setting() + ")";
+        if (!term.group().isEmpty() && name(term).endsWith("-ms") && Question.hasOnlyMessages(observations.names())) {
             return Optional.of(new Doubt(
                     subject
                             + " is the time of a message that nobody published; use a term like measure(messages-reception-p90-ms:group-"
-                            + term.finding().group() + ")",
+                            + term.group() + ")",
                     Double.NaN));
         }
         if (!own.values().isComplete()) {
@@ -196,10 +193,10 @@ public final class Assertions implements Doubts {
     }
 
     private Candidate candidate(Term term) {
-        Assertion.Setting at = term.finding().setting();
-        Treatment treatment = new Treatment(term.finding().policy(), at.degree(), at.peers(), at.metric(), at.point());
+        Conditions at = term.setting();
+        Treatment treatment = new Treatment(term.policy(), at.degree(), at.peers(), at.metric(), at.point());
         String omits = observations.outcome(name(term)).omits();
-        return outcome(treatment, name(term), term.finding().group())
+        return outcome(treatment, name(term), term.group())
                 .candidate(treatment, omits, "")
                 .among(isPart ? Set.of() : observations.planned(treatment));
     }

@@ -12,8 +12,6 @@ import java.util.Optional;
 
 /** Builds the chart of the share of peers reached over time, with a curve for each compared value. */
 public final class ReachCurves {
-    public static final String ID = "reach";
-
     private ReachCurves() {}
 
     /** Returns nothing unless the outcome is one of messages. */
@@ -30,7 +28,7 @@ public final class ReachCurves {
         Treatment.Setting at = new Treatment.Setting(setting.metric(), 0, 0, new Point(setting.at()));
         return curves.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Figure(ID, Figure.Kind.LINES, words, at, List.of(), curves));
+                : Optional.of(new Figure(Figure.REACH_ID, Figure.Kind.LINES, words, at, List.of(), curves));
     }
 
     private static Figure.Series curve(Answer.Entry entry) {
