@@ -2,6 +2,8 @@ package egoist.node;
 
 import egoist.node.driver.PeerDriver;
 import egoist.node.driver.internal.Harness;
+import egoist.node.driver.internal.PeerOutputs;
+import egoist.node.driver.internal.PeerSetup;
 import egoist.node.identity.GlobalId;
 import egoist.node.identity.internal.RevocationList;
 import egoist.node.state.internal.DataDirectory;
@@ -99,19 +101,15 @@ public final class Node implements NodeView, AutoCloseable {
             opened = new OwnMachine(settings, config, harness, transport, rules, announcer);
             this.machine = opened;
             this.snapshots = new SnapshotKeeper(machine, transport, announcer, clock, harness.statusSlowdown());
-            this.driver = new PeerDriver(
-                    threads,
-                    clock,
+            PeerSetup setup = new PeerSetup(
                     machine::make,
                     config.policy(),
-                    transport::send,
-                    counters,
-                    this::afterInput,
-                    announcer::decided,
-                    this::failed);
-            driver.addDeliveriesWith(machine::withDeliveries);
-            driver.describeLettersWith(snapshots::nameOf, config.rewiring().epochMicros());
-            driver.reportLinksTo(snapshots::linkChanged);
+                    machine::withDeliveries,
+                    snapshots::nameOf,
+                    config.rewiring().epochMicros());
+            PeerOutputs outputs = new PeerOutputs(
+                    transport::send, snapshots::linkChanged, this::afterInput, announcer::decided, this::failed);
+            this.driver = new PeerDriver(threads, clock, counters, setup, outputs);
             this.survey = new Survey(transport, driver);
             toDriver.connect(driver, survey);
             transport.reuse(snapshots::isUnknown);

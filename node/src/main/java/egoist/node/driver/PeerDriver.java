@@ -3,6 +3,8 @@ package egoist.node.driver;
 import egoist.config.InvalidProgramException;
 import egoist.node.NodeCounters;
 import egoist.node.NodeThreads;
+import egoist.node.driver.internal.PeerOutputs;
+import egoist.node.driver.internal.PeerSetup;
 import egoist.node.transport.Delivery;
 import egoist.node.transport.WallClock;
 import egoist.protocol.Environment;
@@ -31,7 +33,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -55,7 +56,6 @@ import org.jspecify.annotations.Nullable;
 public final class PeerDriver implements Environment, Delivery, AutoCloseable {
     private static final int MAX_MESSAGES = 16_384;
     private static final long MAX_WAIT_MICROS = 250_000;
-    private static final long STALL_MICROS = 1_000_000;
     private static final long LOAD_MICROS = 1_000_000;
     private static final long RETRY_MICROS = 1_000_000;
     private static final long SLOW_RECEIVE_MICROS = 2_000_000;
@@ -64,11 +64,8 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
 
     private final WallClock clock;
     private final WiringPolicy policy;
-    private final BiConsumer<Integer, Message> sender;
     private final NodeCounters counters;
-    private final Runnable afterInput;
-    private final LongConsumer decided;
-    private final Consumer<RuntimeException> failed;
+    private final PeerOutputs outputs;
     private final StateMachine machine;
     private final LinkedBlockingQueue<Input> inbox = new LinkedBlockingQueue<>();
     private final AtomicInteger messagesWaiting = new AtomicInteger();
@@ -77,19 +74,19 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
     private final CompletableFuture<Void> gone = new CompletableFuture<>();
     private final NodeThreads.Standing thread;
     private final NodeThreads.Standing solver;
+    private final NodeThreads.Standing ticker;
 
     /** Both are null unless the policy has a rule for in-links. */
     private final @Nullable LinkScreen screen;
 
     private final NodeThreads.@Nullable Standing screener;
     private volatile long turnMicros;
-    private final AtomicLong stalledMicros = new AtomicLong();
+    private final PeerClock peerClock;
     private final FadingPeak late = new FadingPeak(60_000_000);
     private final DecisionHealth decisions = new DecisionHealth();
     private final DecisionHealth letters = new DecisionHealth("the policy's receive", "letters go unanswered");
 
-    private volatile LetterFailures letterFailures =
-            new LetterFailures(id -> "peer " + id, TimeUnit.MINUTES.toMicros(1));
+    private volatile LetterFailures letterFailures;
 
     /** The latest number that the policy has recorded under each name. */
     private final Map<String, Double> records = new ConcurrentHashMap<>();
@@ -97,8 +94,8 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
     /** The duration of the latest call of the policy for a letter. */
     private volatile long receiveMicros;
 
-    private volatile UnaryOperator<WiringProblem> deliveries = UnaryOperator.identity();
-    private volatile Consumer<OverlayEvent> linkChanges = change -> {};
+    private volatile UnaryOperator<WiringProblem> deliveries;
+    private volatile Consumer<OverlayEvent> linkChanges;
     private long nowMicros;
     private long loadMicros;
     private double load;
@@ -111,71 +108,34 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
      */
     private record Input(Runnable action, long arrivalMicros) {}
 
-    /**
-     * Creates a driver with its own thread group.
-     *
-     * @param machines creates the peer for this environment
-     * @param policy solves the peer's wiring problems
-     * @param sender sends the peer's messages without blocking
-     * @param afterInput runs on the peer's thread after each input
-     * @param decided receives the duration of each decision in microseconds, on the decision thread
-     * @param failed receives each exception that the peer throws, which indicates a bug; the driver continues with the
-     *     next input
-     */
-    public PeerDriver(
-            String name,
-            WallClock clock,
-            Function<Environment, StateMachine> machines,
-            WiringPolicy policy,
-            BiConsumer<Integer, Message> sender,
-            NodeCounters counters,
-            Runnable afterInput,
-            LongConsumer decided,
-            Consumer<RuntimeException> failed) {
-        this(
-                new NodeThreads(name, counters, event -> {}),
-                clock,
-                machines,
-                policy,
-                sender,
-                counters,
-                afterInput,
-                decided,
-                failed);
-    }
-
     /** Creates a driver whose threads belong to the node's supervised {@code threads}. */
     public PeerDriver(
-            NodeThreads threads,
-            WallClock clock,
-            Function<Environment, StateMachine> machines,
-            WiringPolicy policy,
-            BiConsumer<Integer, Message> sender,
-            NodeCounters counters,
-            Runnable afterInput,
-            LongConsumer decided,
-            Consumer<RuntimeException> failed) {
+            NodeThreads threads, WallClock clock, NodeCounters counters, PeerSetup setup, PeerOutputs outputs) {
         this.clock = clock;
-        this.policy = policy;
-        this.sender = sender;
+        this.policy = setup.policy();
         this.counters = counters;
-        this.afterInput = afterInput;
-        this.decided = decided;
-        this.failed = failed;
+        this.outputs = outputs;
+        this.deliveries = setup.deliveries();
+        this.linkChanges = outputs.linkChanges();
+        this.letterFailures = new LetterFailures(setup.names(), setup.epochMicros());
+        this.peerClock = new PeerClock(clock::micros, () -> counters.rejected("stall"));
         Arrays.fill(dueMicros, NEVER);
         this.nowMicros = clock.micros();
         this.turnMicros = nowMicros;
-        this.machine = machines.apply(this);
+        this.machine = setup.machines().apply(this);
         this.thread = threads.standing("peer", this::runOnce);
         this.solver = threads.standing("decisions", this::solve);
+        this.ticker = threads.standing("clock", peerClock::tick);
         InLinkRule rule = policy.forPeer(0).inLinkRule();
-        this.screen = rule == null ? null : new LinkScreen(rule, clock::micros, this::screened, failed);
+        this.screen = rule == null ? null : new LinkScreen(rule, clock::micros, this::screened, outputs.failed());
         this.screener = screen == null ? null : threads.standing("in-links", screen::runOnce);
     }
 
     /** Starts the peer. */
     public void start() {
         add(machine::start);
+        peerClock.start();
+        ticker.start();
         thread.start();
         solver.start();
         if (screener != null) {
@@ -247,10 +207,17 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
         add(action);
     }
 
-    /** Computes a value on the peer's thread. */
+    /** Computes a value on the peer's thread. If that throws, the future fails, and the failure is reported as for any input. */
     public <T> CompletableFuture<T> ask(Supplier<T> question) {
         CompletableFuture<T> answer = new CompletableFuture<>();
-        add(() -> answer.complete(question.get()));
+        add(() -> {
+            try {
+                answer.complete(question.get());
+            } catch (RuntimeException | Error e) {
+                answer.completeExceptionally(e);
+                throw e;
+            }
+        });
         return answer;
     }
 
@@ -261,7 +228,7 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
 
     /** Returns the total time for which this process has been stalled, in microseconds. */
     public long stalledMicros() {
-        return stalledMicros.get();
+        return peerClock.stalledMicros();
     }
 
     /** Returns the maximum recent lateness of a timer, in microseconds. The value decays over a minute. */
@@ -280,11 +247,6 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
         return warning.isEmpty() && screen != null ? screen.warning() : warning;
     }
 
-    /** Makes the errors of letters name their senders, and stay in {@link #policyWarning} for some epochs. */
-    public void describeLettersWith(IntFunction<String> names, long epochMicros) {
-        letterFailures = new LetterFailures(names, epochMicros);
-    }
-
     /** Returns the latest number that the policy has recorded under each name. */
     public SortedMap<String, Double> records() {
         return new TreeMap<>(records);
@@ -292,33 +254,23 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
 
     // The event loop.
 
-    private long peerMicros() {
-        return clock.micros() - stalledMicros.get();
-    }
-
     private void runOnce() throws InterruptedException {
-        long beganMicros = clock.micros();
-        long wait = Math.max(0, Math.min(MAX_WAIT_MICROS, nextDue() - peerMicros()));
+        long wait = Math.max(0, Math.min(MAX_WAIT_MICROS, nextDue() - peerClock.read()));
         Input input = inbox.poll(wait, TimeUnit.MICROSECONDS);
-        long stall = clock.micros() - beganMicros - wait;
-        if (stall > STALL_MICROS) {
-            stalledMicros.addAndGet(stall);
-            counters.rejected("stall");
-        }
         turnMicros = clock.micros();
-        late.note(peerMicros() - nextDue(), turnMicros);
+        late.note(peerClock.read() - nextDue(), turnMicros);
         try {
             turn(input);
         } catch (RuntimeException e) {
             if (e instanceof InvalidProgramException) { // a policy's memory is computed on this thread
                 decisions.failed(e);
             }
-            failed.accept(e);
+            outputs.failed().accept(e);
         }
     }
 
     private void turn(@Nullable Input input) {
-        nowMicros = Math.max(nowMicros, peerMicros());
+        nowMicros = Math.max(nowMicros, peerClock.read());
         if (nowMicros - loadMicros > LOAD_MICROS) {
             loadMicros = nowMicros;
             load = Math.max(0, MACHINE.getSystemLoadAverage());
@@ -335,7 +287,7 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
         if (machine.gone()) {
             gone.complete(null);
         }
-        afterInput.run();
+        outputs.afterInput().run();
     }
 
     /** Fires a timer. If the peer throws, the timer is rescheduled, because otherwise it might never fire again. */
@@ -355,7 +307,7 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
      */
     private long handledMicros() {
         Input next = inbox.peek();
-        return next == null ? NEVER : next.arrivalMicros - stalledMicros.get();
+        return next == null ? NEVER : next.arrivalMicros - peerClock.stalledMicros();
     }
 
     private long nextDue() {
@@ -385,15 +337,15 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
             if (letter != null) {
                 receiveMicros = micros;
             } else {
-                decided.accept(micros);
+                outputs.decided().accept(micros);
             }
         } catch (RuntimeException e) {
             if (letter == null) {
                 health.failed(e);
-                failed.accept(e);
+                outputs.failed().accept(e);
             } else {
                 health.ended();
-                failed.accept(letterFailures.failed(problem.self(), letter.peer(), e, clock.micros()));
+                outputs.failed().accept(letterFailures.failed(problem.self(), letter.peer(), e, clock.micros()));
             }
         } finally {
             add(answer);
@@ -409,7 +361,7 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
 
     @Override
     public void send(int to, Message message) {
-        sender.accept(to, message);
+        outputs.sender().accept(to, message);
     }
 
     @Override
@@ -434,19 +386,9 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
         add(() -> machine.screened(requester, closed));
     }
 
-    /** Sets the function that adds the arrivals of real messages to a problem. It runs on the peer's thread. */
-    public void addDeliveriesWith(UnaryOperator<WiringProblem> function) {
-        deliveries = function;
-    }
-
     @Override
     public WiringProblem withDeliveryCosts(WiringProblem problem) {
         return deliveries.apply(problem);
-    }
-
-    /** Sets the receiver of the changes of the peer's own links. It runs on the peer's thread. */
-    public void reportLinksTo(Consumer<OverlayEvent> receiver) {
-        linkChanges = receiver;
     }
 
     @Override
@@ -473,8 +415,93 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
     public void close() {
         thread.end();
         solver.end();
+        ticker.end();
         if (screener != null) {
             screener.end();
         }
+    }
+
+    // The members below serve only callers of released versions.
+
+    /**
+     * Creates a driver with its own thread group.
+     *
+     * @deprecated pass a {@link PeerSetup} and {@link PeerOutputs}, which describe the arguments
+     */
+    @Deprecated
+    public PeerDriver(
+            String name,
+            WallClock clock,
+            Function<Environment, StateMachine> machines,
+            WiringPolicy policy,
+            BiConsumer<Integer, Message> sender,
+            NodeCounters counters,
+            Runnable afterInput,
+            LongConsumer decided,
+            Consumer<RuntimeException> failed) {
+        this(
+                new NodeThreads(name, counters, event -> {}),
+                clock,
+                machines,
+                policy,
+                sender,
+                counters,
+                afterInput,
+                decided,
+                failed);
+    }
+
+    /**
+     * Creates a driver whose threads belong to the node's supervised {@code threads}.
+     *
+     * @deprecated pass a {@link PeerSetup} and {@link PeerOutputs}, which describe the arguments
+     */
+    @Deprecated
+    public PeerDriver(
+            NodeThreads threads,
+            WallClock clock,
+            Function<Environment, StateMachine> machines,
+            WiringPolicy policy,
+            BiConsumer<Integer, Message> sender,
+            NodeCounters counters,
+            Runnable afterInput,
+            LongConsumer decided,
+            Consumer<RuntimeException> failed) {
+        this(
+                threads,
+                clock,
+                counters,
+                new PeerSetup(machines, policy),
+                new PeerOutputs(sender, change -> {}, afterInput, decided, failed));
+    }
+
+    /**
+     * Makes the errors of letters name their senders, and stay in {@link #policyWarning} for some epochs.
+     *
+     * @deprecated use {@link PeerSetup}
+     */
+    @Deprecated
+    public void describeLettersWith(IntFunction<String> names, long epochMicros) {
+        letterFailures = new LetterFailures(names, epochMicros);
+    }
+
+    /**
+     * Sets the function that adds the arrivals of real messages to a problem. It runs on the peer's thread.
+     *
+     * @deprecated use {@link PeerSetup}
+     */
+    @Deprecated
+    public void addDeliveriesWith(UnaryOperator<WiringProblem> function) {
+        deliveries = function;
+    }
+
+    /**
+     * Sets the receiver of the changes of the peer's own links. It runs on the peer's thread.
+     *
+     * @deprecated use {@link PeerOutputs}
+     */
+    @Deprecated
+    public void reportLinksTo(Consumer<OverlayEvent> receiver) {
+        linkChanges = receiver;
     }
 }

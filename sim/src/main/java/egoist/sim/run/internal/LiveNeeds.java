@@ -21,7 +21,7 @@ record LiveNeeds(Scenario scenario, int peers, int links) {
     /** The share of every other resource that nodes may use. */
     private static final double SHARE = 0.8;
 
-    private static final int NODE_THREADS = 12;
+    private static final int NODE_THREADS = 13;
     private static final int NODE_DESCRIPTORS = 8;
     private static final int SCRIPT_DESCRIPTORS = 3;
     private static final double NODE_HEAP_BYTES = 1.5e6;
