@@ -25,6 +25,7 @@ final class Joining {
     private final Links links;
     private final Membership membership;
     private final LinkProber prober;
+    private final LinkState linkState;
     private final View view;
     private final Rewirer rewirer;
     private final boolean heals;
@@ -37,7 +38,14 @@ final class Joining {
     /** The pause that followed the last refused join request; 0 if none has been refused. */
     private long refusalMicros;
 
-    Joining(PeerContext context, Links links, Membership membership, LinkProber prober, View view, Rewirer rewirer) {
+    Joining(
+            PeerContext context,
+            Links links,
+            Membership membership,
+            LinkProber prober,
+            LinkState linkState,
+            View view,
+            Rewirer rewirer) {
         this.self = context.id();
         this.config = context.config().joining();
         this.environment = context.environment();
@@ -46,6 +54,7 @@ final class Joining {
         this.links = links;
         this.membership = membership;
         this.prober = prober;
+        this.linkState = linkState;
         this.view = view;
         this.rewirer = rewirer;
         this.heals = context.heals();
@@ -117,10 +126,22 @@ final class Joining {
         environment.wake(Timer.JOIN, jittered(config.retryMaxMicros()));
     }
 
-    /** Asks a member that was dead or unknown for its members, because it may belong to another part of a split overlay. */
+    /** Renews the contact with a member that the driver has reached, unless this peer has a link to it. */
     void reached(int member) {
+        if (member < 0 || member == self || links.find(member) != null) {
+            return;
+        }
+        linkState.reached(member);
         if (heals && !membership.alive(member)) {
+            // The member may belong to another part of a split overlay, so this peer asks for its members.
             environment.send(member, new JoinRequest(true));
+        }
+        rewirer.forget(member);
+        membership.heardFrom(member);
+        if (prober.cost(member) < 0) {
+            prober.pingSoon(member);
+        } else if (rewirer.isShort()) {
+            rewirer.decideSoon();
         }
     }
 

@@ -382,9 +382,15 @@ final class LinkState {
         summaryWanted = true;
     }
 
-    /** Makes this peer request all announcements from its next partner, like a newcomer, because it was cut off. */
-    void wantAll() {
-        allWanted = true;
+    /** Prepares for a link to a member that the driver has reached. */
+    void reached(int member) {
+        if (restarts.noted(member)) {
+            // The announcement that ends the restart travels only over links, which the notice itself would prevent.
+            restarts.forget(member);
+            database.forget(member);
+        }
+        // A peer that was cut off requests all announcements from its next partner, like a newcomer.
+        allWanted |= links.all().isEmpty();
     }
 
     /**

@@ -31,9 +31,7 @@ import org.jspecify.annotations.Nullable;
  * closes them, and {@link PathProber} tests paths. Each component calls only those below it, and reports events
  * upwards through {@link PeerNews}. The event handlers in this class define how the protocol reacts.
  */
-// Implements the deprecated Machine interface, because code written for released versions uses this class as a
-// Machine.
-@SuppressWarnings("deprecation")
+@SuppressWarnings("deprecation") // released callers use this class as a Machine
 public final class Peer extends PeerNews implements Machine, OverlayPeer {
     private static final int INITIAL_IDS = 64;
     private static final int[] NO_PEERS = {};
@@ -41,28 +39,41 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
     private final int id;
     private final Environment environment;
     private final Counters counters = new Counters();
+
+    // The tables that the components share.
     private final LinkStateDatabase database;
     private final Links links;
     private final Restarts restarts;
+    final SuspectLinks suspects;
+
+    // Which members are alive, and what links to them cost.
     private final Membership membership;
     private final LinkProber prober;
     final OwnCoordinate coordinate;
+
+    // Announcements, and this peer's links.
     private final LinkState linkState;
     private final OwnLinks own;
     private final Partners partners;
+
+    // The overlay as this peer sees it, and the checks of that view.
     private final Orphans orphans;
-    final SuspectLinks suspects;
     private final View view;
     private final DistantWatch distantWatch;
     private final PathProber pathProber;
+
+    // Choosing links.
     private final PolicyCalls calls;
     private final LinkMover mover;
     private final Rewirer rewirer;
     private final SplitWatch splitWatch;
     private final LinkRequests requests;
+
+    // Joining, leaving, and dispatching messages.
     private final Joining joining;
     private final Departure departure;
     private final Inbox inbox;
+
     /**
      * Whether this peer has left the overlay. The flag is kept here instead of in {@link Departure}, because it is
      * read for every message.
@@ -119,7 +130,7 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
         this.rewirer = new Rewirer(context, links, membership, own, orphans, view, facts, refusals, calls, mover);
         this.splitWatch = new SplitWatch(context, database, links, membership, prober, view, connecting, rewirer);
         this.requests = new LinkRequests(context, partners, facts, calls);
-        this.joining = new Joining(context, links, membership, prober, view, rewirer);
+        this.joining = new Joining(context, links, membership, prober, linkState, view, rewirer);
         this.departure = new Departure(context, links, linkState, own, partners, this);
         this.inbox = new Inbox(
                 environment,
@@ -262,24 +273,8 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
 
     @Override
     public void reached(int member) {
-        if (gone() || member < 0 || member == id || links.find(member) != null) {
-            return;
-        }
-        if (restarts.noted(member)) {
-            // The announcement that ends the restart travels only over links, which the notice itself would prevent.
-            restarts.forget(member);
-            database.forget(member);
-        }
-        if (links.all().isEmpty()) {
-            linkState.wantAll();
-        }
-        joining.reached(member);
-        rewirer.forget(member);
-        membership.heardFrom(member);
-        if (prober.cost(member) < 0) {
-            prober.pingSoon(member);
-        } else if (rewirer.isShort()) {
-            rewirer.decideSoon();
+        if (!gone()) {
+            joining.reached(member);
         }
     }
 
