@@ -208,8 +208,11 @@ final class DialTargets {
         seeds().forEach((seed, entry) -> {
             Callee callee = Callee.at(seed);
             keys.add(key(callee));
-            if (owner(seed, entry) == null && isMissing(callee, now)) {
-                targets.add(target(callee, 0, -1, true));
+            if (owner(seed, entry) == null) {
+                renewListing(callee, now);
+                if (isMissing(callee, now)) {
+                    targets.add(target(callee, 0, -1, true));
+                }
             }
         });
         List<KnownNode> others = directory.others();
@@ -231,13 +234,25 @@ final class DialTargets {
             return node == null || !lost.isAlive(node.id());
         }
         // A roster names this node to all who ask later, so one request is enough for as long as it lists this node.
-        boolean listed = address.asked != null
+        return !isListed(address, now);
+    }
+
+    /** Returns whether a roster at an address still lists this node. */
+    private boolean isListed(Address address, long now) {
+        KnownNode node = holder(address);
+        return node != null
+                && node.roster()
+                && address.asked != null
                 && Arrays.equals(node.probeKey(), address.asked.probeKey())
                 && now - address.connectedNanos <= listedNanos;
-        if (listed && linkTo(seed) != null) {
+    }
+
+    /** Extends this node's listing at a roster while they are connected, because the peer then renews its entry. */
+    private void renewListing(Callee seed, long now) {
+        Address address = address(seed);
+        if (isListed(address, now) && linkTo(seed) != null) {
             address.connectedNanos = now;
         }
-        return !listed;
     }
 
     private List<Target> missingMembers(List<KnownNode> others, long now) {

@@ -82,7 +82,7 @@ final class DebugCommand implements Callable<Integer> {
                 spec.commandLine().getOut(),
                 messages::info);
         Sweep sweep = arguments.readSweep(
-                programs.programs().wrapping(trap::watch), spec.commandLine().getErr());
+                programs.programs().withWrapper(trap::watch), spec.commandLine().getErr());
         if (sweep == null) {
             return ExitCodes.USAGE;
         }

@@ -115,7 +115,7 @@ public final class OwnPrograms {
 
     /** Returns a loader that leaves programs unchecked, instead of rejecting them, if they may not be started. */
     public OwnPrograms leavingOthers() {
-        return new OwnPrograms(rule, folders, repeated, false, kept);
+        return copy(repeated, false, kept);
     }
 
     /**
@@ -125,17 +125,36 @@ public final class OwnPrograms {
      * @param copies the programs that the run used
      */
     public OwnPrograms repeating(Path results, List<KeptProgram> copies) {
-        return new OwnPrograms(rule, folders, results, refuses, copies);
+        return copy(results, refuses, copies);
     }
 
     /** Returns a loader that starts the given files, which must be absolute and normalized, and no others. */
     public OwnPrograms only(List<Path> files) {
-        OwnPrograms loader = new OwnPrograms(rule, folders, repeated, refuses, kept);
+        OwnPrograms loader = copy(repeated, refuses, kept);
         loader.only = List.copyOf(files);
         return loader;
     }
 
-    /** Makes this loader pass each policy that a program creates, inside all of Egoist's wrappers, through a function. */
+    /** Returns a loader that passes each policy that a program creates, inside all of Egoist's wrappers, through a function. */
+    public OwnPrograms withWrapper(UnaryOperator<WiringPolicy> function) {
+        OwnPrograms loader = copy(repeated, refuses, kept);
+        loader.wrapper = function;
+        return loader;
+    }
+
+    private OwnPrograms copy(@Nullable Path results, boolean refusing, List<KeptProgram> copies) {
+        OwnPrograms loader = new OwnPrograms(rule, folders, results, refusing, copies);
+        loader.only = only;
+        loader.wrapper = wrapper;
+        return loader;
+    }
+
+    /**
+     * Sets the wrapper of this loader, and returns this loader.
+     *
+     * @deprecated use {@link #withWrapper}, which returns a copy like the other methods
+     */
+    @Deprecated
     public OwnPrograms wrapping(UnaryOperator<WiringPolicy> function) {
         wrapper = function;
         return this;
