@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Connects a node's streams, and the names that they have pinned, to its other parts. */
+/** Creates a node's {@link Streams}, and unpins names: a name in a rule stays bound to one member's key until it is released. */
 final class NodeStreams {
     private NodeStreams() {}
 

@@ -118,7 +118,10 @@ final class Rewirer {
         regained &= !mover.isSettled() || pending != null;
     }
 
-    /** Asks the members that refused a link or did not answer again, if there are no others. */
+    /**
+     * Tries again to open the missing links. If no other candidate is left, the members that refused a link or did not answer
+     * become candidates again.
+     */
     private void retry() {
         if (regained) {
             regained = false;

@@ -30,7 +30,7 @@ final class TalkingCalls implements PolicyCalls {
     private final Mailbox mailbox = new Mailbox();
     private Memory memory = Memory.NONE;
 
-    /** Whether the pending call has seen an id that now names another peer. */
+    /** Whether an id was given to another peer during the policy's pending call. The call's answer is then discarded. */
     private boolean outdated;
 
     TalkingCalls(

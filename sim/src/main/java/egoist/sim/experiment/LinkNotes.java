@@ -16,10 +16,10 @@ import java.util.stream.Stream;
 final class LinkNotes {
     private static final double MIN_LOST_SHARE = 0.05;
 
-    /** Half of all links lead to earlier peers if the order of the joins does not matter. */
+    /** A note needs more than this share of links to peers that joined earlier. Chance alone gives one half. */
     private static final double MIN_EARLIER_SHARE = 0.6;
 
-    /** The standard deviations by which that half must be exceeded. */
+    /** The share must also exceed one half by this many standard deviations. */
     private static final double MIN_DEVIATIONS = 4;
 
     private LinkNotes() {}

@@ -162,7 +162,10 @@ final class Decisions {
         }
     }
 
-    /** Starts the round of a talking policy, which waits for no link, message or credit. Without credit, its search is short. */
+    /**
+     * Starts a round of a policy that sends letters. Unlike other decisions, a round is not postponed until links have opened,
+     * messages have arrived or the traffic budget has recovered. An exhausted budget only shortens the search for candidates.
+     */
     private void startRound(Talker talking) {
         boolean alone = table.count(PartnerTable.OWN) == 0;
         boolean searches = needs.measures() || needs.deliveries();

@@ -80,7 +80,7 @@ public record PolicyProfile(
         BOUND,
         /** A long game of exact best response offers it as the fastest substitute. */
         FASTEST_SUBSTITUTE,
-        /** A newcomer needs it, so lists of policies begin with it. */
+        /** Lists of policies show it first, because new users are likely to look for it. */
         LISTED_FIRST,
         /** Its links are those of the flood workload. */
         FLOOD_WORKLOAD

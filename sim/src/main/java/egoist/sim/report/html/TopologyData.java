@@ -165,7 +165,7 @@ record TopologyData(
         return entry;
     }
 
-    /** Adds to a link of the history what the final link between the same peers has, if there is one. */
+    /** Returns a link of the history with the cost and the donated flag that it has in the final overlay, if it is still there. */
     private static Link completed(Link link, int from, int to, Map<Integer, List<Link>> finals) {
         return finals.getOrDefault(from, List.of()).stream()
                 .filter(last -> last.neighbour() == to)
