@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A script gives the same result twice, and never a stale one. */
@@ -197,6 +198,42 @@ class RepeatableScriptsTest {
         Run.assertSameCsv(folder.resolve("out"), folder.resolve("again"));
         assertEquals(6, Set.copyOf(values("own")).size());
         assertTrue(Files.readString(folder.resolve("out/own.py.log")).contains("give each its own seed"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"spawn", "forkserver"})
+    void theRemediesForSpawnedProcessesAreNamedAndWork(String method) throws IOException {
+        runs.write("tasks.py", "import random\ndef draw(seed): return random.Random(seed).random()");
+        String script = """
+            import multiprocessing, random, tasks
+            def measure(history):
+                with multiprocessing.get_context("%s").Pool(1) as pool:
+                    return pool.apply(tasks.draw, [random.getrandbits(64)])
+            """.formatted(method);
+        measure(script, "out");
+        measure(script, "again");
+        Run.assertSameCsv(folder.resolve("out"), folder.resolve("again"));
+        String log = Files.readString(folder.resolve("out/own.py.log"));
+        assertTrue(log.contains("its own seed") && log.contains("into a module"), log);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"work-packages/study, data", "study, my-site-packages", "site-packages/study, data"})
+    void theNameOfAFolderDoesNotHideAChangeOfData(String study, String data) throws IOException {
+        Path file = Files.createDirectories(folder.resolve(study).resolve(data)).resolve("number.txt");
+        runs.write(study + "/p.py", """
+            NUMBER = int(open("%s/number.txt").read())
+            def choose(problem):
+                problem.record("own", NUMBER)
+                return problem.nearest()[:problem.k]
+            """.formatted(data));
+        runs.write(study + "/s.yaml", SCENARIO + "policies: [p.py]");
+        for (int number : List.of(1, 2)) {
+            Files.writeString(file, "" + number);
+            Run.egoist("run", path(study + "/s.yaml"), "--allow-programs", "--out", path("out"))
+                    .expect(0);
+            assertTrue(Files.readString(folder.resolve("out/measures.csv")).contains(",own,120," + number));
+        }
     }
 
     @Test

@@ -14,10 +14,17 @@ path = os.path.abspath(sys.argv[2])
 folder = os.path.dirname(path)
 
 
+def is_in_packages(file: str) -> bool:
+    """Whether a file lies where packages are installed. For a file beside the script, the folders above the script's do not count."""
+    if file.startswith(folder + os.sep):
+        file = file.removeprefix(os.path.dirname(folder))
+    return not {"site-packages", "dist-packages"}.isdisjoint(file.split(os.sep))
+
+
 def is_beside(module: types.ModuleType) -> bool:
     """Whether a module is the user's own: below the folder of the script, and not installed there."""
     file = getattr(module, "__file__", None) or ""
-    return file.startswith(folder + os.sep) and "site-packages" not in file and file != path
+    return file.startswith(folder + os.sep) and not is_in_packages(file) and file != path
 
 
 def database_file(name: str) -> str:
@@ -60,7 +67,7 @@ class Reads:
         installed = any(file.startswith(each) and not (beside and path.startswith(each)) for each in self.INSTALLED)
         # A missing file counts, because it may appear later. Imports and tracebacks, however, try names that never exist.
         counts = os.path.isfile(file) or not (os.path.exists(file) or file.endswith((".pyc", ">")) or self.during == "measure")
-        if installed or "-packages" + os.sep in file or file == path or not counts:
+        if installed or is_in_packages(file) or file == path or not counts:
             return
         if beside and self.during == "load":
             if not file.endswith(".pyc"):

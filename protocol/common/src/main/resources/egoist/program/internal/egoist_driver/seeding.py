@@ -12,6 +12,9 @@ from typing import Any
 
 MASK = (1 << 64) - 1
 
+# multiprocessing and joblib import one of these when they first start a process that is no fork of this one.
+SPAWNERS = (".popen_spawn_posix", ".popen_spawn_win32", ".popen_forkserver", ".popen_loky_posix", ".popen_loky_win32")
+
 # The generator behind the functions of random.
 SHARED: Any = vars(random)["seed"].__self__
 
@@ -87,7 +90,13 @@ class Seeds:
         module.bit_generator.randbits = random.getrandbits  # where default_rng() gets a seed if it is given none
 
     def find_spec(self, name: str, search: Any, target: Any = None) -> Any:
-        """Finds numpy.random as Python would, but with a loader that seeds it."""
+        """Finds numpy.random as Python would, but with a loader that seeds it. Warns at the first spawned process."""
+        if name.endswith(SPAWNERS):
+            print(
+                "egoist: spawned processes are not seeded, and cannot import this script;"
+                " give each task that draws its own seed, and move the tasks' functions into a module beside the script",
+                file=sys.stderr,
+            )
         spec: Any = importlib.machinery.PathFinder.find_spec(name, search, target) if name == "numpy.random" else None
         if spec is not None:
             execute = spec.loader.exec_module
