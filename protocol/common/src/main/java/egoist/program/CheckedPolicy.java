@@ -22,6 +22,7 @@ import egoist.protocol.policy.internal.ProblemBuilder;
 import egoist.protocol.policy.internal.Recorded;
 import egoist.protocol.policy.internal.Talk;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -86,6 +87,11 @@ public final class CheckedPolicy implements ForwardingPolicy, AutoCloseable {
     public Reads reads(int degree) {
         Reads own = policy.reads(degree);
         return own.isDeclared() ? own : Reads.of(Input.LINKS);
+    }
+
+    /** Returns the names that the policy has recorded so far, in alphabetical order. */
+    public List<String> recordedNames() {
+        return names.stream().sorted().toList();
     }
 
     /** Returns whether the policy has so far kept every link that it was able to keep. */

@@ -30,7 +30,7 @@ final class CellRecorder implements RecordListener {
     @Override
     public void recorded(int peer, long atMicros, String name, double value) {
         if (!statistics.has(name) && RecordNames.isReserved(name)) {
-            throw clash(name);
+            throw new InvalidProgramException(RecordNames.clash(name));
         }
         statistics.add(peer, atMicros, name, value);
         if (history != null) {
@@ -63,17 +63,12 @@ final class CellRecorder implements RecordListener {
     Replication finish(Replication run) {
         for (Measured measured : run.measures()) {
             if (statistics.has(measured.name())) {
-                throw clash(measured.name());
+                throw new InvalidProgramException(RecordNames.clash(measured.name()));
             }
         }
         if (history != null) {
             history.sync();
         }
         return run.with(statistics.finish());
-    }
-
-    private static InvalidProgramException clash(String name) {
-        return new InvalidProgramException("a policy records '" + name
-                + "', but that name belongs to Egoist's own results; choose another, such as 'my-" + name + "'");
     }
 }

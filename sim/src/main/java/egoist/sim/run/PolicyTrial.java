@@ -1,6 +1,7 @@
 package egoist.sim.run;
 
 import egoist.config.InvalidProgramException;
+import egoist.program.CheckedPolicy;
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
@@ -17,8 +18,10 @@ import egoist.protocol.policy.internal.LinkFacts;
 import egoist.protocol.policy.internal.ProblemBuilder;
 import egoist.protocol.policy.internal.Talk;
 import egoist.protocol.random.SplitMix64;
+import egoist.sim.result.internal.RecordNames;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
@@ -75,6 +78,7 @@ public final class PolicyTrial {
                             + " decisions");
                 }
             }
+            checkNames(first);
         } finally {
             close(first);
             close(second);
@@ -125,7 +129,9 @@ public final class PolicyTrial {
     public OptionalInt converse() {
         WiringPolicy policy = policies.get();
         try {
-            return Talk.isUsedBy(policy) ? OptionalInt.of(LetterTrial.run(policy)) : OptionalInt.empty();
+            OptionalInt letters = Talk.isUsedBy(policy) ? OptionalInt.of(LetterTrial.run(policy)) : OptionalInt.empty();
+            checkNames(policy);
+            return letters;
         } finally {
             close(policy);
         }
@@ -164,6 +170,7 @@ public final class PolicyTrial {
                 double both = Stopwatch.threadCpuSeconds() - here + cpuSecondsBetween(before, scriptCpuSeconds());
                 used = Math.max(MIN_SECONDS, both) / (turn - first);
             }
+            checkNames(policy);
             return 1 / used;
         } finally {
             close(policy);
@@ -202,6 +209,16 @@ public final class PolicyTrial {
         return now.entrySet().stream()
                 .mapToDouble(each -> each.getValue() - before.getOrDefault(each.getKey(), 0.0))
                 .sum();
+    }
+
+    /** Refuses the names of records that every run would refuse. */
+    private static void checkNames(WiringPolicy policy) {
+        CheckedPolicy checked = ForwardingPolicy.find(policy, CheckedPolicy.class);
+        for (String name : checked == null ? List.<String>of() : checked.recordedNames()) {
+            if (RecordNames.isReserved(name)) {
+                throw new InvalidProgramException(RecordNames.clash(name));
+            }
+        }
     }
 
     private static void close(WiringPolicy policy) {

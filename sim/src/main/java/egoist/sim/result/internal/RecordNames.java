@@ -47,4 +47,10 @@ public final class RecordNames {
                         .anyMatch(each ->
                                 !each.source().startsWith("graph ") && (each.name() + ":").startsWith(name + ":"));
     }
+
+    /** Returns the error for a record whose name is taken. */
+    public static String clash(String name) {
+        return "a policy records '" + name
+                + "', but that name belongs to Egoist's own results; choose another, such as 'my-" + name + "'";
+    }
 }
