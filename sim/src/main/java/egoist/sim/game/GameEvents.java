@@ -5,7 +5,6 @@ import egoist.protocol.overlay.OverlayEvent.Cause;
 import egoist.protocol.overlay.OverlayEvent.Kind;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.internal.Recorded;
-import egoist.sim.game.internal.RecordSink;
 import egoist.sim.history.internal.RewiringCounter;
 import java.util.List;
 import java.util.function.Consumer;
@@ -17,14 +16,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class GameEvents {
     private final @Nullable Consumer<OverlayEvent> sink;
-    private final RecordSink records;
+    private final GameRecords records;
     private final int peers;
     private final long epochMicros;
     private final RewiringCounter counter = new RewiringCounter();
     private long nowMicros;
 
     /** @param sink null if no history is recorded */
-    GameEvents(@Nullable Consumer<OverlayEvent> sink, RecordSink records, int peers, long epochMicros) {
+    GameEvents(@Nullable Consumer<OverlayEvent> sink, GameRecords records, int peers, long epochMicros) {
         this.sink = sink;
         this.records = records;
         this.peers = peers;
@@ -33,7 +32,18 @@ final class GameEvents {
 
     /** Sets the time to that of a turn. Both numbers count from 0. */
     void turn(int epoch, int turn) {
-        nowMicros = epoch * epochMicros + Math.max(1, (long) (epochMicros * (turn + 1.0) / (peers + 1)));
+        nowMicros = timeOf(epoch, turn);
+        records.turn(epoch * epochMicros, nowMicros);
+    }
+
+    /** Begins a timer that is delivered before a turn. Links change only then, because the earlier samples have been taken. */
+    void timer(int epoch, int turn, long dueMicros) {
+        nowMicros = timeOf(epoch, turn);
+        records.timer(dueMicros);
+    }
+
+    private long timeOf(int epoch, int turn) {
+        return epoch * epochMicros + Math.max(1, (long) (epochMicros * (turn + 1.0) / (peers + 1)));
     }
 
     RewiringCounter counter() {
@@ -45,7 +55,7 @@ final class GameEvents {
     }
 
     void recorded(int peer, List<Recorded> values) {
-        values.forEach(each -> records.recorded(peer, nowMicros, each.name(), each.value()));
+        records.add(peer, values);
     }
 
     void refused(int peer, int farEnd, Cause cause) {

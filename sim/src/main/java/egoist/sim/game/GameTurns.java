@@ -58,6 +58,10 @@ final class GameTurns {
     private boolean ring;
     private long choices;
     private long lostLetters;
+
+    /** The links that policies see as their own after the last sample; null until then. */
+    private Wiring @Nullable [] afterEnd;
+
     /** For each peer that has joined, the sum of its path costs to the peers that it reaches; otherwise null. */
     private @Nullable PathSums paths;
 
@@ -198,10 +202,16 @@ final class GameTurns {
             if (stopped.getAsBoolean()) {
                 return false;
             }
-            events.turn(epoch, turn);
+            events.timer(epoch, turn, timer.micros());
             converse(problems.receive(timer, open(timer.mail().peer())), timer.micros());
         }
         return true;
+    }
+
+    /** Delivers the timers of the last epoch for their records; returns false if stopped. The measured overlay no longer changes. */
+    boolean deliverLastTimers(int epochs, long endMicros, BooleanSupplier stopped) {
+        afterEnd = links.wirings().clone();
+        return deliverTimers(epochs, 0, endMicros, stopped);
     }
 
     /**
@@ -242,7 +252,7 @@ final class GameTurns {
 
     /** Returns the links that a talking policy sees. Unlike other policies, it learns which of them the ring has displaced. */
     private Wiring open(int peer) {
-        Wiring wiring = links.wirings()[peer];
+        Wiring wiring = (afterEnd == null ? links.wirings() : afterEnd)[peer];
         return wiring.hasDonated() ? Wiring.of(wiring.toArray()) : wiring;
     }
 
@@ -331,6 +341,10 @@ final class GameTurns {
         int peer = problem.self();
         problems.remember(decision, nowMicros);
         events.recorded(peer, decision.result().records());
+        if (afterEnd != null) {
+            afterEnd[peer] = decision.choice();
+            return false;
+        }
         withoutRoom[peer] = decision.withoutRoom();
         Arrays.stream(decision.refused()).forEach(farEnd -> events.refused(peer, farEnd, Cause.LIMIT));
         if (!decision.rewires() && (!problems.talks(peer) || decision.choice().equals(chosen[peer]))) {

@@ -290,7 +290,8 @@ public final class WiringGame {
                         ? threads
                         : () -> 1;
         boolean unchanging = !world.changes() && filter == null && claims.honest();
-        GameEvents events = new GameEvents(eventSink, recordSink, members.length, config.epochMicros());
+        GameRecords records = new GameRecords(recordSink, Talk.isUsedBy(policy));
+        GameEvents events = new GameEvents(eventSink, records, members.length, config.epochMicros());
         GameTurns turns = new GameTurns(policy, problems, links, log, events, reporter, deciding, unchanging);
         if (!start(problems, turns, stopped)) {
             return null;
@@ -322,6 +323,11 @@ public final class WiringGame {
         }
         linksWithoutRoom = turns.linksWithoutRoom();
         lostLetters = turns.lostLetters();
+        long endMicros = config.epochs() * config.epochMicros();
+        if (recordSink != RecordSink.NONE && !turns.deliverLastTimers(config.epochs(), endMicros, stopped)) {
+            return null;
+        }
+        records.flush(endMicros);
         boolean atRest = converged || (!canEndEarly() && history.staysQuiet());
         // A repeated set of links proves that the game cycles only if each epoch is determined by the links alone,
         // without random choices or changing costs.

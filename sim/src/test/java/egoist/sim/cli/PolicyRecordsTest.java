@@ -14,8 +14,10 @@ import egoist.sim.report.results.ResultFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -125,6 +127,71 @@ class PolicyRecordsTest {
         assertTrue(own.get("waited.count") > 10);
         if (!game) {
             assertEquals(7.5, own.get("waited"), 0.5);
+        }
+    }
+
+    /** The 24 peers set their first timers at 0 s, and the game has four epochs of 60 s. */
+    @ParameterizedTest
+    @CsvSource({"7, 2, random", "25, 3, joins", "60, 1, random", "97, 0, joins"})
+    void aTimerInAGameRecordsAtTheTimeAtWhichItWasDue(int period, int warmup, String start) throws IOException {
+        runs.write("p.py", """
+            reads = ["time"]
+            ring = False
+            def choose(problem):
+                if problem.memory is None:
+                    problem.tell(problem.self, 0, after=PERIOD)
+                problem.record("either", 0)
+                return problem.candidates[:problem.k], 1
+            def receive(problem, sender, value, peers):
+                problem.record("clock", problem.time)
+                problem.record("either", 1)
+                problem.tell(problem.self, 0, after=PERIOD)
+                return [], 1
+            """.replace("PERIOD", "" + period));
+        runs.write("m.py", """
+            def measure(history):
+                assert all(record.time == record.value for record in history.records("clock"))
+                times = [record.time for record in history.records("either")]
+                assert times == sorted(times)
+                assert len(history.values("either", 60)) == 24
+                return {"final": len(history.links(history.end))}
+            """);
+        runs.run(
+                        Kind.GAME,
+                        "p.py",
+                        "game.warmup-epochs=" + warmup,
+                        "game.start=" + start,
+                        "measures=" + folder.resolve("m.py"))
+                .expect(0);
+
+        Map<String, Double> measures = runs.measures("p.py");
+        IntSummaryStatistics due = IntStream.iterate(period, time -> time <= 240, time -> time + period)
+                .filter(time -> time >= 60 * warmup)
+                .summaryStatistics();
+        assertEquals(due.getAverage(), measures.get("clock"), 1e-6);
+        assertEquals(24.0 * due.getCount(), measures.get("clock.count"));
+        assertEquals(120 - 120 % period, measures.get("clock:120"));
+        assertEquals(due.getMax(), measures.get("clock:240"));
+        assertEquals(Files.readAllLines(folder.resolve("out/wirings.csv")).size() - 1, measures.get("final"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ratio, fine", "messages-sent, fine", "fine, cost", "fine, lost-letters"})
+    void checkRefusesTheNamesThatARunRefuses(String inChoose, String inReceive) throws IOException {
+        runs.write("p.py", """
+            reads = []
+            def choose(problem):
+                problem.record("%s", 1)
+                problem.tell(problem.self, 0, after=1)
+                return problem.candidates[:problem.k]
+            def receive(problem, sender, value, peers):
+                problem.record("%s", 1)
+                return problem.current
+            """.formatted(inChoose, inReceive));
+        for (Run refused : List.of(
+                runs.run(Kind.GAME, "p.py"),
+                Run.egoist("check", folder.resolve("p.py").toString()))) {
+            assertTrue(PolicyRuns.text(refused.expect(2)).contains("belongs to Egoist's own results"));
         }
     }
 

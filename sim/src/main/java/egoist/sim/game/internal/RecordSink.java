@@ -5,6 +5,6 @@ package egoist.sim.game.internal;
 public interface RecordSink {
     RecordSink NONE = (peer, atMicros, name, value) -> {};
 
-    /** @param atMicros the time of the turn, as in the history */
+    /** @param atMicros the time of the turn, or that at which a timer was due */
     void recorded(int peer, long atMicros, String name, double value);
 }

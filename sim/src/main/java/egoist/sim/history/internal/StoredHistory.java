@@ -166,7 +166,8 @@ public final class StoredHistory implements History, AutoCloseable {
         SortedMap<Integer, Double> values = new TreeMap<>();
         if (recordsFile().isPresent()) {
             for (Value last : latest.computeIfAbsent(name, LatestValues::new).at(time)) {
-                if (online.get(last.peer()) && last.time() >= joined[last.peer()]) {
+                // Nobody restarts in a game, and a timer there may be due before the turn in which its peer joins.
+                if (online.get(last.peer()) && (timing.inSteps || last.time() >= joined[last.peer()])) {
                     values.put(last.peer(), last.value());
                 }
             }

@@ -130,6 +130,7 @@ class History:
         self._links: dict[tuple[int, int], int] = {}
         self._began = array("i", range(len(self._events)))
         self._applied = 0
+        self._any_left = LEAVE in self._events.kinds
         self._described = described
         self._back: History | None = None
         self._records: dict[str, Records] = {}
@@ -185,7 +186,9 @@ class History:
     def values(self, name: str, time: float) -> dict[int, float]:
         """Each online peer's latest number of a name. A peer that has recorded none since it joined is left out."""
         records = self.records(name)
-        latest = {peer: records.latest(peer, self._events.times[self._online[peer]], time) for peer in self.online(time)}
+        # Nobody leaves a game, and a timer there may be due before the turn in which its peer joins.
+        since = {peer: self._events.times[self._online[peer]] if self._any_left else 0 for peer in self.online(time)}
+        latest = {peer: records.latest(peer, start, time) for peer, start in since.items()}
         return {peer: value for peer, value in latest.items() if value is not None}
 
     def _check(self, time: float) -> None:

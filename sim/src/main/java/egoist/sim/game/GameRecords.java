@@ -1,0 +1,64 @@
+package egoist.sim.game;
+
+import egoist.protocol.policy.internal.Recorded;
+import egoist.sim.game.internal.RecordSink;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Gives the records of a game their times, which ascend in the order of the calls. A timer's record has the time at which the timer was due.
+ * The turns of an epoch come before the timers that are due in it, so their records wait here, and get no later time than those of the timers.
+ */
+final class GameRecords {
+
+    private final RecordSink sink;
+    private final boolean hasTimers;
+    private final List<Call> waiting = new ArrayList<>();
+    private long epochStartMicros;
+    private long nowMicros;
+    private boolean inTimer;
+
+    private record Call(int peer, long atMicros, List<Recorded> values) {}
+
+    /** @param hasTimers whether any policy can set a timer */
+    GameRecords(RecordSink sink, boolean hasTimers) {
+        this.sink = sink;
+        this.hasTimers = hasTimers;
+    }
+
+    /** Begins a turn of the epoch that starts at {@code startMicros}. */
+    void turn(long startMicros, long turnMicros) {
+        if (startMicros > epochStartMicros) {
+            flush(startMicros);
+        }
+        epochStartMicros = startMicros;
+        nowMicros = turnMicros;
+        inTimer = false;
+    }
+
+    /** Begins the calls that a timer causes. One without a delay belongs to the turn that has set it. */
+    void timer(long dueMicros) {
+        if (dueMicros > epochStartMicros) {
+            nowMicros = dueMicros;
+            inTimer = true;
+        }
+    }
+
+    void add(int peer, List<Recorded> values) {
+        if (!values.isEmpty()) {
+            waiting.add(new Call(peer, nowMicros, values));
+            if (inTimer || !hasTimers) {
+                flush(nowMicros);
+            }
+        }
+    }
+
+    /** Reports the waiting records, with times up to the given one. */
+    void flush(long latestMicros) {
+        for (Call call : waiting) {
+            long at = Math.min(call.atMicros, latestMicros);
+            call.values.forEach(each -> sink.recorded(call.peer, at, each.name(), each.value()));
+        }
+        waiting.clear();
+    }
+}
