@@ -50,27 +50,27 @@
             <artifactId>pitest-maven</artifactId>
             <configuration>
               <targetClasses>
-                <param>egoist.protocol.policy.SwapEngine</param>
-                <param>egoist.protocol.policy.CandidateScan</param>
-                <param>egoist.protocol.policy.CandidateSearch</param>
-                <param>egoist.protocol.policy.WalkBatch</param>
-                <param>egoist.protocol.policy.DetourGraph</param>
-                <param>egoist.protocol.policy.FirstHops</param>
-                <param>egoist.protocol.policy.LinkLabels</param>
-                <param>egoist.protocol.policy.LinkSlots</param>
-                <param>egoist.protocol.policy.ResidualGraph</param>
-                <param>egoist.protocol.policy.TargetLengths</param>
-                <param>egoist.protocol.policy.BestSwap</param>
-                <param>egoist.protocol.policy.SearchRule</param>
-                <param>egoist.protocol.policy.SwapGains</param>
-                <param>egoist.protocol.policy.LinkGrowth</param>
-                <param>egoist.protocol.policy.HopRows</param>
-                <param>egoist.protocol.policy.RowSearch</param>
+                <param>egoist.protocol.policy.search.internal.SwapEngine</param>
+                <param>egoist.protocol.policy.search.internal.CandidateScan</param>
+                <param>egoist.protocol.policy.search.internal.CandidateSearch</param>
+                <param>egoist.protocol.policy.search.internal.WalkBatch</param>
+                <param>egoist.protocol.policy.search.internal.DetourGraph</param>
+                <param>egoist.protocol.policy.search.internal.FirstHops</param>
+                <param>egoist.protocol.policy.search.internal.LinkLabels</param>
+                <param>egoist.protocol.policy.search.internal.LinkSlots</param>
+                <param>egoist.protocol.policy.search.internal.ResidualGraph</param>
+                <param>egoist.protocol.policy.search.internal.TargetLengths</param>
+                <param>egoist.protocol.policy.search.internal.BestSwap</param>
+                <param>egoist.protocol.policy.search.internal.SearchRule</param>
+                <param>egoist.protocol.policy.search.internal.SwapGains</param>
+                <param>egoist.protocol.policy.search.internal.LinkGrowth</param>
+                <param>egoist.protocol.policy.search.internal.HopRows</param>
+                <param>egoist.protocol.policy.search.internal.RowSearch</param>
               </targetClasses>
               <targetTests>
-                <param>egoist.protocol.policy.SwapEngineTest</param>
-                <param>egoist.protocol.policy.RowSearchTest</param>
-                <param>egoist.protocol.policy.WalkBatchTest</param>
+                <param>egoist.protocol.policy.search.internal.SwapEngineTest</param>
+                <param>egoist.protocol.policy.search.internal.RowSearchTest</param>
+                <param>egoist.protocol.policy.search.internal.WalkBatchTest</param>
               </targetTests>
               <jvmArgs>
                 <jvmArg>-Degoist.engine.seeds=${mutation.seeds}</jvmArg>

@@ -1,6 +1,7 @@
 package egoist.protocol.policy;
 
 import egoist.benchmarks.SettledOverlays;
+import egoist.protocol.policy.search.internal.EngineSteps;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -35,48 +36,27 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 5, time = 1)
 @Fork(1)
 public class EngineStepsBenchmark {
-    private static final int[] NONE = {};
-
     @Param({"295", "1000", "5000"})
     int peers;
 
     @Param({"delay", "bandwidth"})
     String metric = "";
 
-    private WiringProblem[] problems = {};
-    private int next;
-    private final ResidualGraph graph = new ResidualGraph();
-    private final LinkSlots links = new LinkSlots();
-    private final LinkLabels labels = new LinkLabels();
-    private final FirstHops firstHops = new FirstHops();
-    private final TargetLengths lengths = new TargetLengths();
-    private final CandidateSearch search = new CandidateSearch();
+    private EngineSteps steps = new EngineSteps();
 
     @Setup
     public void settle() {
-        problems = SettledOverlays.problems(metric, peers);
-        open();
-    }
-
-    private void open() {
-        next = (next + 1) % problems.length;
-        graph.read(problems[next]);
-        links.read(problems[next], NONE, graph);
+        steps = new EngineSteps(SettledOverlays.problems(metric, peers));
     }
 
     @Benchmark
     public int labels() {
-        open();
-        labels.start(graph, links.count, links.fixed);
-        labels.addAll(links.peers, links.count);
-        return labels.nearest(0);
+        return steps.labels();
     }
 
     @Benchmark
     public boolean firstHops() {
-        open();
-        firstHops.search(graph);
-        return firstHops.overflowed();
+        return steps.firstHops();
     }
 
     /**
@@ -85,17 +65,7 @@ public class EngineStepsBenchmark {
      */
     @Benchmark
     public long repairTwice() {
-        labels();
-        int linked = links.peers[0];
-        exchange(links.smallestToEnter());
-        exchange(linked);
-        return lengths.lossSum[0];
-    }
-
-    private void exchange(int entering) {
-        links.put(0, entering);
-        labels.replace(0, links.peers, links.count);
-        lengths.read(graph, labels, links.count);
+        return steps.repairTwice();
     }
 
     /**
@@ -104,7 +74,7 @@ public class EngineStepsBenchmark {
      */
     @Benchmark
     public long splitAll() {
-        return pass(true);
+        return steps.walkAll(true);
     }
 
     /**
@@ -113,26 +83,6 @@ public class EngineStepsBenchmark {
      */
     @Benchmark
     public long walkAll() {
-        return pass(false);
-    }
-
-    private long pass(boolean split) {
-        labels();
-        firstHops.search(graph);
-        lengths.read(graph, labels, links.count);
-        search.open(graph);
-        search.start(lengths, links.count);
-        search.buildForest(firstHops.least());
-        long most = Long.MIN_VALUE;
-        for (int i = 0; i < links.enterableCount; i++) {
-            int peer = links.enterable[i];
-            if (firstHops.mayWin(peer) && graph.direct[peer] < lengths.second[peer] && !links.linked[peer]) {
-                most = Math.max(most, search.find(peer, graph.direct[peer]));
-                if (split) {
-                    search.split();
-                }
-            }
-        }
-        return most;
+        return steps.walkAll(false);
     }
 }

@@ -1,34 +1,22 @@
 package egoist.protocol.policy;
 
 import egoist.protocol.overlay.Wiring;
-import java.util.Arrays;
+import egoist.protocol.policy.search.internal.MatrixSwaps;
 
 /**
- * Runs the local search that {@link SwapEngine} uses when it starts from random links. The path costs through every
+ * Runs the local search that {@link BestResponse} uses when it starts from random links. The path costs through every
  * candidate neighbour are computed in advance, so that a benchmark can time the search alone.
  */
 public final class FinishedRows {
-    private static final int[] NONE = {};
-
-    private final ResidualGraph graph = new ResidualGraph();
-    private final LinkSlots links = new LinkSlots();
-    private final TargetLengths lengths = new TargetLengths();
-    private final HopRows rows = new HopRows();
-    private final RowSearch search = new RowSearch(rows);
+    private final MatrixSwaps search;
 
     /** Computes, for every candidate neighbour, the row of path costs through that candidate to all targets. */
     public FinishedRows(WiringProblem problem) {
-        graph.read(problem);
-        links.read(problem, NONE, graph);
-        rows.open(graph);
-        Arrays.stream(problem.linkable()).forEach(rows::row);
+        search = new MatrixSwaps(problem);
     }
 
     /** Returns the local optimum that swaps reach from the problem's current wiring, which must have k links. */
     public Wiring swaps(WiringProblem problem, SwapOrder order) {
-        links.read(problem, NONE, graph);
-        search.open(graph, links, lengths, links.enterable, links.enterableCount);
-        search.descend(new SearchRule(0, 1, order));
-        return links.wiring();
+        return search.swaps(problem, order);
     }
 }

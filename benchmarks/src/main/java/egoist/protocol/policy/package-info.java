@@ -1,4 +1,4 @@
-/** Benchmarks of the steps of the swap engine, in the engine's package because the steps are not public. */
+/** Benchmarks of the steps of the swap engine. */
 @NullMarked
 package egoist.protocol.policy;
 

@@ -6,6 +6,8 @@ import egoist.protocol.overlay.ShortestPaths;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.internal.CompactReader;
 import egoist.protocol.policy.internal.SeeksAllPaths;
+import egoist.protocol.policy.search.internal.SearchRule;
+import egoist.protocol.policy.search.internal.SwapSearch;
 import java.util.Arrays;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -22,7 +24,7 @@ public final class BestResponse implements WiringPolicy, CompactReader, SeeksAll
     private static final int[] NONE = {};
 
     private final SearchRule rule;
-    private final ThreadLocal<? extends SwapSearch> search;
+    private final ThreadLocal<SwapSearch> search;
     private final LinkUse use;
 
     /** Creates a best response that rewires for any reduction of its cost, however small. */
@@ -67,11 +69,11 @@ public final class BestResponse implements WiringPolicy, CompactReader, SeeksAll
     public BestResponse(double threshold, int starts, SwapOrder order, int earlyStop) {
         this(
                 new SearchRule(threshold, starts, order, earlyStop),
-                ThreadLocal.withInitial(SwapEngine::new),
+                ThreadLocal.withInitial(SwapSearch::fast),
                 LinkUse.ONE_WAY);
     }
 
-    private BestResponse(SearchRule rule, ThreadLocal<? extends SwapSearch> search, LinkUse use) {
+    private BestResponse(SearchRule rule, ThreadLocal<SwapSearch> search, LinkUse use) {
         this.rule = rule;
         this.search = search;
         this.use = use;
@@ -97,7 +99,7 @@ public final class BestResponse implements WiringPolicy, CompactReader, SeeksAll
 
     /** Returns this policy with the reference implementation of the search. */
     BestResponse plain(Supplier<ShortestPaths> paths) {
-        return new BestResponse(rule, ThreadLocal.withInitial(() -> new PlainSwapSearch(paths.get())), use);
+        return new BestResponse(rule, ThreadLocal.withInitial(() -> SwapSearch.plain(paths.get())), use);
     }
 
     @Override

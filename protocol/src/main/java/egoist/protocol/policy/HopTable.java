@@ -7,7 +7,7 @@ import java.util.Arrays;
 
 /**
  * The full matrix of a peer's path lengths through each possible first hop, with local-search moves that minimise the
- * longest path. ({@link SwapEngine} minimises the sum.) Memory and time are quadratic in the number of peers.
+ * longest path. ({@link BestResponse} minimises the sum.) Memory and time are quadratic in the number of peers.
  *
  * <p>Shorter is better under both algebras: the length of a bandwidth is {@link PathAlgebra#MAX_WIDTH} minus that
  * bandwidth.

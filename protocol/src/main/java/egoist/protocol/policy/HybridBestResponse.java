@@ -3,6 +3,8 @@ package egoist.protocol.policy;
 import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.internal.SeeksAllPaths;
+import egoist.protocol.policy.search.internal.SearchRule;
+import egoist.protocol.policy.search.internal.SwapSearch;
 import java.util.List;
 
 /**
@@ -13,7 +15,7 @@ public final class HybridBestResponse implements WiringPolicy, SeeksAllPaths {
     private final int donated;
     private final int[] offsets;
     private final SearchRule rule;
-    private final ThreadLocal<SwapEngine> engine = ThreadLocal.withInitial(SwapEngine::new);
+    private final ThreadLocal<SwapSearch> search = ThreadLocal.withInitial(SwapSearch::fast);
 
     /** Creates the policy with two donated links, which form one ring in order of id. */
     public HybridBestResponse() {
@@ -45,7 +47,7 @@ public final class HybridBestResponse implements WiringPolicy, SeeksAllPaths {
 
     @Override
     public Wiring choose(WiringProblem problem) {
-        return engine.get().improve(problem, donatedBy(problem), rule);
+        return search.get().improve(problem, donatedBy(problem), rule);
     }
 
     /** Returns the deciding peer's two neighbours on each ring, starting with the first ring. */

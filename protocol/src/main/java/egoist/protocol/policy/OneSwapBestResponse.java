@@ -2,6 +2,7 @@ package egoist.protocol.policy;
 
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.internal.SeeksAllPaths;
+import egoist.protocol.policy.search.internal.SwapSearch;
 import egoist.protocol.random.SplitMix64;
 
 /**
@@ -11,12 +12,12 @@ import egoist.protocol.random.SplitMix64;
 public final class OneSwapBestResponse implements WiringPolicy, SeeksAllPaths {
     private static final int[] NONE = {};
 
-    private final ThreadLocal<SwapEngine> engine = ThreadLocal.withInitial(SwapEngine::new);
+    private final ThreadLocal<SwapSearch> search = ThreadLocal.withInitial(SwapSearch::fast);
 
     @Override
     public Wiring choose(WiringProblem problem) {
         long random = new SplitMix64(problem.seed()).nextLong();
-        return engine.get().improveOne(problem, NONE, random);
+        return search.get().improveOne(problem, NONE, random);
     }
 
     @Override

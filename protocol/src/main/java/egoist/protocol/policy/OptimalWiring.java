@@ -4,6 +4,7 @@ import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.PrimitiveDijkstra;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.internal.LinkChoice;
 import java.util.Arrays;
 import java.util.Locale;
 

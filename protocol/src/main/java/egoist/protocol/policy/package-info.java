@@ -19,26 +19,19 @@
  *   <li>Restrictions and wrappers: {@code CandidateFilter}, {@code CountedHops}, {@code LimitedLinks},
  *       {@code LinkRules}, {@code TwoWayLinks}.
  *   <li>Target weights: {@code Preference}, {@code Preferences}, {@code ZipfPreference}, {@code TablePreference}.
- *   <li>The swap search, explained in {@code protocol/docs/design/swap-search.md}. {@code SwapSearch} is its interface, with
- *       {@code SearchRule} and {@code SwapOrder} as settings. {@code PlainSwapSearch} (with {@code LinkChoice}) is the
- *       reference, and {@code SwapEngine} the fast implementation. Its state is in {@code ResidualGraph},
- *       {@code LinkSlots}, {@code LinkLabels}, {@code TargetLengths} and {@code BestSwap}. It evaluates candidates
- *       with {@code CandidateSearch}, {@code ForestWalk}, {@code PathForest}, {@code FoundPaths}, {@code SwapGains}
- *       and {@code LinkGrowth}, and runs restarts with {@code RowSearch} and {@code HopRows}. {@code FirstHops} and
- *       {@code CandidateScan} prune the candidates, the latter with {@code SwapBounds}, {@code PastWalks},
- *       {@code HubBounds}, {@code HubRows}, {@code WalkBatch} and {@code DetourGraph}.
  * </ul>
+ *
+ * <p>The swap search itself is in the package {@code search.internal}.
  *
  * <h2>Threads</h2>
  *
- * <p>Policies are thread-safe. The search classes are mutable workspaces, so a policy keeps one per thread.
+ * <p>Policies are thread-safe. A search is a mutable workspace, so a policy keeps one per thread.
  *
  * <h2>Invariants</h2>
  *
  * <ul>
  *   <li>The same problem always yields the same wiring. Randomness comes only from the problem's seed.
  *   <li>A policy never modifies its problem.
- *   <li>{@code SwapEngine} returns exactly the wiring that {@code PlainSwapSearch} returns, including on ties.
  * </ul>
  */
 @NullMarked

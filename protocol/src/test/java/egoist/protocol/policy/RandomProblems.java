@@ -52,7 +52,7 @@ public final class RandomProblems {
     }
 
     /** An overlay in which every peer has {@code degree} links at random. */
-    static Overlay overlay(int peers, int degree, int costLimit, long seed) {
+    public static Overlay overlay(int peers, int degree, int costLimit, long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         int[] ids = IntStream.range(0, peers).toArray();
         Overlay overlay = new Overlay(peers, degree);
@@ -65,7 +65,7 @@ public final class RandomProblems {
     }
 
     /** Costs of links from {@code self} to all others. */
-    static int[] linkCosts(int peers, int self, int costLimit, long seed) {
+    public static int[] linkCosts(int peers, int self, int costLimit, long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         return IntStream.range(0, peers)
                 .map(peer -> peer == self ? PathAlgebra.NO_LINK : random.nextInt(costLimit))
@@ -76,7 +76,7 @@ public final class RandomProblems {
      * Returns the wiring problem of peer 0 among peers in a plane with random links. A single local search may miss
      * its optimum.
      */
-    static WiringProblem inThePlane(int peers, int degree, long seed) {
+    public static WiringProblem inThePlane(int peers, int degree, long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         int[] x = random.ints(peers, 0, 100_000).toArray();
         int[] y = random.ints(peers, 0, 100_000).toArray();
@@ -104,7 +104,7 @@ public final class RandomProblems {
     }
 
     /** The wiring {@code peer} has in the overlay. */
-    static Wiring links(Overlay overlay, int peer) {
+    public static Wiring links(Overlay overlay, int peer) {
         int first = peer * overlay.stride();
         return Wiring.of(Arrays.copyOfRange(overlay.targets(), first, first + overlay.degree(peer)));
     }
@@ -120,7 +120,7 @@ public final class RandomProblems {
         return ids.length == 0 ? new int[] {random.nextInt(peers)} : ids;
     }
 
-    static int[] distinct(SplittableRandom random, int[] from, int except, int count) {
+    public static int[] distinct(SplittableRandom random, int[] from, int except, int count) {
         int[] pool = Arrays.stream(from).filter(peer -> peer != except).toArray();
         for (int i = 0; i < count; i++) {
             int j = random.nextInt(i, pool.length);
