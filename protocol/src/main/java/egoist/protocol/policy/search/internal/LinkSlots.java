@@ -30,8 +30,8 @@ final class LinkSlots {
      * come first in the list.
      */
     int fixed;
-    /** The deciding peer's number of links minus the number that it should have; negative if it has too few. */
-    int excess;
+    /** Number of links that the deciding peer should have besides the fixed ones. */
+    private int wanted;
     /** For each peer id, whether the deciding peer has a link to that peer in some slot. */
     boolean[] linked = {};
     /** The candidates, in ascending order. */
@@ -76,9 +76,8 @@ final class LinkSlots {
                 append(current.neighbour(i));
             }
         }
-        int free = Math.min(problem.degree() - fixed, enterableCount);
-        excess = count - fixed - free;
-        while (count < fixed + free) {
+        wanted = Math.min(problem.degree() - fixed, enterableCount);
+        while (count < fixed + wanted) {
             peers[count++] = EMPTY;
         }
     }
@@ -123,6 +122,11 @@ final class LinkSlots {
             free += peers[slot] == EMPTY ? 0 : 1;
         }
         return free;
+    }
+
+    /** Returns the number of links minus the number that the deciding peer should have; negative if it has too few. */
+    int excess() {
+        return free() - wanted;
     }
 
     int firstEmpty() {

@@ -39,19 +39,19 @@ final class PlainSwapSearch implements SwapSearch {
         int[] before = decision.chosen;
         WiringCost costBefore = decision.cost(before);
         decision.descend(rule);
-        int[] best = decision.chosen;
+        int[] bestLinks = decision.chosen;
         for (int start = 1; start < rule.starts(); start++) {
             int[] shuffled = choice.enterable().clone();
             SearchRule.draw(shuffled, shuffled.length, before.length, problem.seed(), start);
             decision.chosen = Arrays.copyOf(shuffled, before.length);
             Arrays.sort(decision.chosen);
             decision.descend(rule);
-            if (decision.cost(decision.chosen).betterThan(decision.cost(best), problem.algebra())) {
-                best = decision.chosen;
+            if (decision.cost(decision.chosen).betterThan(decision.cost(bestLinks), problem.algebra())) {
+                bestLinks = decision.chosen;
             }
         }
-        boolean worthIt = decision.cost(best).betterThan(costBefore, problem.algebra(), rule.threshold());
-        return Wiring.of(worthIt ? best : before, choice.fixed());
+        boolean worthIt = decision.cost(bestLinks).betterThan(costBefore, problem.algebra(), rule.threshold());
+        return Wiring.of(worthIt ? bestLinks : before, choice.fixed());
     }
 
     @Override
@@ -72,7 +72,7 @@ final class PlainSwapSearch implements SwapSearch {
         private final LinkChoice choice;
         private final PathAlgebra algebra;
         private final long[][] through;
-        private final long[] best;
+        private final long[] pathCosts;
         private final boolean[] excluded;
         private int[] chosen;
 
@@ -81,7 +81,7 @@ final class PlainSwapSearch implements SwapSearch {
             this.choice = choice;
             this.algebra = problem.algebra();
             this.through = new long[problem.overlay().peers()][];
-            this.best = new long[problem.overlay().peers()];
+            this.pathCosts = new long[problem.overlay().peers()];
             this.excluded = new boolean[problem.overlay().peers()];
             this.chosen = choice.start().clone();
             for (int hop : choice.fixed()) {
@@ -133,8 +133,8 @@ final class PlainSwapSearch implements SwapSearch {
             WiringCost last = before;
             int clean = 0;
             for (int block = 0; clean < rule.blocks(); block = (block + 1) % rule.blocks()) {
-                int from = rule.blockStart(block, best.length);
-                int to = rule.blockStart(block + 1, best.length);
+                int from = rule.blockStart(block, pathCosts.length);
+                int to = rule.blockStart(block + 1, pathCosts.length);
                 clean = swapBest(chosen, from, to) ? 0 : clean + 1;
                 WiringCost now = cost(chosen);
                 boolean hopeless = now.unreachable() == before.unreachable()
@@ -189,7 +189,7 @@ final class PlainSwapSearch implements SwapSearch {
          */
         private int bestToEnter(int[] links, int from, int to) {
             reach(links);
-            long[] reached = best.clone();
+            long[] reached = pathCosts.clone();
             long[] paths = new long[reached.length];
             int found = -1;
             WiringCost foundCost = new WiringCost(Long.MAX_VALUE, 0);
@@ -215,12 +215,12 @@ final class PlainSwapSearch implements SwapSearch {
 
         WiringCost cost(int[] links) {
             reach(links);
-            return WiringCost.of(problem, best);
+            return WiringCost.of(problem, pathCosts);
         }
 
-        /** Computes into {@link #best} the best path to every target through {@code links} and the fixed links. */
+        /** Computes into {@link #pathCosts} the cost of the best path to every target through {@code links} and the fixed links. */
         private void reach(int[] links) {
-            Arrays.fill(best, algebra.unreachable());
+            Arrays.fill(pathCosts, algebra.unreachable());
             for (int hop : links) {
                 improveThrough(hop);
             }
@@ -230,9 +230,9 @@ final class PlainSwapSearch implements SwapSearch {
         }
 
         private void improveThrough(int hop) {
-            for (int target = 0; target < best.length; target++) {
-                if (algebra.better(through[hop][target], best[target])) {
-                    best[target] = through[hop][target];
+            for (int target = 0; target < pathCosts.length; target++) {
+                if (algebra.better(through[hop][target], pathCosts[target])) {
+                    pathCosts[target] = through[hop][target];
                 }
             }
         }

@@ -7,6 +7,7 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.SwapOrder;
 import egoist.protocol.policy.WiringCost;
 import egoist.protocol.policy.WiringProblem;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,10 +82,11 @@ final class SwapEngine implements SwapSearch {
 
     @Override
     public Wiring improve(WiringProblem problem, int[] donated, SearchRule rule) {
-        graph.read(problem);
-        if (graph.tooWide) {
-            return new PlainSwapSearch(new PrimitiveDijkstra()).improve(problem, donated, rule);
-        }
+        return decide(
+                problem, () -> swapToOptimum(problem, donated, rule), plain -> plain.improve(problem, donated, rule));
+    }
+
+    private void swapToOptimum(WiringProblem problem, int[] donated, SearchRule rule) {
         open(problem, donated, rule.order() == SwapOrder.STEEPEST && rule.starts() == 1);
         resize();
         WiringCost before = lengths.cost(graph);
@@ -102,9 +104,6 @@ final class SwapEngine implements SwapSearch {
             restart(problem, rule, before, found);
         }
         links.restore();
-        return overflowed()
-                ? new PlainSwapSearch(new PrimitiveDijkstra()).improve(problem, donated, rule)
-                : links.wiring();
     }
 
     @Override
@@ -123,10 +122,11 @@ final class SwapEngine implements SwapSearch {
 
     @Override
     public Wiring improveOne(WiringProblem problem, int[] donated, long random) {
-        graph.read(problem);
-        if (graph.tooWide) {
-            return new PlainSwapSearch(new PrimitiveDijkstra()).improveOne(problem, donated, random);
-        }
+        return decide(
+                problem, () -> swapOne(problem, donated, random), plain -> plain.improveOne(problem, donated, random));
+    }
+
+    private void swapOne(WiringProblem problem, int[] donated, long random) {
         open(problem, donated, true);
         resize();
         int free = links.free();
@@ -139,9 +139,18 @@ final class SwapEngine implements SwapSearch {
                 exchange(best.slot, best.entering);
             }
         }
-        return overflowed()
-                ? new PlainSwapSearch(new PrimitiveDijkstra()).improveOne(problem, donated, random)
-                : links.wiring();
+    }
+
+    /** Returns the links that {@code steps} leave, or the reference's result if a length does not fit 32 bits. */
+    private Wiring decide(WiringProblem problem, Runnable steps, Function<SwapSearch, Wiring> byReference) {
+        graph.read(problem);
+        if (!graph.tooWide) {
+            steps.run();
+            if (!overflowed()) {
+                return links.wiring();
+            }
+        }
+        return byReference.apply(new PlainSwapSearch(new PrimitiveDijkstra()));
     }
 
     /**
@@ -164,7 +173,7 @@ final class SwapEngine implements SwapSearch {
         labels.start(graph, links.count, links.fixed);
         labels.addAll(links.peers, links.count);
         lengths.read(graph, labels, links.count);
-        lengths.secondGrowth = 0;
+        lengths.resetGrowth();
         search.open(graph);
         rows.open(graph);
         if (steepest) {
@@ -200,7 +209,7 @@ final class SwapEngine implements SwapSearch {
 
     /** Removes or adds links until the peer has the allowed number of links. */
     private void resize() {
-        for (; links.excess > 0 && !overflowed(); links.excess--) {
+        while (links.excess() > 0 && !overflowed()) {
             int least = LinkSlots.EMPTY;
             for (int slot = links.fixed; slot < links.count; slot++) {
                 if (links.peers[slot] != LinkSlots.EMPTY
@@ -211,7 +220,7 @@ final class SwapEngine implements SwapSearch {
             exchange(least, LinkSlots.EMPTY);
         }
         growth.start(candidates, candidateCount);
-        for (; links.excess < 0 && !overflowed(); links.excess++) {
+        while (links.excess() < 0 && !overflowed()) {
             int empty = links.firstEmpty();
             if (others != null && links.free() == 0) {
                 growth.findFirst(graph, others, best, empty);

@@ -100,6 +100,11 @@ final class TargetLengths {
         close(graph, anyWithoutSecond);
     }
 
+    /** Counts {@link #secondGrowth} from the current lengths. */
+    void resetGrowth() {
+        secondGrowth = 0;
+    }
+
     private void rank(int slot, int[] row, int peers) {
         int[] near = nearest;
         int[] next = second;
