@@ -16,6 +16,17 @@ public final class SortedLinks {
 
     /** Returns {@code links} without {@code leaving}. */
     public static int[] without(int[] links, int leaving) {
-        return Arrays.stream(links).filter(link -> link != leaving).toArray();
+        int count = 0;
+        for (int link : links) {
+            count += link == leaving ? 0 : 1;
+        }
+        int[] fewer = new int[count];
+        int next = 0;
+        for (int link : links) {
+            if (link != leaving) {
+                fewer[next++] = link;
+            }
+        }
+        return fewer;
     }
 }

@@ -5,6 +5,7 @@ import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.PrimitiveDijkstra;
 import egoist.protocol.overlay.Wiring;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the best paths along which flooded blocks (the messages of a block chain) travel from their sources to the
@@ -26,22 +27,49 @@ final class BlockPaths {
 
     private static final int FAR = 1 << 30;
 
+    /** A decision would otherwise allocate several times the overlay's size. No result depends on earlier decisions. */
+    private static final ThreadLocal<Workspace> WORKSPACE = ThreadLocal.withInitial(Workspace::new);
+
     private final WiringProblem problem;
     private final int[] sources;
-    private final Overlay backwards;
     /**
      * The distance by which the search advances in each step, which is the cost of the shortest link; 0 if the search
      * must use a priority queue instead.
      */
     private final int step;
 
-    private final PrimitiveDijkstra dijkstra = new PrimitiveDijkstra();
+    /** Identifies this object to a workspace, which must not keep the problem from being garbage collected. */
+    private final Object key = new Object();
+
+    /** The memory that the searches of one thread share. */
+    private static final class Workspace {
+        private final ReversedOverlay reversed = new ReversedOverlay();
+        private final PrimitiveDijkstra dijkstra = new PrimitiveDijkstra();
+        private @Nullable Object user;
+        private Overlay backwards = new Overlay(0, 1);
+        private long[] costs = {};
+        private int[] lengths = {};
+        private int[] due = {};
+
+        /** Prepares for searches in an overlay, unless the last search had the same key. */
+        void open(Object key, Overlay overlay) {
+            if (key.equals(user)) {
+                return;
+            }
+            backwards = reversed.of(overlay);
+            if (costs.length != overlay.peers()) {
+                costs = new long[overlay.peers()];
+                lengths = new int[overlay.peers()];
+                due = new int[overlay.peers()];
+            }
+            user = key;
+        }
+    }
 
     BlockPaths(WiringProblem problem, int[] sources) {
         this.problem = problem;
         this.sources = sources;
         Overlay overlay = problem.overlay();
-        this.backwards = overlay.reversed();
         int shortest = Integer.MAX_VALUE;
         long sum = 0;
         long links = 0;
@@ -54,7 +82,6 @@ final class BlockPaths {
             }
             links += overlay.degree(from);
         }
-        backwards.clear(problem.self());
         boolean alike = links > 0 && sum / links / MOST_SPREAD <= shortest;
         this.step = problem.algebra() == PathAlgebra.ADDITIVE && alike ? shortest : 0;
     }
@@ -67,10 +94,12 @@ final class BlockPaths {
      */
     long[] over(int[] partners, int[] lastHops) {
         long[] paths = new long[sources.length];
-        if (step == 0 || !inSteps(partners, lastHops, paths)) {
-            long[] all = new long[backwards.peers()];
-            dijkstra.fromRewired(backwards, problem.algebra(), problem.self(), Wiring.of(partners), lastHops, all);
-            Arrays.setAll(paths, block -> all[sources[block]]);
+        Workspace work = WORKSPACE.get();
+        work.open(key, problem.overlay());
+        if (step == 0 || !inSteps(work, partners, lastHops, paths)) {
+            work.dijkstra.fromRewired(
+                    work.backwards, problem.algebra(), problem.self(), Wiring.of(partners), lastHops, work.costs);
+            Arrays.setAll(paths, block -> work.costs[sources[block]]);
         }
         return paths;
     }
@@ -79,9 +108,8 @@ final class BlockPaths {
      * Fills {@code paths} with the path cost of each block, without using a priority queue. Returns false if a block's
      * source is too far away for this method or has no path.
      */
-    private boolean inSteps(int[] partners, int[] lastHops, long[] paths) {
-        int[] lengths = new int[backwards.peers()];
-        int[] due = new int[lengths.length];
+    private boolean inSteps(Workspace work, int[] partners, int[] lastHops, long[] paths) {
+        int[] lengths = work.lengths;
         Arrays.fill(lengths, FAR);
         int done = FAR;
         for (int partner : partners) {
@@ -90,7 +118,7 @@ final class BlockPaths {
         }
         int block = 0;
         for (int steps = 0; steps < MOST_STEPS && done < FAR / 2; steps++) {
-            follow(lengths, done, due);
+            follow(work.backwards, lengths, done, work.due);
             done += step;
             lengths[problem.self()] = FAR;
             // Any path not found yet has at least two links beyond the peers whose distances are final, so a path
@@ -112,7 +140,7 @@ final class BlockPaths {
      * Relaxes the links of all peers whose distance is at least {@code least} and exceeds it by less than the length
      * of the shortest link.
      */
-    private void follow(int[] lengths, int least, int[] due) {
+    private void follow(Overlay backwards, int[] lengths, int least, int[] due) {
         int count = 0;
         for (int peer = 0; peer < lengths.length; peer++) {
             int beyond = lengths[peer] - least;

@@ -2,6 +2,7 @@ package egoist.protocol.policy;
 
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
+import egoist.protocol.overlay.SortedLinks;
 import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.internal.Arrivals;
 import egoist.protocol.policy.internal.Observations;
@@ -107,9 +108,7 @@ public final class Deliveries {
     }
 
     private static int[] sources(WiringProblem problem, int blocks, boolean weighted) {
-        int[] others = Arrays.stream(problem.members())
-                .filter(peer -> peer != problem.self())
-                .toArray();
+        int[] others = SortedLinks.without(problem.members(), problem.self());
         return draw(others, weighted ? problem.weights() : null, blocks, problem.seed());
     }
 

@@ -367,19 +367,23 @@ public record WiringProblem(
         int[] found = new int[from.length];
         int count = 0;
         for (int peer : from) {
-            // The problem of a letter has candidates, but no costs.
-            if (peer != self && (linkCosts.length == 0 || linkCosts[peer] != PathAlgebra.NO_LINK)) {
+            if (canLinkTo(peer)) {
                 found[count++] = peer;
             }
         }
         return Arrays.copyOf(found, count);
     }
 
+    /** The problem of a letter has candidates, but no costs. */
+    private boolean canLinkTo(int peer) {
+        return peer != self && (linkCosts.length == 0 || linkCosts[peer] != PathAlgebra.NO_LINK);
+    }
+
     /** Returns the current neighbours that the deciding peer may keep, ascending, and at most {@link #degree} of them. */
     public int[] linkableNeighbours() {
-        int[] linkable = linkable();
+        int[] from = candidates == null ? members : candidates;
         return Arrays.stream(current.toArray())
-                .filter(peer -> Arrays.binarySearch(linkable, peer) >= 0)
+                .filter(peer -> Arrays.binarySearch(from, peer) >= 0 && canLinkTo(peer))
                 .limit(degree)
                 .toArray();
     }

@@ -8,7 +8,7 @@
  * <ul>
  *   <li>The contract: {@code WiringPolicy}, its input {@code WiringProblem}, {@code Memory}, {@code WiringCost} and
  *       {@code TieOrder}. {@code Reads} declares further inputs, which {@code Observed} and {@code Deliveries} (with
- *       {@code BlockPaths}) provide. An {@code InLinkRule} answers requests for links.
+ *       {@code BlockPaths} and {@code ReversedOverlay}) provide. An {@code InLinkRule} answers requests for links.
  *   <li>Baselines: {@code KRandom}, {@code KClosest}, {@code KRegular}, {@code FullMesh}. {@code RingDonation} keeps
  *       the first two connected.
  *   <li>Policies built on the swap search: {@code BestResponse}, {@code OneSwapBestResponse},

@@ -2,11 +2,13 @@ package egoist.protocol.policy;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 
 import egoist.protocol.Effort;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.JGraphTDijkstra;
 import egoist.protocol.overlay.Overlay;
+import egoist.protocol.overlay.SortedLinks;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -59,6 +61,75 @@ class BlockPathsTest {
             assertArrayEquals(
                     expected, new BlockPaths(problem, sources).over(partners, problem.linkCosts()), "seed " + seed);
         }
+    }
+
+    /** The thread's reversed overlay must follow each kind of change, also if older searches are used in between. */
+    @Test
+    void pathsDoNotDependOnEarlierDecisions() {
+        for (long seed = 0; seed < Effort.cases(60, 1_000); seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            WiringProblem first = problem(seed);
+            int[] sources = SortedLinks.without(first.members(), first.self());
+            int[] partners = Arrays.stream(first.linkable()).limit(2).toArray();
+            BlockPaths oldest = new BlockPaths(first, sources);
+            long[] atFirst = oldest.over(partners, first.linkCosts());
+            WiringProblem problem = first.withCosts(first.overlay().copy(), first.linkCosts());
+            for (int turn = 0; turn < 8; turn++) {
+                changeOneLink(problem.overlay(), random);
+                long[] expected = Arrays.stream(sources)
+                        .mapToLong(source -> byDefinition(problem, source, partners))
+                        .toArray();
+                assertArrayEquals(
+                        expected, new BlockPaths(problem, sources).over(partners, first.linkCosts()), "seed " + seed);
+                if (turn % 4 == 0) {
+                    assertArrayEquals(atFirst, oldest.over(partners, first.linkCosts()), "seed " + seed);
+                }
+            }
+        }
+    }
+
+    /** Adds or removes a link, or changes only its target or only its cost. */
+    private static void changeOneLink(Overlay overlay, SplittableRandom random) {
+        int peer = random.nextInt(overlay.peers());
+        int target = random.nextInt(overlay.peers());
+        int cost = random.nextInt(100);
+        if (overlay.degree(peer) > 0 && random.nextInt(4) > 0) {
+            int last = overlay.first(peer) + overlay.degree(peer) - 1;
+            if (random.nextBoolean()) {
+                target = overlay.targets()[last];
+            } else {
+                cost = overlay.costs()[last];
+            }
+            overlay.remove(peer, overlay.targets()[last]);
+        }
+        if (target != peer && overlay.cost(peer, target) == PathAlgebra.NO_LINK && random.nextInt(4) > 0) {
+            overlay.add(peer, target, cost);
+        }
+    }
+
+    @Test
+    void fewChangesDoNotReverseTheOverlayAgain() {
+        Overlay overlay = RandomProblems.overlay(100, 4, 5_000, 1);
+        ReversedOverlay reversed = new ReversedOverlay();
+        Overlay backwards = reversed.of(overlay);
+        SplittableRandom random = new SplittableRandom(1);
+        for (int turn = 0; turn < 200; turn++) {
+            changeOneLink(overlay, random);
+            assertSame(backwards, reversed.of(overlay));
+        }
+    }
+
+    @Test
+    void aLinkThatIsListedTwiceIsReversedTwice() {
+        Overlay overlay = new Overlay(20, 2);
+        overlay.add(9, 2, 5);
+        ReversedOverlay reversed = new ReversedOverlay();
+        assertEquals(1, reversed.of(overlay).degree(2));
+        overlay.add(1, 2, 7);
+        overlay.add(1, 2, 3);
+        assertEquals(3, reversed.of(overlay).degree(2));
+        overlay.clear(1);
+        assertEquals(1, reversed.of(overlay).degree(2));
     }
 
     @Test

@@ -36,6 +36,9 @@ public record CardanoChurn(double churn, int blocks, int validationMicros, boole
     /** Keeps a product such as 0.29 * 100 from being rounded down to 28. */
     private static final double ROUNDING = 1e-9;
 
+    /** Each thread's overlay for the costs with validation, which is too large to allocate for each decision. */
+    private static final ThreadLocal<Overlay> REUSABLE = ThreadLocal.withInitial(() -> new Overlay(0, 1));
+
     /**
      * Scores that the caller has counted. As the memory of a problem, they replace its deliveries.
      *
@@ -68,11 +71,13 @@ public record CardanoChurn(double churn, int blocks, int validationMicros, boole
     }
 
     private WiringProblem withValidation(WiringProblem problem) {
-        return validationMicros == 0
-                ? problem
-                : problem.withCosts(
-                        problem.overlay().copy(this::hopCost, new Overlay(0, 1)),
-                        Arrays.stream(problem.linkCosts()).map(this::hopCost).toArray());
+        if (validationMicros == 0) {
+            return problem;
+        }
+        Overlay overlay = problem.overlay().copy(this::hopCost, REUSABLE.get());
+        REUSABLE.set(overlay);
+        return problem.withCosts(
+                overlay, Arrays.stream(problem.linkCosts()).map(this::hopCost).toArray());
     }
 
     @Override

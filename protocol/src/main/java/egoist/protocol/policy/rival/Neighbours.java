@@ -85,11 +85,15 @@ final class Neighbours {
             if (full()) {
                 break;
             }
-            int[] pool = Arrays.stream(linkable)
-                    .filter(peer -> linksHere.test(peer) == known && Arrays.binarySearch(givenUpInOrder, peer) < 0)
-                    .toArray();
-            for (int i = 0; i < pool.length && !full(); i++) {
-                RandomSample.draw(pool, i, i + 1, pool.length, random);
+            int[] pool = new int[linkable.length];
+            int size = 0;
+            for (int peer : linkable) {
+                if (linksHere.test(peer) == known && Arrays.binarySearch(givenUpInOrder, peer) < 0) {
+                    pool[size++] = peer;
+                }
+            }
+            for (int i = 0; i < size && !full(); i++) {
+                RandomSample.draw(pool, i, i + 1, size, random);
                 add(pool[i]);
             }
         }
