@@ -11,6 +11,7 @@ import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
@@ -21,18 +22,22 @@ import org.openjdk.jmh.annotations.Warmup;
 /**
  * Compares three ways to compute a best response: the swap engine, the plain definition on JGraphT, and all-pairs
  * shortest paths with FastPAM1 ({@link AllPairsSwapSearch}). Each operation is the decision of one peer in a settled
- * overlay with five links per peer. All three give the same wirings.
+ * overlay with five links per peer. Every invocation makes the same {@value #DECISIONS} decisions, and all three give the
+ * same wirings.
  *
  * <p>Run: {@code java -jar benchmarks/target/egoist-benchmarks.jar DefinitionBenchmark -prof
- * egoist.benchmarks.CpuTime}. For ratios from interleaved runs, see {@link EngineFigures}.
+ * egoist.benchmarks.CpuTime}
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
-@Warmup(iterations = 3, time = 2)
-@Measurement(iterations = 5, time = 2)
+@Warmup(iterations = 1, time = 3)
+@Measurement(iterations = 3, time = 500, timeUnit = TimeUnit.MILLISECONDS)
 @Fork(1)
 public class DefinitionBenchmark {
+    /** Few enough for JGraphT, which takes about a second for each among 1,000 peers. */
+    private static final int DECISIONS = 10;
+
     @Param({"50", "295", "1000"})
     int peers;
 
@@ -40,30 +45,35 @@ public class DefinitionBenchmark {
     private final WiringPolicy definition = BestResponse.byDefinition(JGraphTDijkstra::new);
     private final WiringPolicy allPairs = new AllPairsSwapSearch();
     private WiringProblem[] problems = {};
-    private int next;
 
     @Setup
     public void settle() {
         problems = SettledOverlays.problems("delay", peers);
     }
 
-    private WiringProblem problem() {
-        next = (next + 1) % problems.length;
-        return problems[next];
+    private Wiring decide(WiringPolicy policy) {
+        Wiring last = Wiring.EMPTY;
+        for (int i = 0; i < DECISIONS; i++) {
+            last = policy.choose(problems[i % problems.length]);
+        }
+        return last;
     }
 
     @Benchmark
+    @OperationsPerInvocation(DECISIONS)
     public Wiring engine() {
-        return engine.choose(problem());
+        return decide(engine);
     }
 
     @Benchmark
+    @OperationsPerInvocation(DECISIONS)
     public Wiring jgrapht() {
-        return definition.choose(problem());
+        return decide(definition);
     }
 
     @Benchmark
+    @OperationsPerInvocation(DECISIONS)
     public Wiring allPairs() {
-        return allPairs.choose(problem());
+        return decide(allPairs);
     }
 }

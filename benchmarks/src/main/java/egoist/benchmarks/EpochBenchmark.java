@@ -19,7 +19,7 @@ import org.openjdk.jmh.annotations.Warmup;
 /**
  * Measures one epoch, in which every peer chooses its five links once. {@code steady} is an epoch of a settled
  * overlay. The other benchmarks measure an overlay's first epoch: {@code firstSteepest} and {@code firstBlock} search
- * from random links, and in {@code firstJoins} peers join one after another.
+ * from random links, and in {@code firstJoins} peers join one after another. Each invocation starts from the same links.
  *
  * <p>Run: {@code java -jar benchmarks/target/egoist-benchmarks.jar EpochBenchmark -prof egoist.benchmarks.CpuTime}
  */
@@ -41,6 +41,7 @@ public class EpochBenchmark {
     private Overlays settled = Overlays.delay(10, 2, 1);
     private Overlays random = settled;
     private Overlays game = settled;
+    private Overlays continued = settled;
 
     @Setup
     public void settle() {
@@ -52,11 +53,12 @@ public class EpochBenchmark {
     @Setup(Level.Invocation)
     public void begin() {
         game = random.copy();
+        continued = settled.copy();
     }
 
     @Benchmark
     public Overlays steady() {
-        return settled.settle(steepest, 1);
+        return continued.settle(steepest, 1);
     }
 
     @Benchmark

@@ -4,11 +4,13 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.BestResponse;
 import egoist.protocol.policy.SwapOrder;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
@@ -19,7 +21,8 @@ import org.openjdk.jmh.annotations.Warmup;
 /**
  * Compares the engine's swap search with ELKI's FasterPAM on the same problem ({@link Medoids}), from the same random
  * medoids. {@code elki}, {@code steepest} and {@code block} search a precomputed matrix. {@code findingPaths} is a
- * whole decision in block order, which also computes the paths.
+ * whole decision in block order, which also computes the paths. Every invocation searches from the same
+ * {@value #STARTS} starts.
  *
  * <p>Run: {@code java -jar benchmarks/target/egoist-benchmarks.jar MedoidsBenchmark -prof egoist.benchmarks.CpuTime}
  */
@@ -40,7 +43,6 @@ public class MedoidsBenchmark {
 
     private final BestResponse block = new BestResponse(0, 1, SwapOrder.BLOCK);
     private Medoids[] problems = {};
-    private int next;
 
     @Setup
     public void draw() {
@@ -51,28 +53,35 @@ public class MedoidsBenchmark {
         }
     }
 
-    private Medoids problem() {
-        next = (next + 1) % STARTS;
-        return problems[next];
+    private <T> T fromEachStart(Function<Medoids, T> search) {
+        T last = search.apply(problems[0]);
+        for (int start = 1; start < STARTS; start++) {
+            last = search.apply(problems[start]);
+        }
+        return last;
     }
 
     @Benchmark
+    @OperationsPerInvocation(STARTS)
     public int[] elki() {
-        return problem().fasterPam();
+        return fromEachStart(Medoids::fasterPam);
     }
 
     @Benchmark
+    @OperationsPerInvocation(STARTS)
     public Wiring block() {
-        return problem().swaps(SwapOrder.BLOCK);
+        return fromEachStart(start -> start.swaps(SwapOrder.BLOCK));
     }
 
     @Benchmark
+    @OperationsPerInvocation(STARTS)
     public Wiring steepest() {
-        return problem().swaps(SwapOrder.STEEPEST);
+        return fromEachStart(start -> start.swaps(SwapOrder.STEEPEST));
     }
 
     @Benchmark
+    @OperationsPerInvocation(STARTS)
     public Wiring findingPaths() {
-        return block.choose(problem().problem());
+        return fromEachStart(start -> block.choose(start.problem()));
     }
 }

@@ -40,6 +40,10 @@ public class MemoryRoofBenchmark {
     private int[] chain = {};
     private int[] anywhere = {};
 
+    // Each invocation continues after the last one, whose reads would all be in the cache.
+    private int scattered;
+    private int chased;
+
     @Setup
     public void fill() {
         int ints = kibibytes * 1024 / Integer.BYTES;
@@ -56,7 +60,8 @@ public class MemoryRoofBenchmark {
         for (int i = 0; i < ints; i++) {
             chain[order[i]] = order[(i + 1) % ints];
         }
-        anywhere = random.ints(READS, 0, ints).toArray();
+        anywhere =
+                random.ints((long) READS * Math.max(1, ints / READS), 0, ints).toArray();
     }
 
     @Benchmark
@@ -68,19 +73,21 @@ public class MemoryRoofBenchmark {
     @OperationsPerInvocation(READS)
     public int scatter() {
         int sum = 0;
-        for (int place : anywhere) {
-            sum += chain[place];
+        for (int i = scattered; i < scattered + READS; i++) {
+            sum += chain[anywhere[i]];
         }
+        scattered = (scattered + READS) % anywhere.length;
         return sum;
     }
 
     @Benchmark
     @OperationsPerInvocation(READS)
     public int chase() {
-        int place = anywhere[0];
+        int place = chased;
         for (int i = 0; i < READS; i++) {
             place = chain[place];
         }
+        chased = place;
         return place;
     }
 }

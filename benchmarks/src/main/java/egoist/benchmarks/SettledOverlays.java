@@ -2,7 +2,6 @@ package egoist.benchmarks;
 
 import egoist.protocol.policy.BestResponse;
 import egoist.protocol.policy.SwapOrder;
-import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.random.SplitMix64;
 import java.io.IOException;
@@ -11,12 +10,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
  * Provides <em>settled</em> overlays: the result of four epochs of best response from random links, two in block order
- * and two of steepest descent. About nine peers in ten still rewire in each epoch. For thousands of peers the first
- * two epochs use random candidates, to save minutes. The wirings are cached in files under {@code benchmarks/target},
+ * and two of steepest descent. With delays, peers may still rewire after that; with bandwidth, few or none do. To save
+ * minutes, more than 2,000 peers play two epochs with random candidates and one with all.
+ *
+ * <p>The wirings are cached in files under {@code benchmarks/target},
  * or in the folder named by the system property {@code egoist.benchmarks.overlays}.
  */
 public final class SettledOverlays {
@@ -40,13 +42,21 @@ public final class SettledOverlays {
      * {@code delay} or {@code bandwidth}.
      */
     static Overlays of(String metric, int peers, int degree) {
-        Overlays game = Overlays.of(metric, peers, degree, SEED);
-        Path file = folder().resolve(metric + "-" + peers + "-" + degree + ".txt");
+        return cached(metric, Overlays.of(metric, peers, degree, SEED), SettledOverlays::settle);
+    }
+
+    /** Returns an overlay that is not settled yet, because only the first of those epochs has been played. */
+    static Overlays afterOneEpoch(String metric, int peers, int degree) {
+        return cached(metric + "-one-epoch", Overlays.of(metric, peers, degree, SEED), game -> begin(game, 1));
+    }
+
+    private static Overlays cached(String name, Overlays game, Consumer<Overlays> play) {
+        Path file = folder().resolve(name + "-" + game.peers() + "-" + game.degree() + ".txt");
         try {
             if (Files.exists(file)) {
                 read(game, Files.readAllLines(file));
             } else {
-                settle(game);
+                play.accept(game);
                 Files.createDirectories(file.getParent());
                 Files.write(file, lines(game));
             }
@@ -71,11 +81,15 @@ public final class SettledOverlays {
     }
 
     private static void settle(Overlays game) {
-        WiringPolicy steepest = new BestResponse();
+        begin(game, EPOCHS);
+        game.settle(new BestResponse(), game.peers() > MANY_PEERS ? 1 : EPOCHS);
+    }
+
+    private static void begin(Overlays game, int epochs) {
         if (game.peers() > MANY_PEERS) {
-            game.settleAmong(steepest, CANDIDATES, EPOCHS).settle(steepest, 1);
+            game.settleAmong(new BestResponse(), CANDIDATES, epochs);
         } else {
-            game.settle(new BestResponse(0, 1, SwapOrder.BLOCK), EPOCHS).settle(steepest, EPOCHS);
+            game.settle(new BestResponse(0, 1, SwapOrder.BLOCK), epochs);
         }
     }
 

@@ -21,15 +21,12 @@ final class TurnFigure {
 
     private TurnFigure() {}
 
-    /**
-     * Plots the results of {@code TurnBenchmark} and {@code DefinitionBenchmark}. Writes no file if there are no such
-     * results.
-     */
+    /** Plots the results of {@link DefinitionBenchmark}. Writes no file if there are none. */
     static void write(List<JmhResult> results, Path file) throws IOException {
         Map<String, String> names = new LinkedHashMap<>();
         names.put("jgrapht", "JGraphT and plain swaps");
         names.put("allPairs", "all-pairs paths and FastPAM1");
-        names.put("turn", "Egoist");
+        names.put("engine", "Egoist");
         XYChart chart = new XYChartBuilder()
                 .width(WIDTH)
                 .height(HEIGHT)
@@ -58,9 +55,8 @@ final class TurnFigure {
 
     private static boolean addCurve(XYChart chart, List<JmhResult> results, String method, String name) {
         List<JmhResult> points = results.stream()
-                .filter(result -> result.method().equals(method)
-                        && List.of("Turn", "Definition").contains(result.suite())
-                        && !result.parameter("metric").matches("bandwidth|geographic"))
+                .filter(result ->
+                        result.method().equals(method) && result.suite().equals("Definition"))
                 .sorted(Comparator.comparingInt(result -> Integer.parseInt(result.parameter("peers"))))
                 .toList();
         if (!points.isEmpty()) {

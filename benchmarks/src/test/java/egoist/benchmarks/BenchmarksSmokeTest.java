@@ -3,6 +3,7 @@ package egoist.benchmarks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.benchmarks.internal.TurnCounts;
 import egoist.protocol.overlay.JGraphTDijkstra;
 import egoist.protocol.policy.BestResponse;
 import egoist.protocol.policy.SwapOrder;
@@ -13,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -62,6 +64,11 @@ class BenchmarksSmokeTest {
         Set<String> ran = new TreeSet<>();
         results.forEach(result -> ran.add(result.getParams().getBenchmark()));
         assertEquals(all(), ran);
+        for (RunResult result : results) {
+            if (result.getParams().getBenchmark().endsWith(".turn")) {
+                assertTrue(result.getSecondaryResults().get("turns").getScore() >= TurnBenchmark.TURNS);
+            }
+        }
 
         List<JmhResult> read = JmhResult.read(json);
         assertTrue(read.stream().anyMatch(result -> result.cpuMicros() > 0), "no CPU times");
@@ -93,10 +100,45 @@ class BenchmarksSmokeTest {
         assertEquals(Set.of(), shown, "run ResultsTable again");
     }
 
+    @Test
+    void everyInvocationReplaysTheSameRewirings() {
+        System.setProperty("egoist.benchmarks.overlays", folder.toString());
+        for (String metric : List.of("delay", "geographic", "bandwidth")) {
+            TurnBenchmark benchmark = new TurnBenchmark();
+            benchmark.peers = 60;
+            benchmark.metric = metric;
+            benchmark.settle();
+            Set<Long> rewired = new TreeSet<>();
+            for (int invocation = 0; invocation < 3; invocation++) {
+                TurnCounts counts = new TurnCounts();
+                benchmark.countIn(counts);
+                assertTrue(benchmark.turn(), metric);
+                rewired.add(counts.rewired);
+            }
+            assertEquals(1, rewired.size(), metric + ": " + rewired);
+        }
+    }
+
+    @Test
+    void thePublishedRatiosAreTheStoredOnes() throws Exception {
+        String page = Files.readString(Path.of("README.md")).replace(",", "");
+        Map<String, String[]> stored = new TreeMap<>();
+        for (String row : Files.readAllLines(Path.of("figures/measured.csv"))) {
+            String[] cells = row.split(",");
+            stored.put(cells[1] + " " + cells[2], cells);
+        }
+        for (int peers : new int[] {50, 295, 1000}) {
+            String with = "peers " + peers;
+            String row = "| " + peers + " | " + stored.get(with + " engine")[3] + " µs | "
+                    + stored.get(with + " allPairs")[4] + " times | " + stored.get(with + " jgrapht")[4] + " times |";
+            assertTrue(page.contains(row), "README.md lacks " + row);
+        }
+    }
+
     /** A short run measures 0 CPU time on systems whose CPU clock advances in steps of 10 ms. */
     @Test
     void aRunWithoutCpuTimeIsDrawnByItsWallTime() throws Exception {
-        JmhResult run = new JmhResult("Turn", "turn", Map.of("peers", "24", "metric", "delay"), 12.5, 0);
+        JmhResult run = new JmhResult("Definition", "engine", Map.of("peers", "24"), 12.5, 0);
         assertEquals(12.5, run.micros());
         TurnFigure.write(List.of(run), folder.resolve("wall.svg"));
         assertTrue(Files.readString(folder.resolve("wall.svg")).contains("<svg"));

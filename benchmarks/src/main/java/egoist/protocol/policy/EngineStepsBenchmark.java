@@ -24,7 +24,10 @@ import org.openjdk.jmh.annotations.Warmup;
  *   <li>{@code firstHops}: the candidates that are worth a link
  *   <li>{@code repairTwice}: the labels, then two links replaced, with the residual distances repaired after each
  *   <li>{@code walkAll} and {@code splitAll}: labels, first hops, the forest of paths and one search of all swaps
- * </ul> A turn with two swaps takes the labels and first hops once, two repairs and three searches.
+ * </ul>
+ *
+ * <p>These searches walk from every candidate to single targets. A real turn skips most of that work, so the steps do not
+ * add up to its time.
  *
  * <p>Run: {@code java -jar benchmarks/target/egoist-benchmarks.jar EngineStepsBenchmark -prof
  * egoist.benchmarks.CpuTime}
