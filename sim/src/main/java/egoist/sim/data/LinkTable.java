@@ -1,6 +1,7 @@
 package egoist.sim.data;
 
 import egoist.sim.data.LinkFile.Ends;
+import egoist.sim.data.internal.AxisColumns;
 import egoist.sim.data.internal.HeapLimit;
 import egoist.sim.data.internal.Numbers;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ final class LinkTable {
             checkOneLinkPerRow(table);
         }
         EndColumns ends = ends(table, selection);
-        List<String> titles = table.titles();
+        List<String> titles = AxisColumns.distinct(table.titles(), "");
         boolean ofRun = titles.containsAll(List.of("seed", "peer", "neighbour"));
         List<String> axes = titles.stream()
                 .filter(title -> ofRun && titles.containsAll(List.of("link_cost", "donated")) && !title.isEmpty())

@@ -8,7 +8,7 @@ import egoist.sim.game.EpochSample;
 import egoist.sim.measure.Measured;
 import egoist.sim.report.internal.GroupFiles;
 import egoist.sim.report.internal.PackedRows;
-import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.ResultFile;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,85 +25,19 @@ import java.util.stream.Stream;
  */
 @Internal
 public record CellRows(Map<String, List<List<String>>> rows) {
-    static final String RUNS = "runs.csv";
-    static final String TIMESERIES = "timeseries.csv";
-    static final String WIRINGS = "wirings.csv";
-    static final String REWIRINGS = "rewirings.csv";
-
-    /**
-     * Number of columns that describe a link and come before the columns n and metric in the file {@link #WIRINGS}.
-     */
-    static final int FIRST_OF_WIRINGS = 4;
-
-    /**
-     * Number of result columns in {@code runs.csv} before the column with the hash of the run's events. Newer columns
-     * follow the hash, so that released columns keep their positions.
-     */
-    private static final int BEFORE_HASH = 8;
-
-    /** Number of result columns that {@code timeseries.csv} had in commit 3876b80. */
-    private static final int RELEASED_OF_TIMESERIES = 7;
-
-    /**
-     * Returns how many of a result file's data columns are written before the columns of the swept settings. Data
-     * columns added after commit 3876b80 are written last, so that the columns of the swept settings keep the
-     * positions that they had in that release.
-     *
-     * @param width the number of the file's data columns
-     */
-    static int beforeAxes(String file, int width) {
-        return switch (file) {
-            case RUNS -> Math.min(BEFORE_HASH + 1, width);
-            case TIMESERIES -> RELEASED_OF_TIMESERIES;
-            default -> width;
-        };
-    }
-
-    /** Returns the column names of each file, without the columns that identify the cell. */
-    static Map<String, List<String>> columns(List<ResultColumn> figures) {
-        Map<String, List<String>> columns = new LinkedHashMap<>();
-        columns.put(RUNS, withHash(figures.stream().map(ResultColumn::column).toList(), "trace_hash"));
-        columns.put(WIRINGS, List.of("peer", "neighbour", "link_cost", "donated", "back_cost"));
-        columns.put(
-                TIMESERIES,
-                List.of(
-                        "epoch",
-                        "time_s",
-                        "cost_mean",
-                        "rewired_peers",
-                        "links_changed",
-                        "efficiency_mean",
-                        "unreachable_pairs",
-                        "path_cost_mean",
-                        "unreachable_share"));
-        columns.put("paths.csv", PathFile.COLUMNS);
-        columns.put(REWIRINGS, RewiringFile.COLUMNS);
-        columns.put(
-                "overhead.csv",
-                List.of("kind", "originated_bits_per_s", "forwarded_bits_per_s", "messages", "lost", "repeated"));
-        columns.put("measures.csv", List.of("measure", "at", "value"));
-        return columns;
-    }
-
-    private static List<String> withHash(List<String> figures, String hash) {
-        List<String> row = new ArrayList<>(figures);
-        row.add(Math.min(BEFORE_HASH, row.size()), hash);
-        return row;
-    }
-
     /** Returns the rows of one replication. */
     public static CellRows of(Replication replication) {
         Map<String, List<List<String>>> rows = new LinkedHashMap<>();
-        rows.put(RUNS, List.of(run(replication)));
-        rows.put(WIRINGS, wirings(replication));
-        rows.put(TIMESERIES, series(replication));
-        rows.put("paths.csv", PathFile.rows(replication));
-        rows.put(REWIRINGS, RewiringFile.rows(replication));
-        rows.put("overhead.csv", overhead(replication));
-        rows.put("measures.csv", MeasureFiles.rows(replication.measures()));
+        rows.put(ResultFile.RUNS.fileName(), List.of(run(replication)));
+        rows.put(ResultFile.WIRINGS.fileName(), wirings(replication));
+        rows.put(ResultFile.TIMESERIES.fileName(), series(replication));
+        rows.put(ResultFile.PATHS.fileName(), PathFile.rows(replication));
+        rows.put(ResultFile.REWIRINGS.fileName(), RewiringFile.rows(replication));
+        rows.put(ResultFile.OVERHEAD.fileName(), overhead(replication));
+        rows.put(ResultFile.MEASURES.fileName(), MeasureFiles.rows(replication.measures()));
         if (!replication.groups().isEmpty()) {
             rows.put(
-                    GroupFiles.RUNS,
+                    ResultFile.GROUPS.fileName(),
                     replication.groups().stream().map(GroupFiles::row).toList());
         }
         return new CellRows(rows);
@@ -113,7 +47,7 @@ public record CellRows(Map<String, List<List<String>>> rows) {
     public CellRows with(List<Measured> more) {
         Map<String, List<List<String>>> all = new LinkedHashMap<>(rows);
         all.merge(
-                "measures.csv",
+                ResultFile.MEASURES.fileName(),
                 MeasureFiles.rows(more),
                 (known, added) -> Stream.concat(known.stream(), added.stream()).toList());
         return new CellRows(all);
@@ -129,7 +63,7 @@ public record CellRows(Map<String, List<List<String>>> rows) {
                             case WHOLE -> value.isNaN() ? "" : Long.toString(value.longValue());
                             case FLAG -> Boolean.toString(value == 1);
                         }));
-        return withHash(row, String.format(Locale.ROOT, "%016x", replication.traceHash()));
+        return ResultFile.withHash(row, String.format(Locale.ROOT, "%016x", replication.traceHash()));
     }
 
     private static List<List<String>> wirings(Replication replication) {

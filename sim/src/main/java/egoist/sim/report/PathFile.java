@@ -15,7 +15,6 @@ import java.util.Objects;
  * fewer pairs have a path. Large overlays are sampled ({@link PathQuantiles}).
  */
 final class PathFile {
-    static final List<String> COLUMNS = List.of("level", "path_cost");
 
     private PathFile() {}
 

@@ -11,18 +11,20 @@ import egoist.sim.report.internal.GroupFiles;
 import egoist.sim.report.internal.PackedRows;
 import egoist.sim.report.internal.Table;
 import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.ResultFile;
 import egoist.sim.sweep.Point;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Writes the CSV files of a run. Each has a header, RFC 4180 quoting and LF line endings. Rows follow the order of the
@@ -45,8 +47,7 @@ import java.util.function.Function;
  *   <li>{@code groups.csv}: one row per replication and group, if the scenario has groups ({@link GroupFiles}).
  * </ul>
  *
- * <p>Every file has a column for each swept setting. Only columns added after commit 3876b80 follow these, so that no
- * released column moves. Costs are in ms (delay), load units (load) or Mbit/s (bandwidth).
+ * <p>{@link ResultFile} declares the columns. Costs are in ms (delay), load units (load) or Mbit/s (bandwidth).
  * A value that does not apply is empty.
  *
  * @hidden
@@ -54,22 +55,16 @@ import java.util.function.Function;
 @Internal
 public final class ResultFiles implements AutoCloseable {
 
-    private static final List<String> PEER_COLUMNS =
-            List.of("peer", "row", "n", "place", "longitude", "latitude", "popularity");
-
     private final Path directory;
     private final List<String> axes;
-    private final boolean grouped;
-    private final Map<String, CsvWriter> files = new LinkedHashMap<>();
-    /**
-     * The number of columns of each result file, not counting the columns that say which policy, setting and seed a
-     * row belongs to.
-     */
-    private final Map<String, Integer> widths = new HashMap<>();
 
-    private final CsvWriter peers;
+    private final Map<ResultFile, Output> files = new EnumMap<>(ResultFile.class);
+
     private int rewirings;
     private boolean closed;
+
+    /** @param width the number of columns beside the keys and the axes */
+    private record Output(CsvWriter writer, int width) {}
 
     /** Creates or replaces the files of an experiment without a sweep, in an existing directory. */
     public ResultFiles(Path directory) throws IOException {
@@ -100,65 +95,44 @@ public final class ResultFiles implements AutoCloseable {
             throws IOException {
         this.directory = directory;
         this.axes = List.copyOf(axes);
-        this.grouped = grouped;
-        Files.deleteIfExists(directory.resolve(GroupFiles.RUNS));
+
+        Files.deleteIfExists(directory.resolve(ResultFile.GROUPS.fileName()));
         Files.deleteIfExists(directory.resolve(GroupFiles.SUMMARY));
-        Map<String, List<String>> columns = CellRows.columns(figures);
-        if (grouped) {
-            columns.put(GroupFiles.RUNS, GroupFiles.COLUMNS);
+        for (ResultFile file : ResultFile.values()) {
+            if (grouped || file != ResultFile.GROUPS) {
+                List<String> columns = file.columns(figures, grouped);
+                CsvWriter writer = open(file.fileName());
+                files.put(file, new Output(writer, columns.size()));
+                writer.writeRecord(SpreadsheetText.of(file.header(columns, axes)));
+            }
         }
-        for (Map.Entry<String, List<String>> file : columns.entrySet()) {
-            CsvWriter writer = open(file.getKey());
-            files.put(file.getKey(), writer);
-            widths.put(file.getKey(), file.getValue().size());
-            List<String> cell = List.of("policy", "k", "n", "metric", "seed");
-            record(writer, ordered(file.getKey(), cell, file.getValue(), axes));
-        }
-        this.peers = open("peers.csv");
-        files.put("peers.csv", peers);
-        record(peers, peerFields("seed", joined(PEER_COLUMNS, List.of("group"), List.of()), axes));
         flush();
     }
 
-    /**
-     * Puts the fields of a row in the order of the file: first the fields that identify the policy, setting and seed,
-     * then the data columns that released versions had, then the swept settings, and last the newer data columns.
-     * {@code wirings.csv} keeps the order of released versions, in which n and metric stand among the data columns.
-     */
-    private static List<String> ordered(String file, List<String> cell, List<String> own, List<String> axes) {
-        int released = CellRows.beforeAxes(file, own.size());
-        return file.equals(CellRows.WIRINGS)
-                ? joined(
-                        List.of(cell.get(0), cell.get(1), cell.get(4)),
-                        own.subList(0, CellRows.FIRST_OF_WIRINGS),
-                        joined(cell.subList(2, 4), own.subList(CellRows.FIRST_OF_WIRINGS, own.size()), axes))
-                : joined(cell, own.subList(0, released), joined(axes, own.subList(released, own.size()), List.of()));
+    private void append(ResultFile file, List<String> keys, Point point, List<List<String>> rows) {
+        Output output = files.get(file);
+        if (output == null) {
+            throw new IllegalArgumentException("no file " + file.fileName());
+        }
+        List<String> values =
+                axes.stream().map(axis -> point.values().getOrDefault(axis, "")).toList();
+        for (List<String> row : rows) {
+            output.writer.writeRecord(SpreadsheetText.of(file.row(keys, fitted(row, output.width), values)));
+        }
     }
 
-    /** Pads a row to the width of its file, because a row stored by an older version may lack the last columns. */
-    private List<String> filled(String file, List<String> row) {
-        int missing = widths.getOrDefault(file, 0) - row.size();
-        return missing <= 0 ? row : joined(row, Collections.nCopies(missing, ""), List.of());
+    /** A row that an older version has stored may lack the last columns. */
+    private static List<String> fitted(List<String> row, int width) {
+        return row.size() >= width ? row.subList(0, width) : joined(row, Collections.nCopies(width - row.size(), ""));
     }
 
-    private static List<String> joined(List<String> first, List<String> second, List<String> third) {
-        List<String> all = new ArrayList<>(first);
-        all.addAll(second);
-        all.addAll(third);
-        return all;
-    }
-
-    private static List<String> values(List<String> axes, Point point) {
-        return axes.stream().map(axis -> point.values().getOrDefault(axis, "")).toList();
-    }
-
-    private static void record(CsvWriter file, List<String> cells) {
-        file.writeRecord(SpreadsheetText.of(cells));
+    private static List<String> joined(List<String> first, List<String> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 
     private void flush() throws IOException {
-        for (CsvWriter file : files.values()) {
-            file.flush();
+        for (Output file : files.values()) {
+            file.writer.flush();
         }
     }
 
@@ -181,19 +155,12 @@ public final class ResultFiles implements AutoCloseable {
                 Integer.toString(cell.peers()),
                 cell.metric(),
                 Integer.toString(cell.seed()));
-        List<String> point = values(axes, cell.point());
-        for (Map.Entry<String, List<List<String>>> file : rows.rows().entrySet()) {
-            CsvWriter writer = files.get(file.getKey());
-            if (writer == null) {
-                throw new IllegalArgumentException("no file " + file.getKey());
+        rows.rows().forEach((name, own) -> {
+            ResultFile file = ResultFile.named(name).orElseThrow(() -> new IllegalArgumentException("no file " + name));
+            if (file != ResultFile.REWIRINGS || roomForRewirings(own.size())) {
+                append(file, which, cell.point(), own);
             }
-            if (!file.getKey().equals(CellRows.REWIRINGS)
-                    || roomForRewirings(file.getValue().size())) {
-                file.getValue()
-                        .forEach(row ->
-                                record(writer, ordered(file.getKey(), which, filled(file.getKey(), row), point)));
-            }
-        }
+        });
         flush();
     }
 
@@ -210,20 +177,8 @@ public final class ResultFiles implements AutoCloseable {
 
     /** Appends to {@code peers.csv} the rows from {@link #placeRows} for one seed and point of the sweep. */
     public void writePeers(Point point, int seed, List<List<String>> rows) throws IOException {
-        for (List<String> row : rows) {
-            record(peers, peerFields(Integer.toString(seed), row, values(axes, point)));
-        }
-        peers.flush();
-    }
-
-    /** Orders the fields of a row of {@code peers.csv}, in which the group follows the swept settings. */
-    private List<String> peerFields(String seed, List<String> row, List<String> point) {
-        int released = Math.min(row.size(), PEER_COLUMNS.size());
-        List<String> fields = joined(List.of(seed), row.subList(0, released), point);
-        if (grouped) {
-            fields.add(row.size() > released ? row.get(released) : "");
-        }
-        return fields;
+        append(ResultFile.PEERS, List.of(Integer.toString(seed)), point, rows);
+        flush();
     }
 
     /**
@@ -242,7 +197,7 @@ public final class ResultFiles implements AutoCloseable {
                     degrees.computeIfAbsent(places.longitude(peer), Numbers::text),
                     degrees.computeIfAbsent(places.latitude(peer), Numbers::text),
                     Numbers.text(places.popularity(peer)));
-            rows.add(places.group(peer).isEmpty() ? row : joined(row, List.of(places.group(peer)), List.of()));
+            rows.add(places.group(peer).isEmpty() ? row : joined(row, List.of(places.group(peer))));
         }
         return rows;
     }
@@ -333,8 +288,8 @@ public final class ResultFiles implements AutoCloseable {
     public void close() throws IOException {
         if (!closed) {
             closed = true;
-            for (CsvWriter file : files.values()) {
-                file.close();
+            for (Output file : files.values()) {
+                file.writer.close();
             }
         }
     }

@@ -30,19 +30,6 @@ import java.util.Locale;
 final class RewiringFile {
     static final int MAX_ROWS = 200_000;
 
-    static final List<String> COLUMNS = List.of(
-            "epoch",
-            "time_s",
-            "peer",
-            "cause",
-            "links_before",
-            "links_after",
-            "cost_before",
-            "cost_after",
-            "unreachable_before",
-            "unreachable_after",
-            "links_back");
-
     private RewiringFile() {}
 
     static List<List<String>> rows(Replication replication) {

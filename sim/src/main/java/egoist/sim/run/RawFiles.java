@@ -10,6 +10,7 @@ import egoist.sim.data.SpreadsheetText;
 import egoist.sim.experiment.Cell;
 import egoist.sim.history.internal.HistoryWriter;
 import egoist.sim.messages.internal.DeliveryRows;
+import egoist.sim.result.internal.ResultFile;
 import egoist.sim.scenario.Scenario;
 import java.io.BufferedReader;
 import java.io.EOFException;
@@ -47,20 +48,21 @@ record RawFiles(Path directory, List<String> axes) {
 
     /** Appends the rows that a cell wrote into its own folder. */
     void append(Cell cell, Path own, List<String> names) throws IOException {
-        List<String> header = new ArrayList<>(List.of("policy", "k", "n", "metric", "seed"));
+        List<String> header = new ArrayList<>(ResultFile.KEYS);
         List<String> values = new ArrayList<>(
                 List.of(cell.label(), "" + cell.degree(), "" + cell.peers(), cell.metric(), "" + cell.seed()));
         header.addAll(axes);
         axes.forEach(axis -> values.add(cell.point().values().getOrDefault(axis, "")));
-        String prefix = fields(values);
+        String prefix = fields(values) + ',';
         for (String name : names) {
             boolean first = !Files.exists(directory.resolve(name));
             try (InputStream bytes = Files.newInputStream(own.resolve(name));
                     BufferedReader rows = new BufferedReader(
                             new InputStreamReader(new GZIPInputStream(bytes), StandardCharsets.UTF_8));
                     Writer out = DeliveryRows.compressed(directory.resolve(name), CREATE, APPEND)) {
-                String columns = rows.readLine();
-                out.write(first ? fields(header) + columns + '\n' : "");
+                List<String> columns = new ArrayList<>(header);
+                columns.addAll(List.of(String.valueOf(rows.readLine()).split(",", -1)));
+                out.write(first ? fields(ResultFile.distinct(name, columns)) + '\n' : "");
                 for (String row = rows.readLine(); row != null; row = rows.readLine()) {
                     out.append(prefix).append(row).append('\n');
                 }
@@ -71,12 +73,12 @@ record RawFiles(Path directory, List<String> axes) {
         }
     }
 
-    /** Returns the start of a CSV row, up to the comma before the next field. */
+    /** Returns a CSV row without its line break. */
     private static String fields(List<String> values) throws IOException {
         StringWriter text = new StringWriter();
         try (CsvWriter csv = CsvWriter.builder().lineDelimiter(LineDelimiter.LF).build(text)) {
             csv.writeRecord(SpreadsheetText.of(values));
         }
-        return text.toString().replaceFirst("\n\\z", ",");
+        return text.toString().replaceFirst("\n\\z", "");
     }
 }

@@ -8,7 +8,6 @@ import egoist.config.Problem;
 import egoist.config.Section;
 import egoist.config.Source;
 import egoist.sim.group.internal.Group;
-import egoist.sim.result.internal.GroupColumns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -87,10 +86,7 @@ final class GroupChecks {
 
     /** Rejects an axis whose name is taken, or that would create a group, which is what a misspelled name does. */
     private void sweptGroup(Axis axis, Map<String, Section> groups) {
-        if (!groups.isEmpty()
-                && (axis.name().equals("group")
-                        || GroupColumns.ALL.stream()
-                                .anyMatch(column -> column.column().equals(axis.name())))) {
+        if (!groups.isEmpty() && axis.name().equals("group")) {
             problems.add(Problem.of(
                     ScenarioCodes.NO_SUCH_AXIS,
                     axis.origin(),

@@ -203,7 +203,7 @@ public final class ScenarioCodes {
     static final Code NO_SUCH_AXIS = new Code("E110", "a key that cannot be swept", """
         peers, k and metric accept several values directly: 'k: 2..8'. Set the number of seeds with 'seeds', and list
         policies under 'policies'. name, description, compare, assert, sweep and where do not affect the simulation. The name
-        of an axis becomes a column of the result files, so it must differ from the other columns; rename such an
+        of an axis must differ from the columns that identify a cell: policy, k, n, metric and seed. Rename such an
         axis:
             sweep:
               share: {key: policies[1].fraction, values: [0.1, 0.2]}\

@@ -6,6 +6,7 @@ import egoist.config.Problem;
 import egoist.config.Section;
 import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.result.internal.Question;
+import egoist.sim.result.internal.ResultFile;
 import egoist.sim.sweep.Condition;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,39 +33,6 @@ final class SweepChecks {
             TodaysLinks.KEY,
             "sweep",
             "where");
-
-    /**
-     * The standard columns of the result files. Each swept setting also becomes a column, so its name must differ from
-     * these.
-     */
-    private static final Set<String> COLUMNS = Set.of(
-            "policy",
-            "k",
-            "n",
-            "peers",
-            "metric",
-            "seed",
-            "seeds",
-            "cell",
-            "hash",
-            "epoch",
-            "time_s",
-            "cost_mean",
-            "epochs",
-            "converged",
-            "trace_hash",
-            "peer",
-            "row",
-            "place",
-            "longitude",
-            "latitude",
-            "neighbour",
-            "donated",
-            "level",
-            "path_cost",
-            "kind",
-            "cause",
-            "unconverged");
 
     private SweepChecks() {}
 
@@ -100,7 +68,7 @@ final class SweepChecks {
                     : "'egoist sim explain E110' gives the reason";
             problems.add(Problem.of(
                     ScenarioCodes.NO_SUCH_AXIS, axis.origin(), path, "'" + axis.key() + "' cannot be an axis", help));
-        } else if (COLUMNS.contains(axis.name()) || axis.name().chars().anyMatch(Character::isISOControl)) {
+        } else if (ResultFile.KEYS.contains(axis.name()) || axis.name().chars().anyMatch(Character::isISOControl)) {
             problems.add(Problem.of(
                     ScenarioCodes.NO_SUCH_AXIS,
                     axis.origin(),

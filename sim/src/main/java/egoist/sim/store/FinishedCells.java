@@ -2,7 +2,7 @@ package egoist.sim.store;
 
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
-import de.siegmar.fastcsv.reader.NamedCsvRecord;
+import de.siegmar.fastcsv.reader.CsvRecord;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.data.SpreadsheetText;
 import egoist.sim.experiment.Cell;
@@ -11,6 +11,8 @@ import egoist.sim.report.Numbers;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows;
 import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.ResultFile;
+import egoist.sim.result.internal.StoredHeader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -141,15 +143,22 @@ public final class FinishedCells {
         }
         hashes = new HashMap<>();
         written.put(name, hashes);
-        List<String> identifying = new ArrayList<>(List.of("policy", "k", "n", "metric", "seed"));
-        identifying.addAll(axes);
-        try (CsvReader<NamedCsvRecord> reader = CsvReader.builder().ofNamedCsvRecord(folder.resolve(name))) {
-            for (NamedCsvRecord row : reader) {
+
+        try (CsvReader<CsvRecord> reader = CsvReader.builder().ofCsvRecord(folder.resolve(name))) {
+            StoredHeader header = null;
+            for (CsvRecord row : reader) {
+                if (header == null) {
+                    header = StoredHeader.of(folder.resolve(name), row.getFields(), axes);
+                    continue;
+                }
+                List<String> texts =
+                        row.getFields().stream().map(SpreadsheetText::read).toList();
                 Map<String, String> fields = new LinkedHashMap<>();
-                row.getFieldsAsMap()
-                        .forEach(
-                                (column, text) -> fields.put(SpreadsheetText.read(column), SpreadsheetText.read(text)));
-                List<String> identity = identifying.stream().map(fields::remove).toList();
+                header.others().forEach((column, position) -> fields.put(column, texts.get(position)));
+                List<String> identity = Stream.concat(
+                                ResultFile.KEYS.stream().map(fields::remove),
+                                header.axes().values().stream().map(texts::get))
+                        .toList();
                 int before = hashes.getOrDefault(identity, List.of().hashCode());
                 hashes.put(identity, 31 * before + List.copyOf(fields.values()).hashCode());
             }

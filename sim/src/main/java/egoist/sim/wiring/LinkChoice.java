@@ -3,6 +3,7 @@ package egoist.sim.wiring;
 import egoist.sim.data.DataException;
 import egoist.sim.data.LinkFile;
 import egoist.sim.data.LinkFile.Ends;
+import egoist.sim.data.internal.AxisColumns;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +51,12 @@ final class LinkChoice {
 
     private void axis(int column, String name, Map<String, String> run) {
         Set<String> values = values(column);
-        String value = run.get(name);
+        String value = run.keySet().stream()
+                .filter(axis ->
+                        AxisColumns.find(axis, run.keySet(), file.axes()).equals(name))
+                .findAny()
+                .map(run::get)
+                .orElse(null);
         if (values.size() > 1 && value == null) {
             throw DataException.in(
                     file.file(),

@@ -10,21 +10,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The two result files of a scenario with groups: one row per replication and group, and their means over the seeds. */
 public final class GroupFiles {
-    public static final String RUNS = "groups.csv";
-    public static final String SUMMARY = "groups-summary.csv";
 
-    /** The columns of {@link #RUNS}, without those that identify the cell. */
-    public static final List<String> COLUMNS = Stream.concat(
-                    Stream.of("group"), GroupColumns.ALL.stream().map(ResultColumn::column))
-            .toList();
+    public static final String SUMMARY = "groups-summary.csv";
 
     private GroupFiles() {}
 
-    /** Returns the fields of {@link #COLUMNS}. */
+    /** Returns the fields of a row of {@code groups.csv}. */
     public static List<String> row(GroupResult result) {
         List<String> row = new ArrayList<>(List.of(result.group()));
         for (ResultColumn column : GroupColumns.ALL) {

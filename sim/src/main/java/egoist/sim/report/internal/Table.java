@@ -5,6 +5,7 @@ import de.siegmar.fastcsv.writer.LineDelimiter;
 import egoist.cli.Columns;
 import egoist.cli.internal.Terminal;
 import egoist.sim.data.SpreadsheetText;
+import egoist.sim.data.internal.AxisColumns;
 import egoist.sim.report.Interval;
 import egoist.sim.report.MarkdownText;
 import egoist.sim.report.Numbers;
@@ -18,6 +19,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +38,8 @@ public final class Table<T> {
 
     private final List<T> rows;
     private final List<Field<T>> fields = new ArrayList<>();
+
+    private final List<Integer> axisPositions = new ArrayList<>();
 
     private int keys = 1;
 
@@ -75,7 +79,10 @@ public final class Table<T> {
 
     /** Adds a column for each of the given axes of the sweep. */
     public void addAxes(Collection<String> axes, Function<T, Point> point) {
-        axes.forEach(axis -> add(axis, row -> point.apply(row).values().getOrDefault(axis, "")));
+        for (String axis : axes) {
+            axisPositions.add(fields.size());
+            add(axis, row -> point.apply(row).values().getOrDefault(axis, ""));
+        }
     }
 
     /** Adds a column for a mean and one for half its confidence interval. */
@@ -92,6 +99,17 @@ public final class Table<T> {
 
     public List<String> headings() {
         return fields.stream().map(Field::heading).toList();
+    }
+
+    /** Returns the headings for programs, which select columns by name. */
+    private List<String> names() {
+        List<String> names = new ArrayList<>(headings());
+        for (int axis : axisPositions) {
+            if (Collections.frequency(names, names.get(axis)) > 1) {
+                names.set(axis, AxisColumns.renamed(names.get(axis), names));
+            }
+        }
+        return names;
     }
 
     public List<String> cells(T row) {
@@ -148,7 +166,7 @@ public final class Table<T> {
     public String csv() {
         StringWriter text = new StringWriter();
         try (CsvWriter out = CsvWriter.builder().lineDelimiter(LineDelimiter.LF).build(text)) {
-            out.writeRecord(SpreadsheetText.of(headings()));
+            out.writeRecord(SpreadsheetText.of(names()));
             rows.forEach(row -> out.writeRecord(SpreadsheetText.of(cells(row))));
         } catch (IOException e) {
             throw new UncheckedIOException("writing to memory", e);
@@ -159,11 +177,12 @@ public final class Table<T> {
     /** Returns each row as an object for {@link #json}. */
     public List<Map<String, @Nullable Object>> objects() {
         List<Map<String, @Nullable Object>> objects = new ArrayList<>();
+        List<String> names = names();
         for (T row : rows) {
             Map<String, @Nullable Object> object = new LinkedHashMap<>();
-            for (Field<T> field : fields) {
-                Object cell = field.cell.apply(row);
-                object.put(field.heading, cell instanceof Double number ? decimal(number) : cell);
+            for (int i = 0; i < fields.size(); i++) {
+                Object cell = fields.get(i).cell.apply(row);
+                object.put(names.get(i), cell instanceof Double number ? decimal(number) : cell);
             }
             objects.add(object);
         }

@@ -2,9 +2,10 @@ package egoist.sim.report.results;
 
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
-import de.siegmar.fastcsv.reader.NamedCsvRecord;
+import de.siegmar.fastcsv.reader.CsvRecord;
 import egoist.sim.data.SpreadsheetText;
 import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.StoredHeader;
 import egoist.sim.sweep.Point;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
@@ -45,14 +47,19 @@ final class CsvTable {
             return;
         }
         try (InputStream bytes = Files.newInputStream(file);
-                CsvReader<NamedCsvRecord> lines = CsvReader.builder()
-                        .ofNamedCsvRecord(new InputStreamReader(
+                CsvReader<CsvRecord> lines = CsvReader.builder()
+                        .ofCsvRecord(new InputStreamReader(
                                 file.toString().endsWith(".gz")
                                         ? new GZIPInputStream(new BufferedInputStream(bytes))
                                         : bytes,
                                 StandardCharsets.UTF_8))) {
-            for (NamedCsvRecord line : lines) {
-                reader.accept(new Row(axes, file, line));
+            StoredHeader header = null;
+            for (CsvRecord line : lines) {
+                if (header == null) {
+                    header = StoredHeader.of(file, line.getFields(), axes);
+                } else {
+                    reader.accept(new Row(axes, file, header, line));
+                }
             }
         } catch (CsvParseException e) {
             throw new InvalidResultsException(file + " is not a CSV file: " + e.getMessage(), e);
@@ -65,19 +72,30 @@ final class CsvTable {
     static final class Row {
         private final List<String> axes;
         private final Path file;
-        private final NamedCsvRecord line;
+        private final StoredHeader header;
+        private final CsvRecord line;
 
-        private Row(List<String> axes, Path file, NamedCsvRecord line) {
+        private Row(List<String> axes, Path file, StoredHeader header, CsvRecord line) {
             this.axes = axes;
             this.file = file;
+            this.header = header;
             this.line = line;
         }
 
+        private Optional<String> field(Map<String, Integer> positions, String column) {
+            return Optional.ofNullable(positions.get(column)).map(line::getField);
+        }
+
         String text(String column) {
-            return line.findField(SpreadsheetText.of(column))
+            return text(header.others(), column);
+        }
+
+        private String text(Map<String, Integer> positions, String column) {
+            return field(positions, column)
                     .map(SpreadsheetText::read)
-                    .orElseThrow(() -> new InvalidResultsException(file + ":" + line.getStartingLineNumber()
-                            + ": there is no '" + column + "'; the columns are " + line.getHeader()));
+                    .orElseThrow(() -> new InvalidResultsException(
+                            file + ":" + line.getStartingLineNumber() + ": there is no '" + column
+                                    + "'; the columns are " + header.others().keySet()));
         }
 
         int integer(String column) {
@@ -106,7 +124,7 @@ final class CsvTable {
 
         /** Returns a field as a number, or NaN if it is empty or the file predates the column. */
         double numberIfAny(String column) {
-            String text = line.findField(column).orElse("");
+            String text = field(header.others(), column).orElse("");
             return text.isEmpty() ? Double.NaN : parse(column, text);
         }
 
@@ -118,7 +136,7 @@ final class CsvTable {
             Map<ResultColumn, Double> values = new LinkedHashMap<>();
             for (ResultColumn figure : figures) {
                 String column = name.apply(figure);
-                String flag = line.findField(column).orElse("");
+                String flag = field(header.others(), column).orElse("");
                 values.put(figure, flag.equals("true") ? 1 : flag.equals("false") ? 0 : numberIfAny(column));
             }
             return values;
@@ -126,7 +144,7 @@ final class CsvTable {
 
         /** Parses a list of links, which is empty if the file predates the column. */
         List<Link> linksIfAny(String column) {
-            return line.findField(column).isPresent() ? links(column) : List.of();
+            return field(header.others(), column).isPresent() ? links(column) : List.of();
         }
 
         /** Parses links in the notation of {@code rewirings.csv}, such as {@code 3:12.5 17*:40}. */
@@ -161,7 +179,7 @@ final class CsvTable {
                 return Point.NONE;
             }
             Map<String, String> values = new LinkedHashMap<>();
-            axes.forEach(axis -> values.put(axis, text(axis)));
+            axes.forEach(axis -> values.put(axis, text(header.axes(), axis)));
             return new Point(values);
         }
 

@@ -6,12 +6,18 @@ import de.siegmar.fastcsv.reader.CsvRecord;
 import egoist.program.Sha256;
 import egoist.sim.history.internal.HistoryWriter;
 import egoist.sim.report.internal.ModeTables;
+import egoist.sim.result.internal.ResultFile;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
+import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -87,8 +93,14 @@ public record CsvComparison(List<String> differences, List<String> extended) {
     private static byte[] digestOfText(Path file) {
         MessageDigest digest = Sha256.digest();
         try (InputStream bytes = Files.newInputStream(file);
-                InputStream text = new DigestInputStream(new GZIPInputStream(bytes), digest)) {
-            text.transferTo(OutputStream.nullOutputStream());
+                BufferedReader text =
+                        new BufferedReader(new InputStreamReader(new GZIPInputStream(bytes), StandardCharsets.UTF_8));
+                Writer digested = new OutputStreamWriter(
+                        new DigestOutputStream(OutputStream.nullOutputStream(), digest), StandardCharsets.UTF_8)) {
+            List<String> header = List.of(String.valueOf(text.readLine()).split(",", -1));
+            digested.write(ResultFile.distinct(String.valueOf(file.getFileName()), header) + "\n");
+            text.transferTo(digested);
+            digested.flush();
             return digest.digest();
         } catch (IOException e) {
             return new byte[0];
@@ -109,7 +121,8 @@ public record CsvComparison(List<String> differences, List<String> extended) {
             if (!then.hasNext()) {
                 return "is empty";
             }
-            List<String> header = then.next().getFields();
+            List<String> header = ResultFile.distinct(
+                    String.valueOf(stored.getFileName()), then.next().getFields());
             List<Integer> columns =
                     header.stream().map(all.next().getFields()::indexOf).toList();
             if (columns.contains(-1)) {
