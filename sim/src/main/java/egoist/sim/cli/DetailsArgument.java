@@ -9,13 +9,14 @@ import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.AnswerNotes;
 import egoist.sim.report.compare.internal.AnswerSummary;
 import egoist.sim.report.compare.internal.AnswerTable;
-import egoist.sim.report.compare.internal.AnswerText;
 import egoist.sim.report.compare.internal.BriefNotes;
 import egoist.sim.report.internal.GroupTable;
 import egoist.sim.report.internal.ModeTables;
 import egoist.sim.report.internal.Paragraphs;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.internal.GroupSummary;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteTexts;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.run.RunFolder;
 import java.io.PrintWriter;
@@ -23,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The option that decides whether a run prints more than its table and its answer. */
@@ -51,44 +51,42 @@ final class DetailsArgument {
         List<Summary.Row> rows = run.summary(reference);
         Optional<Answer> asked = Answer.stored(folder, note -> messages.caveats(List.of(note)));
         Optional<Answer> answer = asked.or(() -> Answer.byCost(folder));
-        Optional<AnswerTable> table = answer.map(AnswerTable::new);
-        List<String> limits =
-                answer.map(each -> new AnswerNotes(each).all()).orElseGet(() -> Answer.limitsWithoutAnswer(folder));
+        Optional<AnswerNotes> selected = answer.map(
+                each -> asked.isPresent() ? new AnswerNotes(each) : AnswerNotes.withoutQuestion(each, folder));
+        Optional<AnswerTable> table = answer.map(each -> new AnswerTable(each, selected.orElseThrow()));
+        List<Note> stored = answer.map(Answer::limits).orElseGet(() -> Answer.limitsWithoutAnswer(folder));
+        List<String> limits = selected.map(each -> each.texts(details || format != ResultTable.Format.MARKDOWN))
+                .orElseGet(() -> new NoteTexts(stored));
         List<Answer.Setting> ranked = answer.map(Answer::rankingOfCosts).orElse(List.of());
-        List<String> hint = AnswerText.hint(folder).stream().toList();
-        messages.shown(limits);
+        messages.shown(new NoteTexts(stored));
         int columns = Terminal.columns(out);
         if (rows.isEmpty() && format == ResultTable.Format.TABLE && columns != Terminal.NONE) {
-            out.print(BriefNotes.of(limits, columns));
+            out.print(BriefNotes.of(stored, columns));
         } else if (isBrief(format) && asked.isPresent()) {
             out.print(table.orElseThrow().brief(false, columns)
                     + ModeTables.ofLive(run.modes(), asked.get().question().by(), columns)
-                    + table.orElseThrow().closing(List.of(), columns));
+                    + table.orElseThrow().closing(columns));
         } else if (isBrief(format) && table.isPresent() && columns != Terminal.NONE) {
             out.print(table.get().brief(false, columns)
                     + furtherTables(run, reference, folder, columns)
-                    + table.get().closing(hint, columns));
+                    + table.get().closing(columns));
         } else if (isBrief(format) && columns == Terminal.NONE) {
             out.print(ResultTable.bare(rows, ranked) + furtherTables(run, reference, folder, columns));
-            out.print(table.map(each -> each.closing(hint, columns)).orElseGet(() -> BriefNotes.of(limits, columns)));
+            out.print(table.map(each -> each.closing(columns)).orElseGet(() -> BriefNotes.of(stored, columns)));
         } else if (format == ResultTable.Format.TABLE) {
             List<String> notes = new ArrayList<>(policyNotes);
-            notes.removeAll(limits);
+            notes.removeAll(new NoteTexts(stored));
             if (asked.isPresent()) {
                 out.print(table.orElseThrow().print(false, true, true, columns) + "\n");
             } else {
-                notes.addAll(
-                        0,
-                        Stream.concat(limits.stream(), hint.stream())
-                                .map(note -> "note: " + note)
-                                .toList());
+                notes.addAll(0, limits.stream().map(note -> "note: " + note).toList());
             }
             out.print(ResultTable.of(rows, format, notes, ranked, columns)
                     + furtherTables(run, reference, folder, columns));
             answer.filter(each -> asked.isEmpty())
                     .ifPresent(each -> out.print(Paragraphs.fitted(new AnswerSummary(each).sentences(), columns)));
         } else if (format == ResultTable.Format.MARKDOWN && asked.isPresent() && !details) {
-            out.print(table.orElseThrow().print(true, true, true, columns));
+            out.print(table.orElseThrow().print(true, true, false, columns));
         } else {
             if (format != ResultTable.Format.MARKDOWN) {
                 messages.caveats(limits);
@@ -103,7 +101,7 @@ final class DetailsArgument {
             if (format == ResultTable.Format.MARKDOWN && asked.isEmpty()) {
                 table.ifPresent(each -> out.print("\n" + each.markdownAnswer()));
             }
-            Stream.concat(policyNotes.stream(), hint.stream()).forEach(messages::note);
+            policyNotes.forEach(messages::note);
         }
         out.flush();
     }

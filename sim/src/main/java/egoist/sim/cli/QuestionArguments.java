@@ -9,6 +9,8 @@ import egoist.sim.report.results.ResultRows;
 import egoist.sim.report.results.internal.FolderNames;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.GroupColumns;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
 import egoist.sim.result.internal.Question;
 import egoist.sim.sweep.Condition;
 import java.io.PrintWriter;
@@ -112,7 +114,7 @@ final class QuestionArguments {
                 Question.GROUP,
                 group == null));
         optional.values().removeIf(may -> !may);
-        List<String> notes = new ArrayList<>();
+        List<Note> notes = new ArrayList<>();
         try {
             return Answer.asFarAsPossible(ask, question(folder, notes), optional.keySet())
                     .noting(notes);
@@ -121,7 +123,7 @@ final class QuestionArguments {
         }
     }
 
-    private Question question(ResultFolder folder, List<String> notes) {
+    private Question question(ResultFolder folder, List<Note> notes) {
         Question stored = Answer.storedQuestion(folder).orElse(Question.DEFAULT);
         String by = measure != null ? measure : figure != null ? figure.name() : stored.by();
         String axis = Objects.requireNonNullElse(among, stored.among());
@@ -142,7 +144,8 @@ final class QuestionArguments {
         boolean sameAxis = axis.equals(stored.among());
         String condition = Objects.requireNonNullElse(where, stored.where());
         if (where == null && !sameAxis && Condition.parse(condition).names().contains(axis)) {
-            notes.add("'compare.where' is ignored, because it selects by " + axis + ", which is now compared");
+            notes.add(NoteKind.IGNORED_QUESTION.note(
+                    "'compare.where' is ignored, because it selects by " + axis + ", which is now compared"));
             condition = "";
         }
         return new Question(

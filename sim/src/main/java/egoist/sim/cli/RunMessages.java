@@ -12,6 +12,8 @@ import egoist.sim.report.figure.Figures;
 import egoist.sim.report.html.HtmlReport;
 import egoist.sim.report.internal.CommaNotes;
 import egoist.sim.report.internal.GroupNotes;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteTexts;
 import egoist.sim.run.DryRun;
 import egoist.sim.run.RunFolder;
 import egoist.sim.run.Stopwatch;
@@ -174,12 +176,12 @@ final class RunMessages {
      * @param brief whether to print only the warnings
      */
     void printNotes(RunFolder folder, boolean brief) {
-        for (String note : folder.notes()) {
-            if (LiveNotes.isWarning(note)) {
-                Terminal.say(err, "warning: " + (liveSideBySide ? LiveNotes.sideBySide(note) : note));
+        for (Note note : NoteTexts.notesOf(folder.notes())) {
+            if (note.kind().isWarning()) {
+                Terminal.say(err, "warning: " + (liveSideBySide ? LiveNotes.sideBySide(note) : note.text()));
                 err.flush();
             } else if (!brief) {
-                note(note);
+                note(note.text());
             }
         }
     }

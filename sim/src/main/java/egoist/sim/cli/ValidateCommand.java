@@ -8,7 +8,8 @@ import egoist.sim.experiment.Grid;
 import egoist.sim.program.KeptProgram;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.report.results.internal.FolderNames;
-import egoist.sim.result.internal.Limit;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
 import egoist.sim.run.DryRun;
 import egoist.sim.run.RunFolder;
 import egoist.sim.scenario.ScenarioCodes;
@@ -69,13 +70,16 @@ final class ValidateCommand implements Callable<Integer> {
         RunMessages.notes(read).forEach(line -> spec.commandLine().getOut().println(line));
         own.notes().forEach(line -> spec.commandLine().getOut().println("note: " + line));
         Stream.concat(
-                        read.limits().stream()
-                                .filter(limit -> !limit.axis().isEmpty()
-                                        && !limit.points().isEmpty())
-                                .map(Limit::note),
+                        read.notes().stream().filter(ValidateCommand::isWarning).map(Note::text),
                         ScriptProgram.warnings(own.opened().stream().map(KeptProgram::facts)))
                 .forEach(line -> spec.commandLine().getOut().println("warning: " + line));
         return ExitCodes.OK;
+    }
+
+    /** Returns whether a note says that peers are missing, or that the values of an axis cannot differ. */
+    private static boolean isWarning(Note note) {
+        return note.kind() == NoteKind.LATE_JOINS
+                || (!note.scope().axis().isEmpty() && !note.scope().points().isEmpty());
     }
 
     /** Returns the estimate of {@code run --dry-run} without further options. */

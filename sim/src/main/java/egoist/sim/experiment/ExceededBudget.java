@@ -5,6 +5,8 @@ import egoist.protocol.policy.internal.Budgeted;
 import egoist.protocol.policy.internal.Talk;
 import egoist.sim.group.internal.Group;
 import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
 import egoist.sim.scenario.Scenario;
 import java.util.List;
 import java.util.Objects;
@@ -18,7 +20,7 @@ final class ExceededBudget {
     private ExceededBudget() {}
 
     /** Returns the note for a run, if it needs one. */
-    static Optional<String> note(Scenario scenario, Replication run) {
+    static Optional<Note> note(Scenario scenario, Replication run) {
         Scenario.Chosen<WiringPolicy> policy =
                 scenario.policies().get(run.cell().policy());
         double budget = Budgeted.kbpsOf(policy.made());
@@ -27,18 +29,20 @@ final class ExceededBudget {
                 .filter(Objects::nonNull)
                 .toList();
         if (others.stream().anyMatch(other -> budget > 0 || Budgeted.kbpsOf(other.made()) > 0)) {
-            return Optional.of(
-                    "traffic is not counted by group, so the run cannot tell whether peers kept 'budget-kbps'");
+            return Optional.of(NoteKind.UNMEASURED.note(
+                    "traffic is not counted by group, so the run cannot tell whether peers kept 'budget-kbps'"));
         }
         if (budget == 0 || run.figures().getOrDefault(ResultColumn.BITS, 0.0) <= TOLERANCE * 1e3 * budget) {
             return Optional.empty();
         }
-        return Optional.of(policy.label() + " sent over 5 % more than 'budget-kbps: " + budget
-                + "', because "
-                + (Talk.isUsedBy(policy.made())
-                        ? "the rounds, letters and links of a talking policy"
-                        : "newcomers and peers that lose a link")
-                + " do not wait for credit; "
-                + "control_bits_per_s in runs.csv has the traffic");
+        return Optional.of(NoteKind.EXCEEDED_LIMIT
+                .note(policy.label() + " sent over 5 % more than 'budget-kbps: " + budget
+                        + "', because "
+                        + (Talk.isUsedBy(policy.made())
+                                ? "the rounds, letters and links of a talking policy"
+                                : "newcomers and peers that lose a link")
+                        + " do not wait for credit")
+                .advising("control_bits_per_s in runs.csv has the traffic")
+                .onPolicies(List.of(policy.label())));
     }
 }

@@ -5,6 +5,8 @@ import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.group.internal.Group;
 import egoist.sim.group.internal.Membership;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
 import egoist.sim.scenario.Scenario;
 import java.util.List;
 
@@ -16,7 +18,7 @@ final class ExceededLimits {
     private ExceededLimits() {}
 
     /** Returns a note if any peer is over its limit. Mode protocol warns before the run instead. */
-    static List<String> notes(Scenario scenario, Membership groups, Replication run) {
+    static List<Note> notes(Scenario scenario, Membership groups, Replication run) {
         if (scenario.simulated()) {
             return List.of();
         }
@@ -29,9 +31,11 @@ final class ExceededLimits {
                     group.policy() == null ? common : group.policy().made();
             int limit = policy.mostLinks(policy.degree(group.degree(run.cell().degree()), wirings.length, peer));
             if (limit != TwoWayLinks.ANY_LINKS && run.overlay().degree(peer) > limit) {
-                return List.of(
-                        "some peers of " + run.cell().label() + " ended with more links than their limit; among equal"
-                                + " peers, the ring, a link that both ends opened and a greater k can exceed it");
+                return List.of(NoteKind.EXCEEDED_LIMIT
+                        .note("some peers of " + run.cell().label()
+                                + " ended with more links than their limit; among equal"
+                                + " peers, the ring, a link that both ends opened and a greater k can exceed it")
+                        .onPolicies(List.of(run.cell().label())));
             }
         }
         return List.of();

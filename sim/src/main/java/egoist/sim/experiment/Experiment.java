@@ -35,6 +35,8 @@ import egoist.sim.realtime.internal.Distortion;
 import egoist.sim.realtime.internal.Hosts;
 import egoist.sim.realtime.internal.Journals;
 import egoist.sim.realtime.internal.LiveCell;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteTexts;
 import egoist.sim.scenario.Mode;
 import egoist.sim.scenario.Scenario;
 import java.io.IOException;
@@ -258,10 +260,10 @@ public final class Experiment implements CellRun {
     /** Returns notes on the final links and the traffic of a cell that is running. */
     public List<String> notes(Replication run) {
         Scenario scenario = grid.scenario(run.cell());
-        List<String> notes = new ArrayList<>(ExceededLimits.notes(scenario, groups(run.cell()), run));
+        List<Note> notes = new ArrayList<>(ExceededLimits.notes(scenario, groups(run.cell()), run));
         ExceededBudget.note(scenario, run).ifPresent(notes::add);
         notes.addAll(LinkNotes.of(scenario, run, () -> worlds.of(run.cell())));
-        return notes;
+        return new NoteTexts(notes);
     }
 
     private @Nullable Replication play(

@@ -4,6 +4,10 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.Budgeted;
 import egoist.sim.engine.internal.JoinTimes;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
+import egoist.sim.result.internal.Remedy;
+import egoist.sim.scenario.Mode;
 import egoist.sim.scenario.Scenario;
 import java.util.List;
 import java.util.Optional;
@@ -24,11 +28,11 @@ final class LinkNotes {
 
     private LinkNotes() {}
 
-    static List<String> of(Scenario scenario, Replication run, Supplier<Worlds.Shared> world) {
+    static List<Note> of(Scenario scenario, Replication run, Supplier<Worlds.Shared> world) {
         if (scenario.floods()) {
             return List.of();
         }
-        Optional<String> order = scenario.simulated()
+        Optional<Note> order = scenario.simulated()
                 ? joinOrder(
                         scenario,
                         run,
@@ -38,7 +42,7 @@ final class LinkNotes {
     }
 
     /** Returns a note if many two-way links were opened from both ends, although there were enough other peers. */
-    private static Optional<String> lost(Scenario scenario, Replication run) {
+    private static Optional<Note> lost(Scenario scenario, Replication run) {
         Scenario.Chosen<WiringPolicy> policy =
                 scenario.policies().get(run.cell().policy());
         if (policy.made().linkUse() != WiringPolicy.LinkUse.BOTH_WAYS
@@ -51,15 +55,20 @@ final class LinkNotes {
         if (lost <= MIN_LOST_SHARE * chosen || 2 * chosen > wirings.length * (wirings.length - 1L)) {
             return Optional.empty();
         }
-        return Optional.of(policy.label() + " loses " + Math.round(100.0 * lost / chosen)
-                + " % of its links, because two peers that choose each other get only one; "
-                + (policy.selection().program() == null
-                        ? "no setting prevents that"
-                        : "add \"in_links\" to its reads, and skip the peers in problem.in_links"));
+        return Optional.of(NoteKind.LOST_LINKS
+                .note(
+                        policy.label() + " loses ",
+                        (int) Math.round(100.0 * lost / chosen),
+                        " % of its links, because two peers that choose each other get only one")
+                .onPolicies(List.of(policy.label()))
+                .advising(
+                        policy.selection().program() == null
+                                ? "no setting prevents that"
+                                : "add \"in_links\" to its reads, and skip the peers in problem.in_links"));
     }
 
     /** Returns a note if most links lead to peers that joined before their opener. */
-    private static Optional<String> joinOrder(Scenario scenario, Replication run, JoinTimes joins) {
+    private static Optional<Note> joinOrder(Scenario scenario, Replication run, JoinTimes joins) {
         Wiring[] wirings = run.wirings();
         long[] times =
                 IntStream.range(0, wirings.length).mapToLong(joins::micros).toArray();
@@ -69,17 +78,24 @@ final class LinkNotes {
         if (earlier <= MIN_EARLIER_SHARE * chosen || 2 * earlier - chosen < MIN_DEVIATIONS * Math.sqrt(chosen)) {
             return Optional.empty();
         }
-        return Optional.of(Math.round(100 * earlier / chosen) + " % of the links of "
-                + run.cell().label()
-                + " lead to peers that joined earlier, because a newcomer finds only those; "
-                + (suitsGames(scenario)
-                        ? "set 'mode: game' to let all choose among all"
-                        : "that is part of this study"));
+        String label = run.cell().label();
+        return Optional.of(NoteKind.JOIN_ORDER
+                .note(
+                        "",
+                        (int) Math.round(100 * earlier / chosen),
+                        " % of the links of " + label
+                                + " lead to peers that joined earlier, because a newcomer finds only those")
+                .onPolicies(List.of(label))
+                .advising(
+                        suitsGames(scenario)
+                                ? Remedy.set(Mode.KEY, "game").followedBy(" to let all choose among all")
+                                : Remedy.inWords("that is part of this study")));
     }
 
-    /** Returns whether a scenario has none of the events, messages and budgets that a game refuses or leaves out. */
+    /** Returns whether a scenario has none of the sockets, events, messages and budgets that a game refuses or leaves out. */
     private static boolean suitsGames(Scenario scenario) {
-        return scenario.setting("churn.model").equals("none")
+        return scenario.mode() != Mode.LIVE
+                && scenario.setting("churn.model").equals("none")
                 && scenario.faults().stream().noneMatch(fault -> fault.fromMicros() < fault.untilMicros())
                 && !scenario.publishes()
                 && !scenario.misbehaviour().happens()

@@ -24,6 +24,9 @@ final class TerminalTable {
     private final List<String> caption = new ArrayList<>();
     private final List<String> legend = new ArrayList<>();
 
+    /** The lines of the legend for terms that do not explain themselves. */
+    private final List<String> terms = new ArrayList<>();
+
     private TerminalTable(List<Summary.Row> rows, Map<Treatment, Verdict> verdicts) {
         this.rows = rows;
         this.table = new Table<>(rows);
@@ -71,7 +74,7 @@ final class TerminalTable {
         table.add(ResultTable.costHeader(rows), row -> Table.text(row.cost(), 2));
         if (rows.stream().anyMatch(row -> row.ratio().count() > 0)) {
             table.add("ratio to BR", row -> Table.text(row.ratio(), 3));
-            legend.add("ratio to BR: the cost divided by that of best response in the same network, seed by seed");
+            addTerm("ratio to BR: the cost divided by that of best response in the same network, seed by seed");
         }
         if (rows.stream().anyMatch(ResultNotes::isDisconnected)) {
             table.add("paths only", row -> Table.text(row.figure(ResultColumn.PATH_COST), 2));
@@ -81,10 +84,10 @@ final class TerminalTable {
 
     private void addChanges() {
         table.add("rewired", row -> Table.text(row.figure(ResultColumn.REWIRED), 1));
-        legend.add("rewired: peers that open a link in an epoch, after the warm-up");
+        addTerm("rewired: peers that open a link in an epoch, after the warm-up");
         if (has(ResultColumn.UNCONVERGED)) {
             table.add("at rest", TerminalTable::atRest);
-            legend.add("at rest: games in which peers stopped changing links");
+            addTerm("at rest: games in which peers stopped changing links");
         }
         List<ResultColumn> leftOut = List.of(ResultColumn.REWIRED, ResultColumn.LINKS, ResultColumn.UNREACHABLE);
         for (ResultColumn column : ResultTable.shown(rows)) {
@@ -102,12 +105,20 @@ final class TerminalTable {
     }
 
     private void addVerdicts() {
-        List<String> meanings = Verdict.legend(verdicts.values(), "policy", Ranking.LEVEL);
+        List<String> meanings = Verdict.legend(verdicts.values(), "policy", Ranking.LEVEL, Verdict.STAR);
+        List<Verdict> meshes =
+                verdicts.values().stream().filter(Verdict::isOfMesh).toList();
+        terms.addAll(0, Verdict.legend(meshes, "policy", Ranking.LEVEL, ""));
         if (!meanings.isEmpty()) {
             table.addLeft("verdict", row -> Verdict.in(verdicts, row).word());
             legend.addAll(0, meanings);
             legend.add(0, "verdict: on the " + ResultTable.costHeader(rows) + " alone");
         }
+    }
+
+    private void addTerm(String line) {
+        legend.add(line);
+        terms.add(line);
     }
 
     private boolean has(ResultColumn column) {
@@ -125,9 +136,7 @@ final class TerminalTable {
     /** Returns the caption, the terms that do not explain themselves, and the table. */
     String text(int columns) {
         List<String> lines = new ArrayList<>(List.of(caption()));
-        legend.stream()
-                .filter(line -> line.matches("(ratio to BR|rewired|at rest|bound|reference): .*"))
-                .forEach(lines::add);
+        lines.addAll(terms);
         return Paragraphs.fitted(lines, columns) + table.terminal(columns);
     }
 

@@ -1,9 +1,10 @@
 package egoist.sim.run;
 
 import egoist.sim.experiment.Cell;
-import egoist.sim.result.internal.Limit;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
+import egoist.sim.result.internal.NoteTexts;
 import egoist.sim.sweep.Point;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -22,15 +23,18 @@ final class CellNotes {
     /** A number that is not part of a name. */
     private static final Pattern NUMBER = Pattern.compile("(?<![^ (])[0-9]+(\\.[0-9]+)?(?![^ ,;)])");
 
-    /** @param words the text around the numbers */
-    private record Kind(Point point, String policy, List<String> words) {}
+    /** @param words the text around the numbers of a note that is only text; empty for all other notes */
+    private record Group(Point point, String policy, List<String> words) {}
 
-    private final Map<Kind, Set<String>> notes = new HashMap<>();
+    private final Map<Group, Set<Note>> notes = new HashMap<>();
 
     void add(Cell cell, List<String> ofCell) {
-        for (String note : ofCell) {
-            Kind kind = new Kind(cell.point(), cell.label(), List.of(NUMBER.split(note, -1)));
-            notes.computeIfAbsent(kind, key -> new TreeSet<>()).add(note);
+        for (Note note : NoteTexts.notesOf(ofCell)) {
+            boolean onlyText = note.equals(NoteKind.OTHER.note(note.text()));
+            Group group = new Group(
+                    cell.point(), cell.label(), onlyText ? List.of(NUMBER.split(note.text(), -1)) : List.of());
+            notes.computeIfAbsent(group, key -> new TreeSet<>(Comparator.comparing(Note::text)))
+                    .add(note);
         }
     }
 
@@ -39,19 +43,26 @@ final class CellNotes {
     }
 
     /** Returns each note once, with the points at which it applies, in alphabetical order. */
-    List<Limit> limits() {
-        Map<String, Set<String>> points = new TreeMap<>();
-        notes.forEach((kind, alike) -> points.computeIfAbsent(merged(kind.words, alike), key -> new TreeSet<>())
-                .add(kind.point.toString()));
-        List<Limit> limits = new ArrayList<>();
-        points.forEach((note, at) -> limits.add(new Limit(note, "", List.copyOf(at))));
-        return limits;
+    List<Note> limits() {
+        Map<Note, Set<String>> points = new TreeMap<>(Comparator.comparing(Note::text));
+        notes.forEach((group, alike) -> {
+            List<Note> merged = group.words.isEmpty()
+                    ? Note.merged(alike)
+                    : List.of(NoteKind.OTHER.note(merged(group.words, alike)));
+            merged.forEach(
+                    note -> points.computeIfAbsent(note, key -> new TreeSet<>()).add(group.point.toString()));
+        });
+        return points.entrySet().stream()
+                .map(each -> each.getKey().atPoints(each.getValue()))
+                .toList();
     }
 
-    private static String merged(List<String> words, Set<String> alike) {
+    private static String merged(List<String> words, Set<Note> alike) {
         List<List<String>> numbers = alike.stream()
-                .map(note ->
-                        NUMBER.matcher(note).results().map(MatchResult::group).toList())
+                .map(note -> NUMBER.matcher(note.text())
+                        .results()
+                        .map(MatchResult::group)
+                        .toList())
                 .toList();
         StringBuilder text = new StringBuilder(words.get(0));
         for (int i = 1; i < words.size(); i++) {

@@ -18,9 +18,12 @@ import egoist.sim.report.results.internal.ManifestPaths;
 import egoist.sim.report.results.internal.MessageAdvice;
 import egoist.sim.report.results.internal.ObservationTable;
 import egoist.sim.report.results.internal.RunPeriod;
-import egoist.sim.result.internal.Limit;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
+import egoist.sim.result.internal.NoteTexts;
 import egoist.sim.result.internal.OwnOutcome;
 import egoist.sim.result.internal.Question;
+import egoist.sim.result.internal.StoredNotes;
 import egoist.sim.scenario.Mode;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.Sweep;
@@ -59,10 +62,10 @@ public final class Manifest {
     private final RunSpec spec;
     private final Sweep sweep;
     private final CellKeys keys;
-    private final Set<String> notes = new LinkedHashSet<>();
+    private final Set<Note> notes = new LinkedHashSet<>();
     private final Map<String, String> digests = new LinkedHashMap<>();
     private List<Map<String, Object>> programs = List.of();
-    private final Set<Limit> limits = new LinkedHashSet<>();
+    private final Set<Note> limits = new LinkedHashSet<>();
     private final Set<Treatment> failed = new LinkedHashSet<>();
     private List<OwnOutcome> measures = List.of();
     private String engine = "";
@@ -76,34 +79,34 @@ public final class Manifest {
         this.sweep = sweep;
         this.keys = keys;
         this.paths = new ManifestPaths(directory);
-        limits.addAll(sweep.limits());
+        limits.addAll(sweep.notes());
         sweep.scenarios()
                 .values()
                 .forEach(scenario -> PolicyNotes.relayLimits(scenario).forEach(this::limit));
-        spec.selected(sweep).forEach(each -> PolicyNotes.unequalTerms(each).forEach(this::limitPolicies));
+        spec.selected(sweep).forEach(each -> PolicyNotes.unequalTerms(each).forEach(this::limit));
         spec.selected(sweep).forEach(each -> PolicyNotes.warnings(each).forEach(this::limit));
         keys.data().forEach((file, digest) -> digests.put(paths.record(Path.of(file)), digest));
     }
 
     /** Adds notes for readers of the results. */
     void note(Collection<String> sentences) {
-        notes.addAll(sentences);
+        sentences.forEach(sentence -> note(NoteKind.BACKGROUND.note(sentence)));
     }
 
-    /** Adds a note that every answer shows. */
-    void limit(String sentence) {
-        limits.add(new Limit(sentence));
+    /** Adds a note that is no part of an answer. */
+    void note(Note note) {
+        notes.add(note);
     }
 
-    /** Adds a note that every answer shows, and that programs find among the notes too. */
-    void limitAndNote(Limit limit) {
-        limits.add(limit);
-        notes.add(limit.note());
+    /** Adds a note that limits the answers. */
+    void limit(Note note) {
+        limits.add(note);
     }
 
-    /** Adds a note that every comparison of policies shows. */
-    void limitPolicies(String sentence) {
-        limits.add(new Limit(sentence, Question.POLICY, List.of()));
+    /** Adds a note that limits the answers, and that programs find among the notes too. */
+    void limitAndNote(Note note) {
+        limits.add(note);
+        notes.add(note);
     }
 
     /** Records a failed cell, so that its treatment has a row in every answer even if it has no result at all. */
@@ -114,7 +117,9 @@ public final class Manifest {
     /** Copies the user's programs into the result folder and records them. */
     void programs(List<KeptProgram> opened) throws IOException {
         programs = ProgramCopies.keep(directory, opened);
-        ScriptProgram.warnings(opened.stream().map(KeptProgram::facts)).forEach(this::limit);
+        ScriptProgram.warnings(opened.stream().map(KeptProgram::facts))
+                .map(NoteKind.OTHER::note)
+                .forEach(this::limit);
     }
 
     /** Records what the user's measures have declared. */
@@ -152,7 +157,7 @@ public final class Manifest {
 
     /** Returns the notes, without duplicates. */
     List<String> notes() {
-        return List.copyOf(notes);
+        return new NoteTexts(notes);
     }
 
     /** Writes the manifest atomically. */
@@ -214,14 +219,9 @@ public final class Manifest {
         document.put("cells", cells);
         document.put("wall_seconds", Math.round(seconds * 100) / 100.0);
         document.put("data", data(sweep));
-        document.put("notes", notes);
+        document.put("notes", List.copyOf(notes()));
+        document.put(StoredNotes.FIELD, limits.stream().map(StoredNotes::entry).toList());
         // Records become maps, because Jackson cannot inspect a class beside the older annotations that Spark loads.
-        document.put(
-                Limit.FIELD,
-                limits.stream()
-                        .map(one ->
-                                new TreeMap<>(Map.of("note", one.note(), "axis", one.axis(), "points", one.points())))
-                        .toList());
         document.put(
                 ObservationTable.FAILED,
                 failed.stream()

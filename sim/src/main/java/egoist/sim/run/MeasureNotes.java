@@ -10,6 +10,9 @@ import egoist.sim.report.internal.NumberStyle;
 import egoist.sim.report.internal.ResultNotes;
 import egoist.sim.report.results.ResultRows.MeasureMean;
 import egoist.sim.report.results.internal.MessageAdvice;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
+import egoist.sim.result.internal.Remedy;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.Sweep;
 import java.util.ArrayList;
@@ -26,12 +29,12 @@ final class MeasureNotes {
     private MeasureNotes() {}
 
     /** Returns the notes that stand beside every answer. Their order does not depend on that of the policies. */
-    static List<String> limits(List<MeasureSummary.Row> rows) {
+    static List<Note> limits(List<MeasureSummary.Row> rows) {
         Stream<MeasureMean> means = rows.stream()
                 .map(row -> new MeasureMean(MeasureSummary.treatment(row), row.measure(), row.at(), row.value()));
-        return Stream.of(ResultNotes.ring(means, 0), randomStart(rows), withoutRoom(rows), graphSamples(rows))
+        return Stream.of(ResultNotes.ring(means), randomStart(rows), withoutRoom(rows), graphSamples(rows))
                 .flatMap(List::stream)
-                .sorted()
+                .sorted(Comparator.comparing(Note::text))
                 .toList();
     }
 
@@ -60,7 +63,7 @@ final class MeasureNotes {
     }
 
     /** Returns a warning if messages ask more of some uplink than it can send, so that their times are not stable. */
-    static Optional<String> overload(List<MeasureSummary.Row> rows, Sweep sweep) {
+    static Optional<Note> overload(List<MeasureSummary.Row> rows, Sweep sweep) {
         List<MeasureSummary.Row> overloaded = rows.stream()
                 .filter(row -> MeasureLabels.plain(row.measure()).equals(DeliveryLog.BUSIEST)
                         && row.value().mean() > 1)
@@ -69,15 +72,19 @@ final class MeasureNotes {
                 .max(Comparator.comparingDouble(
                                 (MeasureSummary.Row row) -> row.value().mean())
                         .thenComparing(MeasureSummary.Row::policy))
-                .map(row -> "an uplink cannot keep up in " + overloaded.size()
-                        + (overloaded.size() == 1 ? " case" : " cases")
-                        + ", so times may grow with 'duration'; " + lowerRate(row, sweep) + ". It is asked for "
-                        + Math.round(100 * row.value().mean()) + " % of its rate under " + row.policy()
-                        + (row.point().values().isEmpty() ? "" : ", " + row.point()) + " (" + row.measure()
-                        + " in measures.csv)");
+                .map(row -> NoteKind.OVERLOAD
+                        .note("an uplink cannot keep up in " + overloaded.size()
+                                + (overloaded.size() == 1 ? " case" : " cases")
+                                + ", so times may grow with 'duration'")
+                        .onFigures(List.of(MessageLoad.KEY))
+                        .advising(lowerRate(row, sweep))
+                        .withDetail("It is asked for "
+                                + Math.round(100 * row.value().mean()) + " % of its rate under " + row.policy()
+                                + (row.point().values().isEmpty() ? "" : ", " + row.point()) + " (" + row.measure()
+                                + " in measures.csv)"));
     }
 
-    private static String lowerRate(MeasureSummary.Row busiest, Sweep sweep) {
+    private static Remedy lowerRate(MeasureSummary.Row busiest, Sweep sweep) {
         Scenario scenario = sweep.scenarios().getOrDefault(busiest.point(), sweep.base());
         String className = MeasureLabels.label(busiest.measure());
         MessageLoad load = scenario.messages().published().getOrDefault(className, scenario.messages());
@@ -91,7 +98,7 @@ final class MeasureNotes {
     }
 
     /** Returns a note on the policies under which links stayed unopened because of link limits. */
-    private static List<String> withoutRoom(List<MeasureSummary.Row> rows) {
+    private static List<Note> withoutRoom(List<MeasureSummary.Row> rows) {
         Map<String, Double> most = new TreeMap<>();
         rows.stream()
                 .filter(row -> row.measure().equals(Measured.WITHOUT_ROOM))
@@ -100,34 +107,43 @@ final class MeasureNotes {
         most.forEach((policy, links) -> counts.add(NumberStyle.rounded(links, 1) + " with " + policy));
         return counts.isEmpty()
                 ? List.of()
-                : List.of(
-                        "some links found no room, because peers were at their link limit or refused them; lower 'k' or raise the limit. Their number is "
+                : List.of(NoteKind.NO_ROOM
+                        .note("some links found no room, because peers were at their link limit or refused them")
+                        .onPolicies(most.keySet())
+                        .advising("lower 'k' or raise the limit")
+                        .withDetail("Their number is "
                                 + String.join(", ", counts) + " (mean of the seeds in the worst setting; "
-                                + Measured.WITHOUT_ROOM + " in measures.csv)");
+                                + Measured.WITHOUT_ROOM + " in measures.csv)"));
     }
 
     /** Returns a note for each kind of graph measure that is an estimate, with the size of its smallest sample. */
-    private static List<String> graphSamples(List<MeasureSummary.Row> rows) {
+    private static List<Note> graphSamples(List<MeasureSummary.Row> rows) {
         Map<String, Long> smallest = new LinkedHashMap<>();
         rows.stream()
                 .filter(row -> MeasureLabels.plain(row.measure()).equals(GraphMeasures.SAMPLE))
                 .forEach(row -> smallest.merge(row.at(), Math.round(row.value().mean()), Math::min));
         return smallest.entrySet().stream()
-                .map(sample -> GraphMeasures.describeSample(sample.getKey(), sample.getValue()))
+                .map(sample -> NoteKind.ESTIMATE
+                        .note(GraphMeasures.describeSample(sample.getKey(), sample.getValue()))
+                        .onFigures(List.of("graph", "eclipse")))
                 .toList();
     }
 
     /** Returns a note on the user's policies that never left their random start. */
-    private static List<String> randomStart(List<MeasureSummary.Row> rows) {
+    private static List<Note> randomStart(List<MeasureSummary.Row> rows) {
         return rows.stream()
                 .filter(row -> row.measure().equals(Measured.KEPT_RANDOM_START))
                 .map(MeasureSummary.Row::policy)
                 .distinct()
                 .sorted()
                 .map(
-                        policy -> "in runs of " + policy
-                                + ", your policy never replaced a link, so it is judged by a random start that it did not choose;"
-                                + " declare its inputs, as with 'reads = [\"costs\"]' or reads() in Java, and it chooses its first links")
+                        policy -> NoteKind.POLICY_INPUT
+                                .note(
+                                        "in runs of " + policy
+                                                + ", your policy never replaced a link, so it is judged by a random start that it did not choose")
+                                .onPolicies(List.of(policy))
+                                .advising(
+                                        "declare its inputs, as with 'reads = [\"costs\"]' or reads() in Java, and it chooses its first links"))
                 .toList();
     }
 }

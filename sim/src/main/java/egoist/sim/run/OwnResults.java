@@ -3,7 +3,7 @@ package egoist.sim.run;
 import egoist.config.InvalidProgramException;
 import egoist.sim.experiment.Replication;
 import egoist.sim.measure.Measured;
-import egoist.sim.result.internal.Limit;
+import egoist.sim.result.internal.NoteKind;
 import egoist.sim.result.internal.Outcome;
 import egoist.sim.result.internal.OwnOutcome;
 import egoist.sim.result.internal.RecordNames;
@@ -86,6 +86,6 @@ final class OwnResults {
                                 .findFirst()
                                 .orElse(""))
                 .findFirst()
-                .ifPresent(note -> manifest.limitAndNote(new Limit(note)));
+                .ifPresent(note -> manifest.limitAndNote(NoteKind.MISSING_RESULTS.note(note)));
     }
 }

@@ -23,9 +23,11 @@ import egoist.sim.report.results.internal.FolderModes;
 import egoist.sim.report.results.internal.GroupSummary;
 import egoist.sim.report.results.internal.ModeSummary;
 import egoist.sim.result.ResultColumn;
-import egoist.sim.result.internal.Limit;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.Question;
+import egoist.sim.result.internal.Remedy;
 import egoist.sim.run.internal.LiveNotes;
 import egoist.sim.run.internal.RecordedRun;
 import egoist.sim.scenario.Sweep;
@@ -296,9 +298,9 @@ public final class RunFolder implements AutoCloseable {
         manifest.ranBy(other);
     }
 
-    /** Adds a sentence to the {@link #notes} and to every answer. */
-    void note(String sentence) {
-        manifest.limitAndNote(new Limit(sentence));
+    /** Adds a note to the {@link #notes} and to every answer. */
+    void note(Note note) {
+        manifest.limitAndNote(note);
     }
 
     Question question() {
@@ -449,7 +451,8 @@ public final class RunFolder implements AutoCloseable {
         own.addRecords(stored);
         if (store.hasOtherDelays(keys.key(cell))) {
             note(
-                    "each merged part has measured its own delays between the hosts; compare their host-delays.txt before you trust a small lead");
+                    NoteKind.DIFFERENT_RUNS.note(
+                            "each merged part has measured its own delays between the hosts; compare their host-delays.txt before you trust a small lead"));
         }
         finished.add(record.figures());
         Point point = cell.point();
@@ -490,10 +493,10 @@ public final class RunFolder implements AutoCloseable {
         files.writeMeasures(measures);
         cellNotes.limits().forEach(manifest::limitAndNote);
         MeasureNotes.limits(measures).forEach(this::note);
-        ResultNotes.unequalTerms(rows, policy -> false).forEach(manifest::limitPolicies);
+        ResultNotes.unequalTerms(rows, policy -> false).forEach(manifest::limit);
         manifest.note(MeasureNotes.of(measures));
         MeasureNotes.overload(measures, sweep).ifPresent(manifest::limit);
-        manifest.note(LiveNotes.of(finished, grid));
+        LiveNotes.of(finished, grid).forEach(manifest::note);
         LiveNotes.limits(finished).forEach(manifest::limit);
         failures.forEach(failure -> manifest.failed(failure.cell()));
         own.describeIn(manifest);
@@ -509,12 +512,13 @@ public final class RunFolder implements AutoCloseable {
     /** A mesh beside other policies is only their bound, but one that runs alone was probably run for its links. */
     private void noteUnlistedMeshes() {
         for (int peers : unlistedMeshes.stream().map(Cell::peers).distinct().toList()) {
-            String sentence = "wirings.csv leaves out the full mesh of " + peers
-                    + " peers because of its size; set 'k: " + (peers - 1) + "' to get its links";
+            Note note = NoteKind.UNLISTED_MESH
+                    .note("wirings.csv leaves out the full mesh of " + peers + " peers because of its size")
+                    .advising(Remedy.set("k", peers - 1).followedBy(" to get its links"));
             if (unlistedMeshes.size() == finished.size()) {
-                note(sentence);
+                note(note);
             } else {
-                manifest.note(List.of(sentence));
+                manifest.note(note);
             }
         }
     }

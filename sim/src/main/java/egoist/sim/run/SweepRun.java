@@ -11,6 +11,7 @@ import egoist.sim.report.Summary;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.Ranking;
 import egoist.sim.report.results.ResultFolder;
+import egoist.sim.result.internal.NoteKind;
 import egoist.sim.result.internal.Question;
 import egoist.sim.run.internal.LivePlan;
 import egoist.sim.run.internal.LiveVerification;
@@ -189,14 +190,15 @@ public final class SweepRun {
                 .filter(entry -> entry.mean().count() > 0 && !until.narrow(entry.mean()))
                 .count();
         if (wide > 0) {
-            folder.note(wide + " of " + answer.entries().count() + " means have a wider interval than requested after "
-                    + spec.mostSeeds() + " seeds; raise --max-seeds");
+            folder.note(NoteKind.FEW_SEEDS.note(
+                    wide + " of " + answer.entries().count() + " means have a wider interval than requested after "
+                            + spec.mostSeeds() + " seeds; raise --max-seeds"));
         }
         long incomplete =
                 answer.entries().filter(entry -> entry.mean().count() == 0).count();
         if (incomplete > 0) {
-            folder.note("--until-ci added no seeds for " + incomplete + " of "
-                    + answer.entries().count() + " means, because some of their seeds have no value");
+            folder.note(NoteKind.FEW_SEEDS.note("--until-ci added no seeds for " + incomplete + " of "
+                    + answer.entries().count() + " means, because some of their seeds have no value"));
         }
     }
 }

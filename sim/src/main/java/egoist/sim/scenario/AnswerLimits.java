@@ -7,7 +7,9 @@ import egoist.protocol.forwarding.Pieces;
 import egoist.sim.application.propagation.Propagation;
 import egoist.sim.fault.Fault;
 import egoist.sim.fault.FaultModels;
-import egoist.sim.result.internal.Limit;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
+import egoist.sim.result.internal.Remedy;
 import egoist.sim.sweep.Point;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,31 +17,33 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the swept settings and faults that have no effect, and the knowledge that forwarding rules have for free. */
+/** Finds the swept settings and faults that have no effect, the peers that join too late, and the knowledge that forwarding rules have for free. */
 final class AnswerLimits {
     /** The points that differ only along one axis, which has no effect there for the same reason. */
     private record Alike(Map<String, String> otherAxes, String reason) {}
 
     private AnswerLimits() {}
 
-    static List<Limit> of(Sweep sweep) {
-        Set<Limit> limits = new LinkedHashSet<>();
-        Map<String, List<String>> pointsByNote = new LinkedHashMap<>();
+    static List<Note> of(Sweep sweep) {
+        Set<Note> limits = new LinkedHashSet<>();
+        Map<Note, List<String>> pointsByNote = new LinkedHashMap<>();
         Map<Point, List<UnusedRules.Rule>> rules = new HashMap<>();
         sweep.scenarios().forEach((point, scenario) -> {
             rules.put(point, UnusedRules.of(scenario));
-            Stream.concat(freeKnowledge(scenario), unseenFaults(scenario).stream())
+            Stream.of(freeKnowledge(scenario), unseenFaults(scenario).stream(), lateJoins(scenario).stream())
+                    .flatMap(notes -> notes)
                     .forEach(note -> pointsByNote
                             .computeIfAbsent(note, key -> new ArrayList<>())
                             .add(point.toString()));
         });
-        pointsByNote.forEach((note, points) -> limits.add(new Limit(note, "", points)));
+        pointsByNote.forEach((note, points) -> limits.add(note.atPoints(points)));
         for (Axis axis : sweep.base().axes()) {
             Map<Alike, List<Point>> alike = new LinkedHashMap<>();
             sweep.scenarios().forEach((point, scenario) -> {
@@ -57,7 +61,9 @@ final class AnswerLimits {
                     rules.getOrDefault(point, List.of()).stream()
                             .filter(rule -> !rule.whole()
                                     && paths.stream().anyMatch(rule.keys().asMatchPredicate()))
-                            .forEach(rule -> limits.add(new Limit(sentence(rule, axis), axis.name(), List.of())));
+                            .forEach(rule -> limits.add(NoteKind.NO_EFFECT
+                                    .note(sentence(rule, axis))
+                                    .along(axis.name())));
                 }
             });
             Map<String, List<String>> byNote = new LinkedHashMap<>();
@@ -69,30 +75,51 @@ final class AnswerLimits {
                                             ", ", axis.name() + " = ", " cannot differ: " + key.reason)),
                             note -> new ArrayList<>())
                     .addAll(points.stream().map(Point::toString).toList()));
-            byNote.forEach((note, points) -> limits.add(new Limit(note, axis.name(), points)));
+            byNote.forEach((note, points) ->
+                    limits.add(NoteKind.NO_EFFECT.note(note).along(axis.name()).atPoints(points)));
         }
         return List.copyOf(limits);
     }
 
+    /** Returns a note if peers are still to join at the first measured sample, so that the overlay is smaller than its n says. */
+    private static Optional<Note> lateJoins(Scenario scenario) {
+        Scenario.Timing timing = scenario.timing();
+        long firstSample = (timing.warmupMicros() / timing.sampleMicros() + 1) * timing.sampleMicros();
+        if (!scenario.simulated() || scenario.floods() || timing.joinOverMicros() <= firstSample) {
+            return Optional.empty();
+        }
+        boolean never = timing.joinOverMicros() > timing.durationMicros();
+        double joined = (double) (never ? timing.durationMicros() : firstSample) / timing.joinOverMicros();
+        String effect = never
+                ? "never join, because 'join-over' exceeds 'duration'"
+                : "have not joined at the first measured sample, because 'join-over' exceeds 'warmup'";
+        return Optional.of(NoteKind.LATE_JOINS
+                .note("about ", (int) Math.max(1, Math.round(100 * (1 - joined))), " % of the peers " + effect)
+                .advising(Remedy.set("join-over", scenario.speedUp().written(timing.warmupMicros() / 2))));
+    }
+
     /** Returns notes on the faults that the costs cannot show, so that the policies would seem to withstand them. */
-    private static List<String> unseenFaults(Scenario scenario) {
+    private static List<Note> unseenFaults(Scenario scenario) {
         if (!scenario.simulated()) {
             return List.of();
         }
-        List<String> notes = new ArrayList<>();
+        List<Note> notes = new ArrayList<>();
         long sample = scenario.timing().sampleMicros();
         for (int i = 0; i < scenario.faults().size(); i++) {
             Fault fault = scenario.faults().get(i);
             String subject = "faults[" + i + "]";
             for (int peers : scenario.peers()) {
                 FaultModels.whyIdle(fault, peers)
-                        .ifPresent(why -> notes.add(subject + " has no effect between peers, because " + why));
+                        .ifPresent(why -> notes.add(
+                                NoteKind.NO_EFFECT.note(subject + " has no effect between peers, because " + why)));
             }
             long nextSample = (fault.fromMicros() + sample - 1) / sample * sample;
             long start = Math.max(fault.fromMicros(), scenario.timing().warmupMicros());
             if (start < fault.untilMicros() && fault.untilMicros() <= nextSample) {
-                notes.add(subject + " falls between two samples of the cost; set 'sample: "
-                        + scenario.speedUp().written((fault.untilMicros() - start + 1) / 2) + "' to see it");
+                String shorter = scenario.speedUp().written((fault.untilMicros() - start + 1) / 2);
+                notes.add(NoteKind.UNSEEN_FAULT
+                        .note(subject + " falls between two samples of the cost")
+                        .advising(Remedy.set("sample", shorter).followedBy(" to see it")));
             }
         }
         return notes;
@@ -151,7 +178,7 @@ final class AnswerLimits {
         return senders.stream();
     }
 
-    private static Stream<String> freeKnowledge(Scenario scenario) {
+    private static Stream<Note> freeKnowledge(Scenario scenario) {
         boolean departures = scenario.simulated()
                 && scenario.settings().stream()
                         .anyMatch(setting -> setting.path().endsWith("churn.model")
@@ -161,14 +188,18 @@ final class AnswerLimits {
             String knows = sender.rule.needsOverlay()
                     ? "all links and their true delays"
                     : pieces != null && pieces.direct() ? "all members and reaches them without links" : "";
-            return knows.isEmpty()
-                    ? Stream.empty()
-                    : Stream.of((sender.isApplication ? "" : "without repair, ")
-                            + scenario.setting(sender.prefix + "forwarding.rule") + " knows " + knows
-                            + ", at no cost in traffic"
-                            + (departures && sender.isApplication
-                                    ? "; it also knows at once who has left, whereas other rules still send to those peers"
-                                    : "; real peers would have to learn that"));
+            if (knows.isEmpty()) {
+                return Stream.empty();
+            }
+            String statement = (sender.isApplication ? "" : "without repair, ")
+                    + scenario.setting(sender.prefix + "forwarding.rule") + " knows " + knows
+                    + ", at no cost in traffic";
+            Note note = departures && sender.isApplication
+                    ? NoteKind.FORESIGHT.note(statement
+                            + "; it also knows at once who has left, whereas other rules still send to those peers")
+                    : NoteKind.KNOWLEDGE.note(statement + "; real peers would have to learn that");
+            return Stream.of(
+                    note.onFigures(sender.isApplication ? List.of("propagation", "reception") : List.of("messages")));
         });
     }
 }

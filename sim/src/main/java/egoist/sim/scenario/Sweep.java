@@ -4,6 +4,7 @@ import egoist.config.Axis;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.data.FileSummary;
 import egoist.sim.result.internal.Limit;
+import egoist.sim.result.internal.Note;
 import egoist.sim.result.internal.Question;
 import egoist.sim.sweep.Point;
 import java.util.ArrayList;
@@ -43,8 +44,16 @@ public record Sweep(Scenario base, Map<Point, Scenario> scenarios) {
     }
 
     /** Returns what limits the answers of a run, as far as the scenario shows it. */
-    public List<Limit> limits() {
+    public List<Note> notes() {
         return AnswerLimits.of(this);
+    }
+
+    /** Returns the text, the axis and the points of each of the {@link #notes}. */
+    public List<Limit> limits() {
+        return notes().stream()
+                .map(note ->
+                        new Limit(note.text(), note.scope().axis(), note.scope().points()))
+                .toList();
     }
 
     /** Returns whether any point has the mode. */

@@ -13,6 +13,9 @@ import egoist.sim.measure.Measured;
 import egoist.sim.report.CellRows;
 import egoist.sim.report.internal.PackedRows;
 import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteTexts;
+import egoist.sim.result.internal.StoredNotes;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -27,6 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Encodes a {@link CellRecord} as gzipped CSV; the gzip checksum detects damage. The first field of each line gives
@@ -57,7 +62,9 @@ public final class CellCodec {
             run.measures().forEach(each -> out.writeRecord("measure", each.name(), each.at(), exact(each.value())));
             record.rows().rows().forEach((file, rows) -> rows.forEach(row -> out.writeRecord(line("row", file, row))));
             record.places().forEach(place -> out.writeRecord(line("peer", "", place)));
-            record.notes().forEach(note -> out.writeRecord("note", note));
+            for (Note note : NoteTexts.notesOf(record.notes())) {
+                out.writeRecord("note", note.text(), JsonMapper.shared().writeValueAsString(StoredNotes.entry(note)));
+            }
             out.writeRecord(END);
         } catch (IOException e) {
             throw new IllegalStateException("writing to memory", e);
@@ -98,7 +105,11 @@ public final class CellCodec {
             }
             in.reset();
             return read(in, cell, figures);
-        } catch (CsvParseException | UncheckedIOException | IllegalArgumentException | IndexOutOfBoundsException e) {
+        } catch (CsvParseException
+                | JacksonException
+                | UncheckedIOException
+                | IllegalArgumentException
+                | IndexOutOfBoundsException e) {
             throw new IOException("damaged cell file", e);
         }
     }
@@ -122,7 +133,7 @@ public final class CellCodec {
         List<Measured> measures = new ArrayList<>();
         Map<String, List<List<String>>> rows = new LinkedHashMap<>();
         List<List<String>> places = new PackedRows();
-        List<String> notes = new ArrayList<>();
+        List<Note> notes = new ArrayList<>();
         List<String> line = head;
         while (lines.hasNext()) {
             line = lines.next();
@@ -132,7 +143,11 @@ public final class CellCodec {
                 case "row" ->
                     rows.computeIfAbsent(line.get(1), file -> new PackedRows()).add(line.subList(2, line.size()));
                 case "peer" -> places.add(line.subList(2, line.size()));
-                case "note" -> notes.add(line.get(1));
+                case "note" ->
+                    notes.add(
+                            line.size() > 2
+                                    ? StoredNotes.read(JsonMapper.shared().readTree(line.get(2)))
+                                    : StoredNotes.ofOldText(line.get(1), List.of(cell.label())));
                 default -> {}
             }
         }
@@ -142,6 +157,7 @@ public final class CellCodec {
         Map<ResultColumn, Double> known = new LinkedHashMap<>();
         figures.forEach(figure -> known.put(figure, values.getOrDefault(figure.column(), Double.NaN)));
         long traceHash = Long.parseUnsignedLong(head.get(2), 16);
-        return new CellRecord(new Replication(cell, known, traceHash, measures), new CellRows(rows), places, notes);
+        return new CellRecord(
+                new Replication(cell, known, traceHash, measures), new CellRows(rows), places, new NoteTexts(notes));
     }
 }

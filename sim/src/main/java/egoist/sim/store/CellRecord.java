@@ -13,6 +13,9 @@ import egoist.sim.network.World;
 import egoist.sim.report.CellRows;
 import egoist.sim.report.ResultFiles;
 import egoist.sim.report.internal.PackedRows;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
+import egoist.sim.result.internal.NoteTexts;
 import egoist.sim.result.internal.RecordNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 public record CellRecord(Replication figures, CellRows rows, List<List<String>> places, List<String> notes) {
     public CellRecord {
         places = places instanceof PackedRows ? Collections.unmodifiableList(places) : List.copyOf(places);
-        notes = List.copyOf(notes);
+        notes = new NoteTexts(NoteTexts.notesOf(notes));
     }
 
     /** Returns the names under which the cell's policies have recorded numbers. */
@@ -72,34 +75,40 @@ public record CellRecord(Replication figures, CellRows rows, List<List<String>> 
     private static CellRecord of(Replication replication, World world, Experiment experiment) {
         double[] popularity = experiment.popularity(replication.cell());
         Membership groups = experiment.groups(replication.cell());
-        List<String> notes = new ArrayList<>(notes(replication, world));
-        notes.addAll(experiment.notes(replication));
+        List<Note> notes = new ArrayList<>(notes(replication, world));
+        notes.addAll(NoteTexts.notesOf(experiment.notes(replication)));
         return new CellRecord(
                 replication.withoutDetail(),
                 CellRows.of(replication),
                 ResultFiles.placeRows(new WorldPlaces(world, world.rows(), popularity, groups)),
-                notes);
+                new NoteTexts(notes));
     }
 
-    private static List<String> notes(Replication replication, World world) {
-        List<String> notes = new ArrayList<>(world.notes());
+    private static List<Note> notes(Replication replication, World world) {
+        List<Note> notes = new ArrayList<>(NoteTexts.notesOf(world.notes()));
         if (replication.measures().stream().anyMatch(each -> each.name().equals(Measured.LEFT_OUT))) {
-            notes.add("samples with fewer than two peers present have no cost and are left out of means; "
-                    + Measured.LEFT_OUT + " in measures.csv counts them");
+            notes.add(NoteKind.UNMEASURED.note(
+                    "samples with fewer than two peers present have no cost and are left out of means; "
+                            + Measured.LEFT_OUT + " in measures.csv counts them"));
         }
         if (replication.measures().stream().anyMatch(each -> each.name().equals(Measured.SAMPLED_SOURCES))) {
             boolean game = replication.traffic().isEmpty();
-            notes.add((game ? "games" : "simulations")
-                    + " of more than 'game.exact-up-to' peers are measured from sampled sources; raise 'game.sources' for more precision. They log no rewirings; "
-                    + Measured.SAMPLING_ERROR + " in measures.csv is the standard error of their "
-                    + (game ? "cost" : "last sample's cost"));
+            notes.add(NoteKind.SAMPLED_SOURCES
+                    .note((game ? "games" : "simulations")
+                            + " of more than 'game.exact-up-to' peers are measured from sampled sources")
+                    .advising("raise 'game.sources' for more precision")
+                    .withDetail("They log no rewirings; "
+                            + Measured.SAMPLING_ERROR + " in measures.csv is the standard error of their "
+                            + (game ? "cost" : "last sample's cost")));
         }
         for (String name : RecordNames.among(replication.measures().stream()
                 .filter(each -> each.value() == 0)
                 .map(Measured::name))) {
-            notes.add("'" + name
-                    + "' was recorded only during the warm-up, so it has no mean; shorten the warm-up, or rank by '"
-                    + name + ":T', the peers' latest values at T seconds");
+            notes.add(NoteKind.UNMEASURED
+                    .note("'" + name
+                            + "' was recorded only during the warm-up, so it has no mean; shorten the warm-up, or rank by '"
+                            + name + ":T', the peers' latest values at T seconds")
+                    .onFigures(List.of(name)));
         }
         return notes;
     }

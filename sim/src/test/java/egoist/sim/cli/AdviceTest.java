@@ -1,16 +1,26 @@
 package egoist.sim.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.sim.Programs;
+import egoist.sim.report.compare.internal.Answer;
+import egoist.sim.report.compare.internal.AnswerNotes;
+import egoist.sim.report.compare.internal.AnswerText;
+import egoist.sim.report.compare.internal.Ranking;
+import egoist.sim.report.results.ResultFolder;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
+import egoist.sim.result.internal.Outcomes;
+import egoist.sim.result.internal.Question;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -19,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The settings that notes advise can be pasted into a scenario, and then help. */
@@ -53,55 +63,142 @@ class AdviceTest {
         return Files.write(folder.resolve("s.yaml"), all).toString();
     }
 
+    /** Runs a scenario, and returns its answer. */
+    private Answer answer(List<String> lines, String out) throws IOException {
+        Run.egoist("run", scenario(lines), "--allow-programs", "--out", folder + "/" + out)
+                .expect(0);
+        ResultFolder results = new ResultFolder(folder.resolve(out));
+        return Answer.stored(results, ignored -> {})
+                .or(() -> Answer.byCost(results))
+                .orElseThrow()
+                .noting(AnswerText.hint(results).stream().toList());
+    }
+
+    /** Returns the notes on the compared figure, whether or not they matter. */
+    private static Stream<Note> notes(Answer answer) {
+        AnswerNotes notes = new AnswerNotes(answer);
+        return Stream.concat(notes.brief().stream(), notes.further().stream())
+                .filter(note -> note.scope().includes(answer.outcome().name()));
+    }
+
     /** Runs a scenario, and returns its note with some words; empty if there is none. */
     private String note(List<String> lines, String words) throws IOException {
-        String out = Run.egoist("run", scenario(lines), "--allow-programs", "--out", folder + "/r")
-                .expect(0)
-                .out();
-        List<String> notes = out.replace("\n  ", " ")
-                .lines()
-                .filter(line -> line.startsWith("note: "))
-                .toList();
-        notes.forEach(note -> assertTrue(note.matches("note: [^A-Z].*; .*[^.]") && !note.contains(". "), note));
-        return notes.stream().filter(note -> note.contains(words)).findAny().orElse("");
+        return notes(answer(lines, "r"))
+                .map(note -> "note: " + note.summary())
+                .filter(note -> note.contains(words))
+                .findAny()
+                .orElse("");
+    }
+
+    private static Optional<Note> advice(Answer answer, NoteKind kind) {
+        notes(answer)
+                .map(Note::summary)
+                .forEach(note -> assertTrue(note.matches("[^A-Z].*; .*[^.]") && !note.contains(". "), note));
+        return notes(answer)
+                .filter(note -> note.kind() == kind && !note.remedy().settings().isEmpty())
+                .findAny();
     }
 
     private static Stream<String> settings(String text) {
         return SETTING.matcher(text).results().map(match -> match.group(1));
     }
 
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "not settled|seeds: 3; game.epochs: 4; policies: [{policy: sampled-best-response, sample: 3, epsilon: 0}]",
-                "not settled|mode: protocol; warmup: 0s; duration: 2m; sample: 10s; protocol.epoch: 30s; policies: [best-response]",
-                "is unclear|seeds: 2; policies: [k-random, k-regular, best-response]",
-                "a ring|k: 2; policies: [k-closest]",
-                "to compare how many|k: 2; policies: [{policy: k-closest, ring: false}]",
-                "joined earlier|peers: 40; mode: protocol; protocol.view: partial; warmup: 1m; duration: 2m",
-                "is too small|k: 2; game.epochs: 2; policies: [close-random]",
-                "fills every peer|k: 6; game.epochs: 2; policies: [{policy: close-random, most-links: 5}]",
-                "between two samples|peers: 5; mode: protocol; speed-up: 2; warmup: 1m; duration: 3m; "
+    /** Returns lines with a kind of note and a scenario that gets it. */
+    static Stream<String> studies() {
+        return Stream.of(
+                "UNSETTLED|seeds: 3; game.epochs: 4; policies: [{policy: sampled-best-response, sample: 3, epsilon: 0}]",
+                "UNSETTLED|mode: protocol; warmup: 0s; duration: 2m; sample: 10s; protocol.epoch: 30s; policies: [best-response]",
+                "FEW_SEEDS|seeds: 2; policies: [k-random, k-regular, best-response]",
+                "RING|k: 2; policies: [k-closest]",
+                "NO_PATH|k: 2; policies: [{policy: k-closest, ring: false}]",
+                "JOIN_ORDER|peers: 40; mode: protocol; protocol.view: partial; warmup: 1m; duration: 2m",
+                "SMALL_DEGREE|k: 2; game.epochs: 2; policies: [close-random]",
+                "FULL_PEERS|k: 6; game.epochs: 2; policies: [{policy: close-random, most-links: 5}]",
+                "UNSEEN_FAULT|peers: 5; mode: protocol; speed-up: 2; warmup: 1m; duration: 3m; "
                         + "faults: [{fault: slow, peers: 0-2, by: 1ms, from: 122s, until: 128s}]",
-                "cannot keep up|peers: 5; k: 2; warmup: 10s; duration: 13s; sample: 1s; "
-                        + "messages: {repair: false, deadline: 1s, kbytes: 50, uplink-mbps: 1}; messages.classes.big.rate: 20",
-                "deadline cut off the|peers: 5; k: 2; warmup: 10s; duration: 13s; sample: 1s; "
+                "OVERLOAD|peers: 5; k: 2; warmup: 10s; duration: 13s; sample: 1s; "
+                        + "messages: {repair: false, deadline: 1s, kbytes: 50, uplink-mbps: 1}; messages.classes.big.rate: 20; compare.by: big/messages-copies",
+                "CUT_OFF|peers: 5; k: 2; warmup: 10s; duration: 13s; sample: 1s; "
                         + "messages: {repair: false, rate: 2}; messages.deadline: 50ms; compare.by: messages-p90-ms",
-                "sources skipped|peers: 5; k: 2; warmup: 10s; duration: 13s; sample: 1s; mode: protocol; join-over: 1s; "
+                "SKIPPED_MESSAGES|peers: 5; k: 2; warmup: 10s; duration: 13s; sample: 1s; mode: protocol; join-over: 1s; "
                         + "messages: {sources: 1, deadline: 1s, kbytes: 500}; messages.rate: 40; compare.by: messages-delivered-share",
-                "verdict is on the cost|applications: [propagation]"
-            })
-    void followingTheAdviceEndsTheNote(String words, String start) throws IOException {
-        List<String> lines = new ArrayList<>(List.of(start.split("; ", -1)));
-        String note = note(lines, words);
-        assertFalse(note.isEmpty(), words);
-        for (int round = 0; round < 5 && !note.isEmpty(); round++) {
-            settings(note)
-                    .forEach(setting -> lines.add(setting.startsWith("{") ? "policies: [" + setting + "]" : setting));
-            note = note(lines, words);
+                "NO_QUESTION|applications: [propagation]",
+                "NO_PATH|k: 2; policies: [{policy: k-closest, ring: false}, k-regular]; compare.by: links; compare.more-is-better: true",
+                "SMALL_PENALTY|k: 2; penalty: 1; policies: [{policy: k-closest, ring: false}, k-regular]",
+                "LATE_JOINS|peers: 8; mode: protocol; join-over: 3m; warmup: 1m; duration: 2m",
+                "LATE_JOINS|peers: 8; mode: protocol; speed-up: 2; join-over: 3m; warmup: 0s; duration: 4m",
+                "SLOW_DECISION|peers: 5; mode: protocol; protocol.epoch: 10s; decision: 10s; warmup: 1m; duration: 2m; policies: [Cyclon.java]",
+                "RELAY_LIMIT|policies: [one-relay]; applications: [propagation]; compare.by: propagation-reached; compare.more-is-better: true",
+                "UNLISTED_MESH|peers: 101; game.epochs: 1; policies: [full-mesh]");
+    }
+
+    @Test
+    void everyKindWithSettingsIsApplied() {
+        Set<NoteKind> applied = EnumSet.of(NoteKind.DIFFERENT_RUNS);
+        studies().forEach(study -> applied.add(NoteKind.valueOf(study.split("\\|", 2)[0])));
+        assertEquals(NoteKind.WITH_SETTINGS, applied);
+    }
+
+    @ParameterizedTest
+    @MethodSource("studies")
+    void followingTheAdviceEndsTheNoteAndKeepsTheDirection(String study) throws IOException {
+        Files.copy(Path.of("../scenarios/examples/talking/Cyclon.java"), folder.resolve("Cyclon.java"));
+        List<String> lines = new ArrayList<>(List.of(study.split("\\||; ", -1)));
+        NoteKind kind = NoteKind.valueOf(lines.remove(0));
+        Optional<Note> note = advice(answer(lines, "r"), kind);
+        assertTrue(note.isPresent(), study);
+        for (int round = 0; round < 5 && note.isPresent(); round++) {
+            apply(note.get(), lines);
+            Answer answer = answer(lines, "r");
+            assertBestIsFirst(answer);
+            note = advice(answer, kind);
         }
-        assertEquals("", note, lines::toString);
+        assertEquals(Optional.empty(), note, lines::toString);
+    }
+
+    /** Pastes what a note quotes into a scenario, and checks that programs get the same settings. */
+    private static void apply(Note note, List<String> lines) {
+        List<String> quoted = settings(note.remedy().text()).toList();
+        assertEquals(note.remedy().settings().size(), quoted.size(), note::text);
+        note.remedy()
+                .settings()
+                .forEach((key, value) ->
+                        assertTrue(quoted.toString().replace(": {", ".").contains(key + ": " + value), note::text));
+        quoted.forEach(setting -> lines.add(setting.startsWith("{") ? "policies: [" + setting + "]" : setting));
+    }
+
+    /** Checks the order against the direction that the figure declares, whatever the scenario says. */
+    private static void assertBestIsFirst(Answer answer) {
+        boolean more = Outcomes.column(answer.question().by(), false).moreIsBetter();
+        assertEquals(more, answer.outcome().moreIsBetter());
+        List<Double> losses = answer.entries()
+                .filter(Answer.Entry::competes)
+                .map(entry -> (more ? -1 : 1) * entry.mean().mean())
+                .toList();
+        assertEquals(losses.stream().sorted().toList(), losses);
+    }
+
+    @Test
+    void twoRunsCanGetTheSameDefaults() throws IOException {
+        List<String> lines = new ArrayList<>(List.of("peers: 5", "mode: protocol", "warmup: 1m", "duration: 2m"));
+        answer(
+                Stream.concat(lines.stream(), Stream.of("protocol.defaults: node"))
+                        .toList(),
+                "node");
+        apply(adviceBesideNode(lines).orElseThrow(), lines);
+        assertEquals(Optional.empty(), adviceBesideNode(lines));
+    }
+
+    private Optional<Note> adviceBesideNode(List<String> lines) throws IOException {
+        answer(lines, "r");
+        Answer both = Answer.between(
+                new ResultFolder(folder.resolve("node")),
+                new ResultFolder(folder.resolve("r")),
+                Question.DEFAULT,
+                Ranking.LEVEL,
+                0);
+        assertBestIsFirst(both);
+        return advice(both, NoteKind.DIFFERENT_RUNS);
     }
 
     @ParameterizedTest

@@ -90,12 +90,9 @@ class AnswerLimitsTest {
                  network: {latency: euclidean}, game: {epochs: 3}, compare: {by: path-cost},
                  assert: path-cost.best-response < 0.9 * path-cost.random-regular}
                 """).expect(0);
-        assertSays(
-                run.out(),
-                "best-response is significantly best",
-                "With best-response, 97.50 % is delivered",
-                "ranked although");
-        assertSays(Run.egoist("compare", results(), "--figure=cost").out(), "the cost with penalty is");
+        assertSays(run.out(), "best-response has the shortest paths", "With best-response, 97.50 % is delivered");
+        assertSays(Run.egoist("compare", results(), "--details").out(), "ranked although");
+        assertSays(Run.egoist("compare", results(), "--figure=cost").out(), "the lowest cost with penalty, ");
     }
 
     @Test

@@ -211,7 +211,7 @@ class AnswerPropertiesTest {
                 .expect(3)
                 .out();
         assertTrue(
-                out.contains("long is significantly best: the time until 90 % have a message is 110 ms")
+                out.contains("long has the shortest time until 90 % have a message, 110 ms")
                         && out.contains("compared: 2 of 3"),
                 out);
     }
@@ -239,9 +239,17 @@ class AnswerPropertiesTest {
                         .forEach(form -> assertTrue(form.contains(sentence.asString()), where));
             }
             for (JsonNode note : json.path("notes")) {
-                Stream.of(terminal, markdown, latex, report, csv.err().replaceAll("\\s+", " "))
+                Stream.of(terminal, report, csv.err().replaceAll("\\s+", " "))
                         .forEach(form -> assertTrue(form.contains(note.asString()), where));
             }
+            for (JsonNode note : json.path(AnswerNotes.FIELD)) {
+                Stream.of(markdown, latex)
+                        .forEach(form -> assertEquals(
+                                note.path("matters").asBoolean(),
+                                form.contains(note.path("note").asString()),
+                                where));
+            }
+            assertEquals(json.path("notes").size(), json.path(AnswerNotes.FIELD).size(), where);
             assertEquals(4, json.path("values").size(), where);
             boolean lacksSeeds = json.path("values")
                     .valueStream()

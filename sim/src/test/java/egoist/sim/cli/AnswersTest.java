@@ -86,7 +86,7 @@ class AnswersTest {
 
         assertTrue(
                 out.endsWith(
-                        "tree is significantly best: the time until 90 % have a message is 349 ms, and 216 +-24 ms (61.8 %) more with gossip (565 ms). "),
+                        "tree has the shortest time until 90 % have a message, 349 ms. That of gossip is 61.8 % longer (p < 0.001). "),
                 out);
         assertTrue(out.contains("| tree * | 349 +-56 | best | 100.00 | 10.5 |"), out);
     }
@@ -102,7 +102,7 @@ class AnswersTest {
         add("lossy", times, delivered);
         String out = ranking("messages-p90-ms");
 
-        assertTrue(out.contains("tree is significantly best"), out);
+        assertTrue(out.contains("tree has the shortest time"), out);
         String seeds = verdict.equals("incomplete") ? " 3 \\|" : "";
         assertTrue(out.matches(".*\\| lossy \\|" + seeds + "[^|]*\\| " + verdict + " .*"), out);
         compare("--against=tree", "--measure=messages-p90-ms", "--fail-on=better")
@@ -114,7 +114,7 @@ class AnswersTest {
         add("lossy", "345 400 320 360", "0.9 0.9 0.9 0.9");
         String out = ranking("messages-p90-ms");
 
-        assertTrue(out.contains("is 349 ms. With lossy it is 356 ms, but only 90.00 % is delivered."), out);
+        assertTrue(out.contains(", 349 ms. With lossy it is 356 ms, but only 90.00 % is delivered."), out);
     }
 
     /** The lead is 135.5 ms, and 0.5 % of the results are missing. */
@@ -162,7 +162,7 @@ class AnswersTest {
                 .expect(0)
                 .out();
 
-        assertTrue(out.startsWith("&lt;b>|\\[x] is") && out.contains("| &lt;b>\\|[x] * |"), out);
+        assertTrue(out.startsWith("&lt;b>|\\[x] has") && out.contains("| &lt;b>\\|[x] * |"), out);
     }
 
     @ParameterizedTest

@@ -122,7 +122,8 @@ class FairComparisonsTest {
                         "--set",
                         "policies=[k-random, k-closest, close-random]",
                         "--only",
-                        "policy!=close-random")
+                        "policy!=close-random",
+                        "--details")
                 .expect(ExitCodes.OK);
         String notes = ResultFolder.open(folder).manifest().path("policy_notes").toString();
         for (String text : List.of(run.out(), notes)) {

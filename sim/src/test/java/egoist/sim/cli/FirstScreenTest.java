@@ -8,6 +8,9 @@ import egoist.sim.report.Numbers;
 import egoist.sim.report.Summary;
 import egoist.sim.report.compare.internal.BriefNotes;
 import egoist.sim.report.results.ResultFolder;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
+import egoist.sim.result.internal.StoredNotes;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -113,12 +116,12 @@ class FirstScreenTest {
                 List.of(
                         "note: 61 to 70 % of the links of a are old",
                         "note: 65 % of the links of b are old", "note: a loses 9 to 16 % of its links"),
-                BriefNotes.lines(List.of(
-                        "62 to 70 % of the links of a are old",
-                        "65 % of the links of b are old",
-                        "a loses 16 % of its links",
-                        "61 % of the links of a are old",
-                        "a loses 9 % of its links")));
+                BriefNotes.lines(Note.merged(List.of(
+                        StoredNotes.ofOldText("62 to 70 % of the links of a are old", List.of()),
+                        NoteKind.OTHER.note("", 65, " % of the links of b are old"),
+                        NoteKind.LOST_LINKS.note("a loses ", 16, " % of its links"),
+                        NoteKind.OTHER.note("", 61, " % of the links of a are old"),
+                        NoteKind.LOST_LINKS.note("a loses ", 9, " % of its links")))));
     }
 
     @Test
@@ -134,7 +137,8 @@ class FirstScreenTest {
                             "--set=policies=k-random,x-bot",
                             "--out=" + out)
                     .out();
-            assertTrue(text.contains(k == 1 ? "half as many, which it cannot at k = 1" : "half as many\n"), text);
+            assertEquals(k == 1, text.contains("half as many, which it cannot at k = 1"), text);
+            assertEquals(k == 1, text.contains("both ways"), text);
         }
     }
 }

@@ -45,7 +45,8 @@ class LargeGamesRunTest {
                 "--set",
                 "metric=delay",
                 "--set",
-                "misbehaviour={share: 0.03, cost-factor: 2}");
+                "misbehaviour={share: 0.03, cost-factor: 2}",
+                "--details");
         assertEquals(0, run.code(), run.err());
         assertTrue((run.out() + run.err()).contains("sampled sources"), run.out());
         String measures = Files.readString(out.resolve("measures.csv"));

@@ -61,7 +61,8 @@ class ShortAnswerTest {
                         && !lines.get(lines.size() - 1).startsWith("note: "),
                 lines::toString);
         assertTrue(
-                flat(String.join(" ", lines)).matches(".*(is significantly best|[Tt]here is no clear winner).*"),
+                flat(String.join(" ", lines))
+                        .matches(".*(is significantly best|has the lowest cost|[Tt]here is no clear winner).*"),
                 lines::toString);
         String details = flat(run(scenario, "--details").out());
         assertTrue(
@@ -71,9 +72,10 @@ class ShortAnswerTest {
 
     @Test
     void theNoteOnSampledSourcesIsAWholeSentence() throws IOException {
-        List<String> lines = belowTable(run(GAME + "k: 2\npolicies: [k-random]", "--set", "game.exact-up-to=8")
-                .expect(0)
-                .out());
+        List<String> lines =
+                belowTable(run(GAME + "k: 2\npolicies: [k-random]", "--set", "game.exact-up-to=8", "--set=seeds=1")
+                        .expect(0)
+                        .out());
         assertTrue(
                 flat(String.join(" ", lines))
                         .contains(
@@ -81,9 +83,9 @@ class ShortAnswerTest {
                 lines::toString);
     }
 
-    /** The interval is that of the paired differences, as in the table of differences. */
+    /** The gap and its test are those of the table of differences. */
     @Test
-    void theAnswerHasTheLeadWithItsInterval() throws IOException {
+    void theAnswerHasTheLeadWithItsTest() throws IOException {
         String out = flat(run(GAME + "k: 2\npolicies: [best-response, k-regular]", "--set", "seeds=8")
                 .expect(0)
                 .out());
@@ -92,10 +94,10 @@ class ShortAnswerTest {
                         .out())
                 .path("rows")
                 .path(0);
-        String lead = Math.round(row.path("difference").asDouble()) + " +-"
-                + Math.round(row.path("difference_ci95").asDouble()) + " ms ("
-                + Numbers.fixed(100 * row.path("relative").asDouble(), 1) + " %) more with k-regular";
-        assertTrue(out.contains("best-response is significantly best: ") && out.contains(lead), lead + " in " + out);
+        assertTrue(row.path("p").asDouble() < 0.0005, row::toString);
+        String lead = "That of k-regular is "
+                + Numbers.fixed(100 * row.path("relative").asDouble(), 1) + " % higher (p < 0.001).";
+        assertTrue(out.contains("best-response has the lowest cost, ") && out.contains(lead), lead + " in " + out);
     }
 
     @Test
@@ -121,8 +123,10 @@ class ShortAnswerTest {
             value = {"game: {epochs: 4}|game.epochs", "mode: protocol, join-over: 10s, warmup: 2m, duration: 6m|warmup"
             })
     void aCostThatStillFallsIsNamedWithTheSettingToRaise(String length, String key) throws IOException {
-        String out = flat(run("{peers: 40, k: 3, seeds: 4, " + length
-                        + ", policies: [k-regular, {policy: sampled-best-response, sample: 3, epsilon: 0, as: slow}]}")
+        String out = flat(run(
+                        "{peers: 40, k: 3, seeds: 4, " + length
+                                + ", policies: [k-regular, {policy: sampled-best-response, sample: 3, epsilon: 0, as: slow}]}",
+                        "--details")
                 .expect(0)
                 .out());
         assertTrue(out.matches(".*the cost has not settled with slow[^;]*; set '" + key + ": .*"), out);

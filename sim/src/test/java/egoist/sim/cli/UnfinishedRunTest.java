@@ -78,7 +78,7 @@ class UnfinishedRunTest {
             folder.finish("best-response", folder.summary("best-response"), 1, true);
         }
         String answer = Run.egoist("compare", out.toString()).expect(0).out().replaceAll("\\s+", " ");
-        assertTrue(answer.contains(SHARED) && answer.contains("best-response is significantly best"), answer);
+        assertTrue(answer.contains(SHARED) && answer.contains("best-response has the lowest cost"), answer);
     }
 
     @Test

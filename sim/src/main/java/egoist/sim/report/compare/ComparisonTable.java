@@ -102,7 +102,7 @@ public final class ComparisonTable {
                                 : BriefNotes.of(new AnswerNotes(answer).brief(), columns));
             case MARKDOWN ->
                 text(tests, names, format, answer.cutOffSides(), columns)
-                        + AnswerTable.belowMarkdown(new AnswerNotes(answer).all());
+                        + AnswerTable.belowMarkdown(new AnswerNotes(answer).texts(details));
             case CSV -> csv.csv();
             case JSON -> json(tests, answer.hasWorse(), whole.json());
         };

@@ -1,7 +1,6 @@
 package egoist.sim.report.html;
 
 import egoist.sim.report.compare.internal.Answer;
-import egoist.sim.report.compare.internal.AnswerNotes;
 import egoist.sim.report.compare.internal.AnswerSummary;
 import egoist.sim.report.compare.internal.AnswerTable;
 import egoist.sim.report.compare.internal.AnswerText;
@@ -29,7 +28,6 @@ final class AnswerData {
         data.put("caption", text.caption());
         data.put("winners", answer.settings().size() > 1 ? new AnswerSummary(answer).winners() : "");
         data.put("headings", table.table(List.of(), List.of()).headings());
-        data.put("notes", new AnswerNotes(answer).all());
         data.put("legend", table.legend());
         data.put(
                 "settings",

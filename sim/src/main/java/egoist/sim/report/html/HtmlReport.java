@@ -3,7 +3,6 @@ package egoist.sim.report.html;
 import egoist.program.Sha256;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.report.compare.internal.Answer;
-import egoist.sim.report.compare.internal.AnswerText;
 import egoist.sim.report.results.ResultFolder;
 import java.io.IOException;
 import java.io.InputStream;
@@ -85,9 +84,8 @@ public final class HtmlReport {
     private static String of(ResultFolder folder, Optional<Answer> answer) {
         Map<String, Object> data =
                 ReportData.of(folder, answer.map(Answer::rankingOfCosts).orElse(List.of()));
-        answer.ifPresentOrElse(
-                given -> data.put("answer", AnswerData.of(given, folder)),
-                () -> AnswerText.hint(folder).ifPresent(hint -> data.put("hint", hint)));
+        answer.ifPresent(given -> data.put("answer", AnswerData.of(given, folder)));
+        data.put("notes", NoteData.of(folder, answer));
         Map<String, String> parts = new LinkedHashMap<>();
         parts.put("title", escapeHtml(folder.name()) + " – Egoist");
         parts.put("style", resource("report.css"));

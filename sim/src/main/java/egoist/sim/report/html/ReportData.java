@@ -8,7 +8,6 @@ import egoist.sim.report.Numbers;
 import egoist.sim.report.Summary;
 import egoist.sim.report.compare.Standing;
 import egoist.sim.report.compare.internal.Answer;
-import egoist.sim.report.compare.internal.AnswerNotes;
 import egoist.sim.report.compare.internal.Verdict;
 import egoist.sim.report.figure.Figure;
 import egoist.sim.report.figure.Figures;
@@ -22,9 +21,7 @@ import egoist.sim.report.results.internal.FolderModes;
 import egoist.sim.report.results.internal.FolderNames;
 import egoist.sim.report.results.internal.GroupSummary;
 import egoist.sim.report.results.internal.ModeSummary;
-import egoist.sim.result.internal.Limit;
 import egoist.sim.result.internal.OwnOutcome;
-import egoist.sim.scenario.SpeedUp;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -58,9 +55,7 @@ final class ReportData {
 
         TopologyData topology = TopologyData.of(folder);
         Map<String, Object> data = new LinkedHashMap<>();
-        data.put(
-                "meta",
-                meta(folder, byCost.map(answer -> new AnswerNotes(answer).all()).orElse(List.of())));
+        data.put("meta", meta(folder));
         data.put("runs", folder.runs().size());
         data.put(
                 "policies",
@@ -110,7 +105,7 @@ final class ReportData {
         return data;
     }
 
-    private static Map<String, Object> meta(ResultFolder folder, List<String> notesOnCosts) {
+    private static Map<String, Object> meta(ResultFolder folder) {
         JsonNode manifest = folder.manifest();
         Map<String, Object> meta = new LinkedHashMap<>();
         meta.put("name", folder.name());
@@ -126,19 +121,7 @@ final class ReportData {
         meta.put("hash", manifest.path("scenario_sha256").asString(""));
         meta.put("status", manifest.path("status").asString(""));
         meta.put("scenario", manifest.path("scenario").asString(""));
-        List<String> notes = new ArrayList<>();
-        SpeedUp speedUp = new SpeedUp(manifest.path("speed_up").asDouble(1));
-        if (speedUp.shortens()) {
-            notes.add(speedUp.clockNote());
-        }
-        manifest.path("notes").forEach(note -> notes.add(note.asString("")));
-        manifest.path("policy_notes").forEach(note -> notes.add(note.asString("")));
-        if (Answer.storedQuestion(folder).isEmpty()) {
-            notes.addAll(0, notesOnCosts);
-            manifest.path(Limit.FIELD)
-                    .forEach(limit -> notes.add(limit.path("note").asString("")));
-        }
-        meta.put("notes", notes.stream().distinct().toList());
+
         meta.put(
                 "command", FolderModes.isRecording(folder) ? "" : Origins.command(manifest, FolderNames.shown(folder)));
         return meta;

@@ -7,6 +7,8 @@ import egoist.protocol.policy.internal.Discovery;
 import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.sim.policy.internal.Knowledge;
 import egoist.sim.policy.internal.PolicyProfile;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
 import egoist.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,7 +26,7 @@ final class KnowledgeNotes {
     private KnowledgeNotes() {}
 
     /** Returns the notes. With partial views they name the search that each policy is given. */
-    static List<String> of(Scenario scenario) {
+    static List<Note> of(Scenario scenario) {
         Map<String, TreeSet<String>> labels = new TreeMap<>();
         NavigableMap<Integer, Set<String>> byExtent = new TreeMap<>();
         TreeSet<String> undeclared = new TreeSet<>();
@@ -44,7 +46,9 @@ final class KnowledgeNotes {
                         : knows.toString();
                 boolean scores = scenario.partialViews()
                         ? made.reads(degree).scoresDeliveries()
-                        : own.scoresDeliveries() && !text.contains(Knowledge.DELIVERIES.toString());
+                        : own.scoresDeliveries()
+                                && knows != Knowledge.DELIVERIES
+                                && knows != Knowledge.DELIVERIES_AND_OWN_COSTS;
                 labels.computeIfAbsent(
                                 text + (scores ? ", and " + Knowledge.DELIVERIES : "") + further(own),
                                 key -> new TreeSet<>())
@@ -60,16 +64,24 @@ final class KnowledgeNotes {
                 undeclared.add(policy.label());
             }
         }
-        List<String> notes = new ArrayList<>();
+        List<Note> notes = new ArrayList<>();
         if (labels.size() > 1) {
-            notes.add(labels.entrySet().stream()
+            String each = labels.entrySet().stream()
                     .sorted(Comparator.comparing(group -> group.getValue().first()))
-                    .map(group -> " " + String.join(", ", group.getValue()) + ": " + group.getKey())
-                    .collect(Collectors.joining(";", whoKnowsMore(byExtent) + "; that is part of their design.", ".")));
+                    .map(group -> String.join(", ", group.getValue()) + ": " + group.getKey())
+                    .collect(Collectors.joining("; ", "", "."));
+            notes.add(NoteKind.KNOWLEDGE
+                    .note(whoKnowsMore(byExtent))
+                    .advising("that is part of their design")
+                    .withDetail(each)
+                    .onPolicies(labels.values().stream().flatMap(Set::stream).toList()));
         }
-        undeclared.forEach(label -> notes.add(
-                label + " does not declare what it reads, so its candidates and its control traffic include a search"
-                        + " for the nearest peers and their links; declare 'reads' to select the search."));
+        undeclared.forEach(label -> notes.add(NoteKind.POLICY_INPUT
+                .note(label
+                        + " does not declare what it reads, so its candidates and its control traffic include a search"
+                        + " for the nearest peers and their links")
+                .advising("declare 'reads' to select the search")
+                .onPolicies(List.of(label))));
         return notes;
     }
 

@@ -14,15 +14,18 @@ import egoist.sim.network.internal.Stakes;
 import egoist.sim.policy.internal.Knowledge;
 import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.policy.internal.PolicyProfile.Trait;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
+import egoist.sim.result.internal.NoteTexts;
+import egoist.sim.result.internal.Question;
+import egoist.sim.result.internal.Remedy;
 import egoist.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Writes notes for the user about a scenario's policies: where the policies do not compete on equal terms, and where a
@@ -40,31 +43,37 @@ public final class PolicyNotes {
                 .toList();
     }
 
-    /** Returns the notes on how a scenario's policies differ in their terms. They stand beside every comparison of policies. */
-    public static List<String> unequalTerms(Scenario scenario) {
-        List<String> notes = new ArrayList<>();
+    /** Returns the notes on how a scenario's policies differ in their terms. */
+    public static List<Note> unequalTerms(Scenario scenario) {
+        List<Note> notes = new ArrayList<>();
         if (scenario.floods()) {
             return notes;
         }
-        String bothWays = labels(scenario, policy -> policy.made().linkUse() == WiringPolicy.LinkUse.BOTH_WAYS);
+        List<String> bothWays = labels(scenario, policy -> policy.made().linkUse() == WiringPolicy.LinkUse.BOTH_WAYS);
         if (!bothWays.isEmpty()
                 && !labels(scenario, PolicyNotes::competesOneWay).isEmpty()) {
-            notes.add("links carry traffic both ways only with " + bothWays
-                    + "; to keep that fair, such a peer opens half as many"
-                    + (scenario.degrees().contains(1) ? ", which it cannot at k = 1" : "")
-                    + ". The others open k links and use them one way.");
+            boolean unhalved = scenario.degrees().contains(1);
+            notes.add((unhalved ? NoteKind.UNHALVED_LINK : NoteKind.TWO_WAY_LINKS)
+                    .note("links carry traffic both ways only with " + String.join(", ", bothWays)
+                            + "; to keep that fair, such a peer opens half as many"
+                            + (unhalved ? ", which it cannot at k = 1" : ""))
+                    .withDetail("The others open k links and use them one way.")
+                    .onPolicies(bothWays));
         }
-        String choosing = labels(
+        List<String> choosing = labels(
                 scenario, policy -> knowledge(policy) != Knowledge.MESH && choosesStart(scenario, policy.made()));
-        String given = labels(
+        List<String> given = labels(
                 scenario, policy -> knowledge(policy) != Knowledge.MESH && !choosesStart(scenario, policy.made()));
         if (!choosing.isEmpty() && !given.isEmpty()) {
-            notes.add(
-                    "peers choose their first links only with " + choosing
-                            + "; let your measures skip the warm-up. The others are given theirs, and a measure that includes the warm-up counts those links too.");
+            notes.add(NoteKind.FIRST_LINKS
+                    .note("peers choose their first links only with " + String.join(", ", choosing))
+                    .advising("let your measures skip the warm-up")
+                    .withDetail(
+                            "The others are given theirs, and a measure that includes the warm-up counts those links too.")
+                    .onPolicies(choosing));
         }
         notes.addAll(KnowledgeNotes.of(scenario));
-        return notes;
+        return notes.stream().map(note -> note.along(Question.POLICY)).toList();
     }
 
     private static boolean choosesStart(Scenario scenario, WiringPolicy policy) {
@@ -75,39 +84,39 @@ public final class PolicyNotes {
         return scenario.game().predecessorName(List.of(policy)).isEmpty() && (grows || policy.choosesFirstLinks());
     }
 
-    /** Returns the warnings that a policy cannot work as intended in a scenario. They stand beside every answer. */
-    public static List<String> warnings(Scenario scenario) {
-        List<String> notes = new ArrayList<>();
+    /** Returns the warnings that a policy cannot work as intended in a scenario. */
+    public static List<Note> warnings(Scenario scenario) {
+        List<Note> notes = new ArrayList<>();
         if (!scenario.floods()) {
-            scenario.everyPolicy().forEach(policy -> addWarnings(scenario, policy, degrees(scenario, policy), notes));
+            scenario.everyPolicy().forEach(policy -> notes.addAll(warnings(scenario, policy)));
         }
         return notes;
     }
 
     private static List<String> of(Scenario scenario) {
-        List<String> notes = new ArrayList<>(unequalTerms(scenario));
+        List<String> notes = new ArrayList<>(new NoteTexts(unequalTerms(scenario)));
         for (Scenario.Chosen<WiringPolicy> policy : scenario.everyPolicy()) {
             String note = profile(policy).note().apply(policy.selection().values());
             if (!note.isEmpty()) {
                 notes.add(policy.label() + " " + note);
             }
-            addWarnings(scenario, policy, degrees(scenario, policy), notes);
+            notes.addAll(new NoteTexts(warnings(scenario, policy)));
         }
-        notes.addAll(relayLimits(scenario));
+        notes.addAll(new NoteTexts(relayLimits(scenario)));
         notes.addAll(BaselineNotes.of(scenario));
         if (weighted(scenario)) {
             notes.add("Peers are weighted as targets, as sources of messages and in the shares of propagation, so 90 %"
                     + " means 90 % of the total weight.");
         }
-        String rivals = labels(scenario, policy -> profile(policy).has(Trait.OTHER_SYSTEM));
+        List<String> rivals = labels(scenario, policy -> profile(policy).has(Trait.OTHER_SYSTEM));
         if (scenario.partialViews()) {
             notes.add(
                     "With partial views, costs are those of shortest paths, which flooded messages follow. Peers have no"
                             + " routes to single peers.");
         } else if (scenario.simulated() && !rivals.isEmpty()) {
-            notes.add(
-                    "The control traffic of " + rivals + " is measured inside Egoist's protocol. It includes link state"
-                            + " and pings to all peers, which the original systems do not send.");
+            notes.add("The control traffic of " + String.join(", ", rivals)
+                    + " is measured inside Egoist's protocol. It includes link state"
+                    + " and pings to all peers, which the original systems do not send.");
         }
         return notes;
     }
@@ -149,38 +158,57 @@ public final class PolicyNotes {
     }
 
     /** Returns a note if messages may use more relays than a policy allows. */
-    public static List<String> relayLimits(Scenario scenario) {
-        String limited = labels(scenario, policy -> policy.made().mostRelays() == 1);
-        Stream<String> applications = IntStream.range(0, scenario.applications().size())
+    public static List<Note> relayLimits(Scenario scenario) {
+        List<String> limited = labels(scenario, policy -> policy.made().mostRelays() == 1);
+        List<String> applications = IntStream.range(0, scenario.applications().size())
                 .mapToObj(index -> scenario.setting("applications[" + index + "].application"))
                 .filter(name -> !name.matches("|none|eclipse|graph"))
-                .map(name -> "the application " + name);
-        String ignoring = Stream.concat(
-                        applications.distinct(), Stream.of("the block messages").filter(block -> scenario.publishes()))
-                .collect(Collectors.joining(", "));
+                .distinct()
+                .toList();
+        List<String> ignoring = new ArrayList<>(
+                applications.stream().map(name -> "the application " + name).toList());
+        List<String> figures = new ArrayList<>(applications);
+        if (applications.contains("propagation")) {
+            figures.add("reception");
+        }
+        if (scenario.publishes()) {
+            ignoring.add("the block messages");
+            figures.add("messages");
+        }
+        Question question = Question.DEFAULT.with("more-is-better", scenario.setting("compare.more-is-better"));
         return limited.isEmpty() || ignoring.isEmpty()
                 ? List.of()
-                : List.of("the limit on relays of " + limited + " applies to the costs, but not to " + ignoring
-                        + "; set 'compare.by: cost' to respect it");
+                : List.of(NoteKind.RELAY_LIMIT
+                        .note("the limit on relays of " + String.join(", ", limited)
+                                + " applies to the costs, but not to " + String.join(", ", ignoring))
+                        .advising(question.changeTo("cost").followedBy(" to respect it"))
+                        .onPolicies(limited)
+                        .onFigures(figures));
     }
 
-    private static void addWarnings(
-            Scenario scenario, Scenario.Chosen<WiringPolicy> policy, List<Integer> degrees, List<String> notes) {
+    private static List<Note> warnings(Scenario scenario, Scenario.Chosen<WiringPolicy> policy) {
+        List<Note> notes = new ArrayList<>();
         int peers = scenario.peers().get(0);
-        for (int k : degrees) {
+        for (int k : degrees(scenario, policy)) {
             int degree = policy.made().degree(k, peers, 1);
             addInputs(scenario, policy, degree, notes);
             addSkippedRounds(scenario, policy, notes);
             int limit = policy.made().mostLinks(degree);
             if (!scenario.simulated()
                     && policy.made().mostInLinks(degree) < InLinkLimit.inGame(policy.made(), degree)) {
-                notes.add("mode game does not use mostInLinks of " + policy.label()
-                        + "; mostLinks limits links in every mode.");
+                notes.add(NoteKind.NO_EFFECT
+                        .note("mode game does not use mostInLinks of " + policy.label())
+                        .advising("mostLinks limits links in every mode"));
             }
             if (limit != TwoWayLinks.ANY_LINKS && limit <= k) {
-                notes.add("at k = " + k + " the limit of " + limit + " links fills every peer of " + policy.label()
-                        + ", so links can hardly move from their random start; raise the limit"
-                        + lowerDegree(policy.made(), k, peers) + ".");
+                notes.add(NoteKind.FULL_PEERS
+                        .note(
+                                "at k = ",
+                                k,
+                                " the limit of " + limit + " links fills every peer of " + policy.label()
+                                        + ", so links can hardly move from their random start")
+                        .advising(lowerDegree(policy.made(), k, peers))
+                        .atDegrees(List.of(k)));
             }
             if (limit != TwoWayLinks.ANY_LINKS
                     && scenario.simulated()
@@ -194,60 +222,71 @@ public final class PolicyNotes {
                     .distinct()
                     .forEach(opened -> policy.made()
                             .degreeWarning(opened)
-                            .ifPresent(warning -> notes.add("k = " + k + " is too small for " + policy.label()
-                                    + " to work as designed; " + higherDegree(policy.made(), k, peers)
-                                    + ". A peer that opens " + opened
-                                    + (opened == 1 ? " link " : " links ") + warning + ".")));
+                            .ifPresent(warning -> notes.add(NoteKind.SMALL_DEGREE
+                                    .note("k = ", k, " is too small for " + policy.label() + " to work as designed")
+                                    .advising(higherDegree(policy.made(), k, peers))
+                                    .atDegrees(List.of(k))
+                                    .withDetail("A peer that opens " + opened + (opened == 1 ? " link " : " links ")
+                                            + warning + "."))));
         }
+        return notes.stream()
+                .map(note -> note.onPolicies(List.of(policy.label())))
+                .toList();
     }
 
     /** Advises the nearest k that leaves room under a policy's limit, if there is one. */
-    private static String lowerDegree(WiringPolicy policy, int k, int peers) {
+    private static Remedy lowerDegree(WiringPolicy policy, int k, int peers) {
+        Remedy raise = Remedy.inWords("raise the limit");
         for (int lower = k - 1; lower > 1; lower--) {
             if (policy.mostLinks(policy.degree(lower, peers, 1)) > lower) {
-                return ", or set 'k: " + lower + "'";
+                return raise.adding(", or set ", "k", lower);
             }
         }
-        return "";
+        return raise;
     }
 
     /** Advises the nearest k of which a policy does not warn. With an odd k, peers 0 and 1 may open different numbers of links. */
-    private static String higherDegree(WiringPolicy policy, int k, int peers) {
+    private static Remedy higherDegree(WiringPolicy policy, int k, int peers) {
         for (int higher = k + 1; higher < peers; higher++) {
             if (policy.degreeWarning(policy.degree(higher, peers, 0)).isEmpty()
                     && policy.degreeWarning(policy.degree(higher, peers, 1)).isEmpty()) {
-                return "set 'k: " + higher + "'";
+                return Remedy.set("k", higher);
             }
         }
-        return "with these parameters, so is every k among " + peers + " peers";
+        return Remedy.inWords("with these parameters, so is every k among " + peers + " peers");
     }
 
-    private static void addSkippedRounds(Scenario scenario, Scenario.Chosen<WiringPolicy> policy, List<String> notes) {
+    private static void addSkippedRounds(Scenario scenario, Scenario.Chosen<WiringPolicy> policy, List<Note> notes) {
         if (scenario.simulated() && !scenario.partialViews() && Talk.isUsedBy(policy.made())) {
             long epoch = scenario.protocol().micros("epoch");
             if (epoch > 0 && scenario.timing().decisionMicros() >= epoch) {
-                notes.add(policy.label()
-                        + " misses rounds and letters, because each round takes the time of 'decision'; set 'decision: "
-                        + Durations.text(epoch / 10) + "', well within an epoch.");
+                notes.add(NoteKind.SLOW_DECISION
+                        .note(policy.label()
+                                + " misses rounds and letters, because each round takes the time of 'decision'")
+                        .advising(Remedy.set("decision", Durations.text(epoch / 10))
+                                .followedBy(", well within an epoch")));
             }
         }
     }
 
     /** Adds notes on the inputs that a policy has declared, but that have no value in this kind of run. */
     private static void addInputs(
-            Scenario scenario, Scenario.Chosen<WiringPolicy> policy, int degree, List<String> notes) {
+            Scenario scenario, Scenario.Chosen<WiringPolicy> policy, int degree, List<Note> notes) {
         Reads reads = DeclaredPolicy.declaration(policy.made(), degree);
         if (reads.scoresDeliveries() && policy.made().linkUse() == WiringPolicy.LinkUse.ONE_WAY) {
-            notes.add(policy.label()
-                    + " scores deliveries but has one-way links, so a neighbour forwards nothing to it unless"
-                    + " that neighbour also links back; it can use its links both ways.");
+            notes.add(NoteKind.POLICY_INPUT
+                    .note(policy.label()
+                            + " scores deliveries but has one-way links, so a neighbour forwards nothing to it unless"
+                            + " that neighbour also links back")
+                    .advising("it can use its links both ways"));
         }
         if (reads.has(Reads.Input.PARTNER_COSTS)
                 && scenario.partialViews()
                 && policy.made().inLinkRule() != null) {
             notes.add(
-                    policy.label()
-                            + " finds no cost for a new requester in partner_costs; with partial views, a peer measures a link only after it has accepted it.");
+                    NoteKind.POLICY_INPUT.note(
+                            policy.label()
+                                    + " finds no cost for a new requester in partner_costs; with partial views, a peer measures a link only after it has accepted it"));
         }
     }
 
@@ -263,21 +302,21 @@ public final class PolicyNotes {
     }
 
     /** Adds a warning if peers that open {@code opened} links can exceed their limit in mode protocol. */
-    private static void addExcess(Scenario.Chosen<WiringPolicy> policy, int opened, List<String> notes) {
+    private static void addExcess(Scenario.Chosen<WiringPolicy> policy, int opened, List<Note> notes) {
         WiringPolicy made = policy.made();
         int most = opened + InLinkLimit.withFullView(made, opened);
         if (most > made.mostLinks(opened)) {
-            notes.add("in mode protocol, peers of " + policy.label() + " can have " + most
-                    + " links, which exceeds their limit; with fewer, no newcomer would find room.");
+            notes.add(NoteKind.EXCEEDED_LIMIT.note("in mode protocol, peers of " + policy.label() + " can have " + most
+                    + " links, which exceeds their limit; with fewer, no newcomer would find room"));
         }
     }
 
-    private static String labels(Scenario scenario, Predicate<Scenario.Chosen<WiringPolicy>> which) {
+    private static List<String> labels(Scenario scenario, Predicate<Scenario.Chosen<WiringPolicy>> which) {
         return scenario.everyPolicy().stream()
                 .filter(which)
                 .map(Scenario.Chosen::label)
                 .distinct()
                 .sorted()
-                .collect(Collectors.joining(", "));
+                .toList();
     }
 }

@@ -9,6 +9,10 @@ import egoist.sim.report.compare.internal.Verdict;
 import egoist.sim.report.results.ResultRows.MeasureMean;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
+import egoist.sim.result.internal.Question;
+import egoist.sim.result.internal.Remedy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -34,48 +38,50 @@ public final class ResultNotes {
      */
     private static final double EQUAL_LINKS = 0.95;
 
+    /** A smaller share of ring links hardly changes a policy. */
+    private static final double LARGE_RING_SHARE = 0.05;
+
     private ResultNotes() {}
 
     public static List<String> of(List<Summary.Row> rows) {
         List<String> notes = new ArrayList<>();
         addPenalty(rows, notes);
-        notes.addAll(unequalTerms(rows, policy -> false));
+        unequalTerms(rows, policy -> false).forEach(note -> notes.add(note.text()));
         addSettling(rows, notes);
         return notes;
     }
 
-    /** Returns the notes on how the policies' results differ in their terms. They leave out a policy whose missing links another note explains. */
-    public static List<String> unequalTerms(List<Summary.Row> rows, Predicate<String> explained) {
-        List<String> notes = new ArrayList<>();
-        addUnequalLinks(rows, explained, notes);
-        return notes;
-    }
-
-    /** Returns a note on the policies that gave more than a share of their links to the ring, the greatest share first. */
-    public static List<String> ring(Stream<MeasureMean> means, double above) {
+    /** Returns a note on the policies that gave links to the ring. If some gave many, its statement names only those. */
+    public static List<Note> ring(Stream<MeasureMean> means) {
         Map<String, Double> shares = new TreeMap<>();
         means.filter(mean -> mean.measure().equals(Measured.RING_LINKS)
                         && mean.at().equals("share")
-                        && mean.value().mean() > above)
+                        && mean.value().mean() > 0)
                 .forEach(mean ->
                         shares.merge(mean.treatment().policy(), mean.value().mean(), Math::max));
+        if (shares.isEmpty()) {
+            return List.of();
+        }
         String taken = shares.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
                 .map(share -> percent(share.getValue()) + " of the links of " + share.getKey())
                 .collect(Collectors.joining(", "));
+        double greatest = Collections.max(shares.values());
+        boolean large = greatest > LARGE_RING_SHARE;
+        shares.values().removeIf(share -> large && share <= LARGE_RING_SHARE);
         // A label cannot stand for its policy in an entry.
         String entry = shares.keySet().stream()
                 .filter(label -> PolicyProfile.of(label).isPresent() || label.matches(".+\\.(py|java)"))
                 .findFirst()
                 .map(name -> "an entry like '{policy: " + name + ", ring: false}'")
                 .orElse("'ring: false' in a policy's entry");
-        return taken.isEmpty()
-                ? List.of()
-                : List.of(
-                        "a ring that keeps all peers connected takes up to " + percent(Collections.max(shares.values()))
-                                + " of the links of " + String.join(", ", shares.keySet()) + "; " + entry
-                                + " turns it off. Some peers were unreachable without it. In the worst setting, it takes "
-                                + taken + "; see " + Measured.RING_LINKS + " in measures.csv");
+        return List.of((large ? NoteKind.RING : NoteKind.SMALL_RING)
+                .note("a ring that keeps all peers connected takes up to " + percent(greatest) + " of the links of "
+                        + String.join(", ", shares.keySet()))
+                .onPolicies(shares.keySet())
+                .advising(new Remedy(entry + " turns it off", large ? Map.of("ring", "false") : Map.of()))
+                .withDetail("Some peers were unreachable without it. In the worst setting, it takes " + taken + "; see "
+                        + Measured.RING_LINKS + " in measures.csv"));
     }
 
     private static String percent(double share) {
@@ -116,7 +122,8 @@ public final class ResultNotes {
                 + " % of the cost in the rows that have such pairs; 'paths only' is the mean without them.";
     }
 
-    private static void addUnequalLinks(List<Summary.Row> rows, Predicate<String> explained, List<String> notes) {
+    /** Returns a note on the policies with fewer links than a rival. It leaves out a policy whose missing links another note explains. */
+    public static List<Note> unequalTerms(List<Summary.Row> rows, Predicate<String> explained) {
         List<Summary.Row> competitors = rows.stream()
                 .filter(row -> !Treatment.isMesh(row.policy()) && row.value(ResultColumn.DIRECTED_LINKS) >= 0)
                 .toList();
@@ -125,7 +132,7 @@ public final class ResultNotes {
                         row -> Verdict.treatment(row).setting(),
                         row -> row.value(ResultColumn.DIRECTED_LINKS),
                         Math::max));
-        String fewer = competitors.stream()
+        List<String> fewer = competitors.stream()
                 .filter(row -> row.value(ResultColumn.DIRECTED_LINKS)
                         < EQUAL_LINKS
                                 * maxLinks.getOrDefault(Verdict.treatment(row).setting(), 0.0))
@@ -133,12 +140,15 @@ public final class ResultNotes {
                 .filter(explained.negate())
                 .distinct()
                 .sorted()
-                .collect(Collectors.joining(", "));
-        if (!fewer.isEmpty()) {
-            notes.add(
-                    "there are over 5 % fewer links with " + fewer
-                            + " than with another policy, because peers open or accept fewer; try several values of 'k', and compare rows with equal links.");
-        }
+                .toList();
+        return fewer.isEmpty()
+                ? List.of()
+                : List.of(NoteKind.FEWER_LINKS
+                        .note("there are over 5 % fewer links with " + String.join(", ", fewer)
+                                + " than with another policy")
+                        .advising("try several values of 'k', and compare rows with equal links")
+                        .onPolicies(fewer)
+                        .along(Question.POLICY));
     }
 
     private static void addSettling(List<Summary.Row> rows, List<String> notes) {

@@ -94,7 +94,10 @@ record AnswerDrawing(Answer answer, Answer.Setting setting, boolean change, Map<
 
     /** Returns where the bars start, which is 1 for a ratio. */
     private double origin() {
-        return !change && answer.outcome().title().contains("relative to") ? 1 : 0;
+        // A figure that has the direction of a cost, but no unit, is a ratio of costs.
+        boolean isRatio = answer.outcome().unit().isEmpty()
+                && Outcomes.followsMetric(answer.outcome().name());
+        return !change && isRatio ? 1 : 0;
     }
 
     private Interval bar(Answer.Entry entry) {
@@ -119,9 +122,9 @@ record AnswerDrawing(Answer answer, Answer.Setting setting, boolean change, Map<
                         ? List.of("better, worse: significantly so than "
                                 + answer.question().against()
                                 + " (t-tests, Holm's correction); unclear: not significantly")
-                        : new AnswerTable(answer).verdicts());
-        remarks.replaceAll(verdict -> verdict.replace("* best", "best"));
-        remarks.addAll(BriefNotes.lines(new AnswerNotes(answer).all()));
+                        : new AnswerTable(answer).verdicts(""));
+
+        remarks.addAll(BriefNotes.lines(new AnswerNotes(answer).brief()));
         List<String> notes =
                 Paragraphs.wrapped(remarks, Math.max(100, width / 5)).lines().toList();
         double noteHeight = Math.min(FONT_SIZE + 1, 0.3 * height / notes.size());

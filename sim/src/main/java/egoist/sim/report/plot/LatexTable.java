@@ -89,7 +89,8 @@ public final class LatexTable {
                         head,
                         names,
                         lines,
-                        byCost.map(answer -> new AnswerNotes(answer).all()).orElse(List.of()));
+                        byCost.map(answer -> new AnswerNotes(answer).texts(false))
+                                .orElse(List.of()));
     }
 
     /** Returns the table of an answer, with the cells of the terminal and its notes as the last rows. */
@@ -108,16 +109,16 @@ public final class LatexTable {
         return Stream.of(
                                 List.of(text.heading() + " (" + text.caption() + ")"),
                                 new AnswerSummary(answer).sentences(),
-                                layout.legend())
+                                layout.legend("bold, "))
                         .flatMap(List::stream)
-                        .map(line -> "% " + line.replaceAll("\\s+", " ").replaceFirst("^\\* ", "bold, ") + "\n")
+                        .map(line -> "% " + line.replaceAll("\\s+", " ") + "\n")
                         .collect(Collectors.joining())
                 + "{\\footnotesize\\setlength{\\tabcolsep}{3pt}%\n"
                 + tabular(
                         table.headings().stream().map(LatexText::of).toList(),
                         name + 1,
                         lines,
-                        new AnswerNotes(answer).all())
+                        new AnswerNotes(answer).texts(false))
                 + "}\n";
     }
 

@@ -114,7 +114,7 @@ public final class Outcomes {
     }
 
     /** Returns whether the metric decides if more is better, as it does for costs. */
-    static boolean followsMetric(String name) {
+    public static boolean followsMetric(String name) {
         return find(name).filter(each -> each.better.equals(METRIC)).isPresent();
     }
 

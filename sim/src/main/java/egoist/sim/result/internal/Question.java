@@ -146,6 +146,12 @@ public record Question(String by, String among, String against, String group, St
         return among.equals(CLASS) ? CLASS : APPLICATION;
     }
 
+    /** Returns the settings that compare by another outcome, in that outcome's own direction. */
+    public Remedy changeTo(String outcome) {
+        Remedy remedy = Remedy.set(KEY + ".by", outcome);
+        return moreIsBetter ? remedy.and(KEY + ".more-is-better", false) : remedy;
+    }
+
     /** Returns the value of a measure on the axis of applications. */
     public static String application(String measure) {
         return MeasureLabels.label(measure).isEmpty() ? NO_LABEL : MeasureLabels.label(measure);

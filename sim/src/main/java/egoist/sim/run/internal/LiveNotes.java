@@ -4,6 +4,8 @@ import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.Replication;
 import egoist.sim.realtime.internal.Distortion;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +26,7 @@ public final class LiveNotes {
     private LiveNotes() {}
 
     /** Returns a note on the worst distortion, and a warning if a cell exceeds the bounds; empty without live cells. */
-    public static List<String> of(List<Replication> finished, Grid grid) {
+    public static List<Note> of(List<Replication> finished, Grid grid) {
         List<Replication> live = live(finished);
         if (live.isEmpty()) {
             return List.of();
@@ -47,22 +49,22 @@ public final class LiveNotes {
                                 100 * share,
                                 100 * Distortion.MAX_DELAY_SHARE));
         List<Replication> distorted = distorted(live);
-        List<String> notes = new ArrayList<>(List.of(figures));
+        List<Note> notes = new ArrayList<>(List.of(NoteKind.BACKGROUND.note(figures)));
         if (!distorted.isEmpty()) {
             notes.add(warning(distorted, grid));
         }
         worstLoss(live)
-                .ifPresent(lost -> notes.add(String.format(
+                .ifPresent(lost -> notes.add(NoteKind.LIVE_WARNING.note(String.format(
                         Locale.ROOT,
                         "%s%.1f %% of a live cell's datagrams, which a simulation does not; if measures.csv counts them as kernel-dropped, send less at once"
                                 + " or raise net.core.rmem_max, and otherwise check the network between the hosts",
                         LOST,
-                        100 * lost)));
+                        100 * lost))));
         return notes;
     }
 
     /** Returns the short notes that stand beside every answer. The warnings have the details and the remedies. */
-    public static List<String> limits(List<Replication> finished) {
+    public static List<Note> limits(List<Replication> finished) {
         List<Replication> live = live(finished);
         int distorted = distorted(live).size();
         List<String> limits = new ArrayList<>();
@@ -74,7 +76,7 @@ public final class LiveNotes {
         if (worstLoss(live).isPresent()) {
             limits.add("a live cell lost datagrams; see " + Distortion.DATAGRAMS + " in measures.csv");
         }
-        return limits;
+        return limits.stream().map(NoteKind.DISTORTED::note).toList();
     }
 
     private static List<Replication> live(List<Replication> finished) {
@@ -94,7 +96,7 @@ public final class LiveNotes {
                 .max();
     }
 
-    private static String warning(List<Replication> distorted, Grid grid) {
+    private static Note warning(List<Replication> distorted, Grid grid) {
         String named = distorted.stream()
                 .limit(MAX_LISTED)
                 .map(run -> run.cell().toString())
@@ -111,7 +113,7 @@ public final class LiveNotes {
         if (!slow.isEmpty()) {
             sentences.add(remedies(slow, grid));
         }
-        return String.join(". ", sentences);
+        return (slow.isEmpty() ? NoteKind.LIVE_WARNING : NoteKind.BUSY_MACHINE).note(String.join(". ", sentences));
     }
 
     private static String symptom(List<Replication> distorted) {
@@ -143,13 +145,8 @@ public final class LiveNotes {
     }
 
     /** Returns a warning for a run whose live cells ran side by side. A stored note cannot say this, because parts of a run may differ. */
-    public static String sideBySide(String warning) {
-        return warning.endsWith(REPEAT) ? warning + " -j 1" : warning;
-    }
-
-    /** Returns whether a note says that results are distorted. */
-    public static boolean isWarning(String note) {
-        return note.startsWith(DISTORTED) || note.startsWith(LOST);
+    public static String sideBySide(Note warning) {
+        return warning.text() + (warning.kind() == NoteKind.BUSY_MACHINE ? " -j 1" : "");
     }
 
     private static Distortion distortion(Replication run) {

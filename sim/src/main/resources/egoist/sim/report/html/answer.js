@@ -46,7 +46,7 @@ function answerFigure(setting) {
       make('table', {}, make('thead', {}, make('tr', {}, ...heads)), make('tbody', {}, ...setting.rows.map(answerRow)))),
     ...answerChart(setting.reach, linesOption), ...answerChart(setting.chart, tradeOffOption),
     // The notes apply to all settings. Above the first one, they would push it off the screen of a phone.
-    ...(setting === data.answer.settings[0] ? data.answer.notes : []).map(note => make('p', { class: 'note' }, make('b', {}, 'Note: '), typeset(note))));
+    ...(setting === data.answer.settings[0] ? data.notes.open : []).map(note => make('p', { class: 'note' }, make('b', {}, 'Note: '), typeset(note))));
 }
 
 function showAnswer() {

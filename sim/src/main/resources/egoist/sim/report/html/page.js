@@ -70,7 +70,9 @@ function penaltySentence(rows, unit) {
 }
 
 function showHeadline() {
-  const notes = [...(data.hint ? [data.hint] : []), ...data.meta.notes].map(note => make('p', { class: 'quiet' }, 'Note: ' + note));
+  const notes = (data.answer ? [] : data.notes.open).map(note => make('p', { class: 'quiet' }, 'Note: ' + note));
+  const folded = data.notes.folded.map(note => make('li', {}, note));
+  if (folded.length) notes.push(make('details', {}, make('summary', {}, 'Further notes: ' + folded.length), make('ul', { class: 'quiet' }, ...folded)));
   const trends = trendsOf(chosen);
   const ranking = costsAreAnswered() ? []
     : [...(trends.length || data.modes.names.length > 1 ? [make('h3', {}, 'At ' + chosen.point)] : []), make('p', {}, sentence(chosen))];

@@ -12,6 +12,7 @@ import egoist.sim.experiment.ExperimentRunner;
 import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.Replication;
 import egoist.sim.realtime.internal.Distortion;
+import egoist.sim.result.internal.NoteTexts;
 import egoist.sim.scenario.ScenarioReader;
 import egoist.sim.scenario.Sweep;
 import java.io.IOException;
@@ -158,10 +159,11 @@ class LivePlanTest {
         Replication good = new Replication(cells.get(3), Map.of(), 0, new Distortion(2, 9, 0.2, 0.004).measures());
         Replication bad = new Replication(cells.get(4), Map.of(), 0, new Distortion(2, 9, 2, 0.04).measures());
         assertEquals(List.of(), LiveNotes.of(List.of(simulated), grid()));
-        assertFalse(LiveNotes.of(List.of(simulated, good), grid()).stream().anyMatch(LiveNotes::isWarning));
-        List<String> notes = LiveNotes.of(List.of(simulated, good, bad), grid());
+        assertFalse(LiveNotes.of(List.of(simulated, good), grid()).stream()
+                .anyMatch(note -> note.kind().isWarning()));
+        List<String> notes = new NoteTexts(LiveNotes.of(List.of(simulated, good, bad), grid()));
         assertTrue(notes.get(0).contains("at most 2.00 ms and 4.0 % (bound 3 %)"), notes.get(0));
-        assertTrue(LiveNotes.isWarning(notes.get(1)));
+        assertTrue(NoteTexts.notesOf(notes).get(1).kind().isWarning());
         assertEquals(
                 "distorted: " + bad.cell()
                         + ". Delays were 4.0 % off. Stop other programs, or use fewer peers, and repeat the run with --force",
@@ -169,7 +171,7 @@ class LivePlanTest {
         assertEquals(List.of(), LiveNotes.limits(List.of(simulated, good)));
         assertEquals(
                 List.of("1 of 2 live cells is distorted; see late-timers-ms and delay-error in measures.csv"),
-                LiveNotes.limits(List.of(simulated, good, bad)));
+                new NoteTexts(LiveNotes.limits(List.of(simulated, good, bad))));
     }
 
     @ParameterizedTest

@@ -8,7 +8,8 @@ import egoist.sim.report.results.internal.FolderNames;
 import egoist.sim.report.results.internal.ObservationTable;
 import egoist.sim.report.results.internal.Trend;
 import egoist.sim.result.ResultColumn;
-import egoist.sim.result.internal.Limit;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.Question;
 import egoist.sim.sweep.Condition;
@@ -44,7 +45,7 @@ public record Answer(
         Changes changes,
         double level,
         double tolerance,
-        List<String> limits) {
+        List<Note> limits) {
     /**
      * The treatments that differ only along the compared axis.
      *
@@ -149,8 +150,8 @@ public record Answer(
                 throw e;
             }
             return asFarAsPossible(ask, key.equals("by") ? rest.with("more-is-better", "false") : rest, optional)
-                    .noting(List.of("'" + Question.KEY + "." + key + "' is ignored, because in these results "
-                            + e.getMessage()));
+                    .noting(List.of(NoteKind.IGNORED_QUESTION.note("'" + Question.KEY + "." + key
+                            + "' is ignored, because in these results " + e.getMessage())));
         }
     }
 
@@ -186,7 +187,7 @@ public record Answer(
         String nameB = FolderNames.beside(FolderNames.shown(b), FolderNames.shown(a));
         Question ofEach = question.with("among", Question.POLICY).with("against", "");
         List<Candidate> candidates = new ArrayList<>();
-        List<String> limits = new ArrayList<>(MeasureVersions.notes(a, b, question.by()));
+        List<Note> limits = new ArrayList<>(MeasureVersions.notes(a, b, question.by()));
         limits.addAll(ModeChoice.notes(a, b));
         for (boolean first : new boolean[] {true, false}) {
             String name = first ? nameA : nameB + (nameB.equals(nameA) ? " again" : "");
@@ -196,7 +197,7 @@ public record Answer(
                     .toList();
             own.forEach(each -> candidates.add(each.at(ComparedAxis.FOLDER.with(name, each.treatment()))));
             ShownLimits.of(first ? a : b, observations, own, "")
-                    .forEach(limit -> limits.add("in " + name + ", " + limit));
+                    .forEach(limit -> limits.add(limit.prefixed("in " + name + ", ")));
         }
         if (candidates.stream().anyMatch(each -> each.mean(Beside.NO_PATH) > 0 && each.mean(Beside.DELIVERED) < 100)) {
             candidates.replaceAll(Candidate::countingMissingPaths);
@@ -236,11 +237,8 @@ public record Answer(
     }
 
     /** Returns what limits results that have no answer. */
-    public static List<String> limitsWithoutAnswer(ResultFolder folder) {
-        return ObservationTable.of(folder, false).limits().stream()
-                .map(Limit::note)
-                .distinct()
-                .toList();
+    public static List<Note> limitsWithoutAnswer(ResultFolder folder) {
+        return Note.merged(ObservationTable.of(folder, false).limits());
     }
 
     /** Checks the question, and returns the candidates that its condition selects. */
@@ -269,7 +267,7 @@ public record Answer(
         ComparedAxis axis = new ComparedAxis(question.among());
         Map<Treatment, Candidate> all = treatments(candidates);
         Map<Map<String, String>, List<Candidate>> bySetting = new LinkedHashMap<>();
-        Set<String> limits = new LinkedHashSet<>();
+        Set<Note> limits = new LinkedHashSet<>();
         axis.settings(all.keySet())
                 .forEach((at, treatments) -> bySetting.put(
                         at, aligned(treatments.stream().map(all::get).toList(), judge, limits)));
@@ -320,7 +318,7 @@ public record Answer(
      * Gives the candidates of a setting the same seeds, so that their means and their paired tests agree. A seed that a run should
      * have had counts as missing. One that only the longer of two runs was meant to have is left out, with a note.
      */
-    private static List<Candidate> aligned(List<Candidate> setting, Judge judge, Set<String> notes) {
+    private static List<Candidate> aligned(List<Candidate> setting, Judge judge, Set<Note> notes) {
         Set<Integer> seeds = new TreeSet<>();
         setting.forEach(each -> seeds.addAll(each.values().bySeed().keySet()));
         List<Candidate> required =
@@ -334,12 +332,13 @@ public record Answer(
                 || !judge.pairing().apply(setting.get(0).treatment(), shared).paired()) {
             return required;
         }
-        notes.add("only the seeds that all values have are compared: " + shared.size() + " of " + seeds.size());
+        notes.add(NoteKind.DIFFERENT_RUNS.note(
+                "only the seeds that all values have are compared: " + shared.size() + " of " + seeds.size()));
         return required.stream().map(each -> each.only(shared)).toList();
     }
 
     /** Returns a copy with further limits. */
-    public Answer noting(List<String> notes) {
+    public Answer noting(List<Note> notes) {
         return new Answer(
                 question,
                 settings,

@@ -1,160 +1,190 @@
 package egoist.sim.report.compare.internal;
 
-import egoist.sim.report.results.internal.MessageAdvice;
-import egoist.sim.report.results.internal.Trend;
+import egoist.sim.report.results.ResultFolder;
+import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.FolderModes;
+import egoist.sim.report.results.internal.SeedValues;
 import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
+import egoist.sim.result.internal.Outcomes;
+import egoist.sim.result.internal.Question;
+import egoist.sim.result.internal.StoredNotes;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Words and selects the notes of an answer. The first sentence of a note gives the cause, and after a semicolon the remedy, or why
- * there is none. It starts in lower case, and quotes a setting as a scenario has it.
+ * Merges and selects the notes of an answer, for every form of output. A note <em>matters</em> if it could change the ranking, or if a
+ * shown figure does not mean what it says. The others are left to {@code --details} and to a folded section of the report.
  */
-public record AnswerNotes(Answer answer) {
-    /** Finds the policies that a note shows to be at a disadvantage. */
-    private static final Pattern HANDICAP = Pattern.compile(
-            "(?:a peer knows .*? (?:than|least) with|there are over 5 % fewer links with) (.*?)(?:;| than )");
+public final class AnswerNotes {
+    /** The field of JSON output with the {@link #data}. */
+    public static final String FIELD = "note_data";
 
-    /** Returns all that limits the answer. */
+    /** Shares of missing paths count as equal if they differ by at most this many percentage points. */
+    private static final double EQUAL_SHARES = 0.1;
+
+    /** A cost still describes the paths if the penalty changes it by at most this share. */
+    private static final double SLIGHT_PENALTY = 0.01;
+
+    /** A seed has not got worse if it ends within this share of its mean. */
+    private static final double NOISE = 0.01;
+
+    private final Answer answer;
+    private final Map<Treatment, Answer.Setting> settings = new HashMap<>();
+    private final List<Note> mattering = new ArrayList<>();
+    private final List<Note> further = new ArrayList<>();
+
+    /** Selects the notes for an answer that is shown alone. */
+    public AnswerNotes(Answer answer) {
+        this(answer, false);
+    }
+
+    private AnswerNotes(Answer answer, boolean besideMeasures) {
+        this.answer = answer;
+        answer.settings()
+                .forEach(setting -> setting.entries().forEach(entry -> settings.put(entry.treatment(), setting)));
+        for (Note note : Note.merged(answer.limits())) {
+            boolean isShown =
+                    besideMeasures || note.scope().includes(answer.outcome().name());
+            (isShown && matters(note) ? mattering : further).add(note);
+        }
+        mattering.addAll(new ValueNotes(answer, this::matters).all());
+        further.addAll(new ValueNotes(answer, (kind, entry) -> !matters(kind, entry)).all());
+        SeedsNeeded.note(answer).ifPresent(mattering::add);
+        mattering.sort(Comparator.comparing(Note::kind));
+        further.sort(Comparator.comparing(Note::kind));
+    }
+
+    /** Selects the notes for a run without a question, which shows all its measures beside the ranking by cost. */
+    public static AnswerNotes withoutQuestion(Answer byCost, ResultFolder folder) {
+        return new AnswerNotes(byCost.noting(AnswerText.hint(folder).stream().toList()), true);
+    }
+
+    /** Returns the notes that matter. */
+    public List<Note> brief() {
+        return List.copyOf(mattering);
+    }
+
+    /** Returns the notes that do not matter. */
+    public List<Note> further() {
+        return List.copyOf(further);
+    }
+
+    /** Returns the texts of all notes, starting with those that matter. */
     public List<String> all() {
-        return Stream.concat(answer.limits().stream(), onValues(entry -> true).stream())
+        return texts(true);
+    }
+
+    /** Returns the texts of the notes that matter, and with {@code details} those of the others too. */
+    public List<String> texts(boolean details) {
+        return Stream.concat(mattering.stream(), further.stream().filter(note -> details))
+                .map(Note::text)
                 .toList();
     }
 
-    /** Returns the notes that can affect the answer. Those on the compared values matter most, and come first. */
-    public List<String> brief() {
-        return Stream.concat(
-                        onValues(this::trendMatters).stream(),
-                        answer.limits().stream().filter(this::matters))
+    /** Returns all notes as data for JSON. */
+    public List<Map<String, Object>> data() {
+        return Stream.concat(mattering.stream(), further.stream())
+                .map(note -> {
+                    Map<String, Object> fields = StoredNotes.fields(note);
+                    fields.put("matters", mattering.contains(note));
+                    return fields;
+                })
                 .toList();
     }
 
-    private boolean matters(String limit) {
-        Matcher handicap = HANDICAP.matcher(limit);
-        if (handicap.lookingAt()) {
-            return !answer.settings().stream()
-                    .map(setting -> setting.entries().get(0))
-                    .allMatch(leader ->
-                            leader.verdict() == Verdict.BEST && leader.name().equals(handicap.group(1)));
-        }
-        // Where the start still shows in a cost, that cost has not settled.
-        return !limit.startsWith("peers choose their first links")
-                || !ResultColumn.COST.isCalled(answer.outcome().name());
+    /** Judges a note of the run on a figure that is shown. */
+    private boolean matters(Note note) {
+        return switch (note.kind()) {
+            case KNOWLEDGE, TWO_WAY_LINKS, SMALL_RING -> false;
+            // Built-in figures leave out the warm-up. If the start still shows in one, it has not settled.
+            case FIRST_LINKS -> Outcomes.find(answer.outcome().name()).isEmpty();
+            case FEWER_LINKS, LOST_LINKS, NO_ROOM -> !winsDespite(note);
+            // Where no game could replace the study, the joins are part of what it measures.
+            case JOIN_ORDER -> !note.remedy().settings().isEmpty() && !comparesModes();
+            // The interval over the seeds includes the sampling error.
+            case SAMPLED_SOURCES ->
+                !comparesPaths()
+                        || answer.entries()
+                                .anyMatch(entry -> entry.mean().count() < 2 || entry.verdict() == Verdict.UNCLEAR);
+            default -> true;
+        };
     }
 
-    /** A trend is harmless if it is known to leave the leader alone, and the answer does not quote its figure. */
-    private boolean trendMatters(Answer.Entry entry) {
-        return !entry.doubts().isEmpty()
-                || !entry.trend().figure().isCalled(answer.outcome().name())
-                || !answer.question().against().isEmpty()
-                || answer.settings().stream()
-                        .anyMatch(setting -> setting.entries().stream().limit(2).anyMatch(entry::equals));
+    /** Judges a note on one of the compared values. */
+    private boolean matters(NoteKind kind, Answer.Entry entry) {
+        Answer.Setting setting = Objects.requireNonNull(settings.get(entry.treatment()));
+        return switch (kind) {
+            case NO_PATH ->
+                !ResultColumn.UNREACHABLE_SHARE.isCalled(answer.outcome().name()) && missingPathsMatter(entry, setting);
+            case UNSETTLED -> trendMatters(entry, setting);
+            case EXCUSED -> false;
+            default -> true;
+        };
     }
 
-    private List<String> onValues(Predicate<Answer.Entry> trendMatters) {
-        List<String> notes = new ArrayList<>();
-        add(
-                notes,
-                entry -> entry.candidate().paths().missingPercent() > 0,
-                "some pairs have no path with ",
-                ", because links are too few or have failed; "
-                        + (ResultColumn.UNREACHABLE_SHARE.isCalled(
-                                        answer.outcome().name())
-                                ? "that is what this answer compares"
-                                : "set 'compare.by: unreachable-share' to compare how many"));
-        for (boolean inGame : new boolean[] {true, false}) {
-            addSettling(
-                    notes,
-                    entry -> entry.trend().period().inGame() == inGame
-                            && entry.trend().isUnsettled()
-                            && trendMatters.test(entry));
-        }
-        add(
-                notes,
-                entry -> entry.candidate().mean(Beside.NO_PATH) > 0
-                        && entry.candidate().mean(Beside.DELIVERED) < 100,
-                "the penalty is so small that it rewards missing paths with ",
-                "; remove 'penalty' to get the default");
-        add(
-                notes,
-                entry -> entry.verdict() == Verdict.INCOMPLETE,
-                "not ranked, because some seeds have no value: ",
-                "; run any missing cells, or compare by a measure that all seeds have");
-        add(
-                notes,
-                entry -> entry.verdict() == Verdict.DELIVERS_LESS,
-                "not ranked, because another value delivers more: ",
-                "; compare the shares that they deliver instead");
-        add(
-                notes,
-                Answer.Entry::excused,
-                "ranked although another value delivers more: ",
-                "; the shortfall explains no lead");
-        add(
-                notes,
-                entry -> entry.candidate().mean(Beside.SKIPPED) > 0,
-                "sources skipped messages that they could not send in time, with ",
-                "; " + lowerRate());
-        add(
-                notes,
-                entry -> entry.candidate().cutOff(),
-                "the deadline cut off the time, so the true one is longer with ",
-                "; " + longerDeadline());
-        SeedsNeeded.note(answer).ifPresent(notes::add);
-        return notes;
+    private boolean comparesPaths() {
+        return Stream.of(ResultColumn.COST, ResultColumn.PATH_COST)
+                .anyMatch(cost -> cost.isCalled(answer.outcome().name()));
     }
 
-    private String lowerRate() {
+    private boolean comparesModes() {
         return answer.entries()
-                .map(Answer.Entry::candidate)
-                .filter(each -> each.mean(Beside.SKIPPED) > 0)
-                .max(Comparator.comparingDouble(each -> each.mean(Beside.SKIPPED)))
-                .map(worst -> worst.advice().lowerRate(1 - worst.mean(Beside.SKIPPED) / 100))
-                .orElse("");
+                        .map(entry -> FolderModes.of(entry.treatment()))
+                        .distinct()
+                        .count()
+                > 1;
     }
 
-    private String longerDeadline() {
-        return answer.entries()
-                .map(Answer.Entry::candidate)
-                .filter(Candidate::cutOff)
-                .map(Candidate::advice)
-                .max(Comparator.comparingLong(MessageAdvice::deadlineMicros))
-                .map(MessageAdvice::longerDeadline)
-                .orElse("");
+    /** Returns whether the one policy that lacks links has the best paths in every setting, so that more links would only widen its lead. */
+    private boolean winsDespite(Note note) {
+        return comparesPaths()
+                && answer.question().among().equals(Question.POLICY)
+                && answer.settings().stream()
+                        .map(setting -> setting.entries().get(0))
+                        .allMatch(leader -> leader.verdict() == Verdict.BEST
+                                && note.scope().policies().equals(List.of(leader.name())));
     }
 
-    private void addSettling(List<String> notes, Predicate<Answer.Entry> applies) {
-        answer.entries()
-                .filter(applies)
-                .max(Comparator.comparingDouble(entry -> entry.trend().period().end()))
-                .ifPresent(longest -> {
-                    Trend trend = longest.trend();
-                    add(
-                            notes,
-                            applies,
-                            "the " + new AnswerText(answer).trendTitle(longest) + " has not settled with ",
-                            (trend.isHeuristic() ? " (a heuristic below five seeds)" : "") + "; set "
-                                    + trend.period().longer() + " to give it more time");
-                });
+    private static boolean missingPathsMatter(Answer.Entry entry, Answer.Setting setting) {
+        Candidate.Paths paths = entry.candidate().paths();
+        boolean unequal = setting.entries().stream()
+                .filter(Answer.Entry::competes)
+                .anyMatch(rival ->
+                        paths.missingPercent() - rival.candidate().paths().missingPercent() > EQUAL_SHARES);
+        boolean slight = Math.abs(entry.mean().mean() - paths.cost()) <= SLIGHT_PENALTY * paths.cost();
+        return unequal
+                || paths.missingPercent() > Judge.LARGE_SHORTFALL
+                || (entry.candidate().mean(Beside.NO_PATH) > 0 && !slight)
+                || entry.doubts().contains(Doubt.BEST_PATHS);
     }
 
-    private void add(List<String> notes, Predicate<Answer.Entry> applies, String start, String end) {
-        long settings = answer.settings().stream()
-                .filter(setting -> setting.entries().stream().anyMatch(applies))
-                .count();
-        if (settings > 0) {
-            notes.add(start
-                    + new AnswerText(answer)
-                            .names(answer.entries().filter(applies).sorted(Comparator.comparing(Answer.Entry::name)))
-                    + (answer.settings().size() > 1
-                            ? " in " + settings + " of " + answer.settings().size() + " settings"
-                            : "")
-                    + end);
+    /** A trend is harmless if it widens the winner's lead, or if it leaves the leader alone and the answer does not quote its figure. */
+    private boolean trendMatters(Answer.Entry entry, Answer.Setting setting) {
+        if (!entry.doubts().isEmpty()
+                || !entry.trend().figure().isCalled(answer.outcome().name())) {
+            return true;
         }
+        if (entry.verdict() == Verdict.BEST) {
+            return !improves(entry) || !setting.casting(Doubt.REVERSED).isEmpty();
+        }
+        return !answer.question().against().isEmpty() || setting.entries().indexOf(entry) < 2;
+    }
+
+    /** The mean over the seeds may improve while some seeds get worse, so no seed may end worse than its own mean. */
+    private boolean improves(Answer.Entry entry) {
+        int sign = Outcomes.moreIsBetter(answer.outcome(), entry.treatment().metric()) ? 1 : -1;
+        SeedValues gains = entry.trend()
+                .measured()
+                .late()
+                .with(entry.candidate().values(), (late, mean) -> sign * (late - mean) / Math.abs(mean));
+        return sign * entry.trend().change() >= 0
+                && gains.bySeed().values().stream().allMatch(gain -> gain > -NOISE);
     }
 }

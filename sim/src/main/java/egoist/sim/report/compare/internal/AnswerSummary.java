@@ -91,10 +91,16 @@ public final class AnswerSummary {
                         && AnswerText.hasPlainMargin(setting))
                 .min(Comparator.comparingDouble(
                         setting -> Math.abs(setting.entries().get(1).margin().percent())))
-                .map(setting -> " The smallest clear lead is that of "
-                        + single.name(setting.entries().get(0)) + " with " + single.label(setting) + ": "
-                        + single.amount(setting.entries().get(0)) + ", "
-                        + single.margin(setting.entries().get(1)) + ".")
+                .map(setting -> {
+                    Answer.Entry second = setting.entries().get(1);
+                    return " The smallest clear lead is that of "
+                            + single.name(setting.entries().get(0)) + " over " + single.name(second) + " with "
+                            + single.label(setting) + ": "
+                            + second.margin()
+                                    .text(
+                                            single.unit(second),
+                                            second.candidate().cutOff()) + ".";
+                })
                 .orElse("");
     }
 

@@ -29,10 +29,16 @@ public final class AnswerTable {
     private final Answer answer;
     private final AnswerText text;
     private final AnswerSummary summary;
+    private final AnswerNotes notes;
     private final List<Beside> beside;
     private final Map<String, Function<Answer.Entry, String>> columns = new LinkedHashMap<>();
 
     public AnswerTable(Answer answer) {
+        this(answer, new AnswerNotes(answer));
+    }
+
+    public AnswerTable(Answer answer, AnswerNotes notes) {
+        this.notes = notes;
         this.answer = answer;
         this.text = new AnswerText(answer);
         this.summary = new AnswerSummary(answer);
@@ -156,7 +162,9 @@ public final class AnswerTable {
                         "summary",
                         summary.sentences(),
                         "notes",
-                        new AnswerNotes(answer).all(),
+                        notes.all(),
+                        AnswerNotes.FIELD,
+                        notes.data(),
                         "level",
                         answer.level(),
                         "tolerance",
@@ -165,18 +173,24 @@ public final class AnswerTable {
                         data().objects())));
     }
 
-    /** Explains the verdicts. */
-    public List<String> verdicts() {
+    /** Explains the verdicts, with a mark before that of the winner. */
+    public List<String> verdicts(String mark) {
         return Verdict.legend(
                 answer.entries().map(Answer.Entry::verdict).toList(),
                 answer.question().among().equals(Question.POLICY) ? Question.POLICY : "value",
-                answer.level());
+                answer.level(),
+                mark);
     }
 
     /** Explains the verdicts and the columns. */
     public List<String> legend() {
+        return legend(Verdict.STAR);
+    }
+
+    /** Returns the legend of a table that marks its winner in another way. */
+    public List<String> legend(String mark) {
         Question question = answer.question();
-        List<String> lines = new ArrayList<>(verdicts());
+        List<String> lines = new ArrayList<>(verdicts(mark));
         if (answer.tolerance() > 0) {
             lines.add("A difference within the tolerance counts as not significant, whatever its p.");
         }
@@ -205,7 +219,8 @@ public final class AnswerTable {
     public String print(boolean markdown, boolean whole, boolean details, int width) {
         if (markdown) {
             return paragraphs(summary.sentences()) + paragraphs(List.of(caption("")))
-                    + table(answer.entries().toList(), varied()).markdown() + "\n" + notes(true, width)
+                    + table(answer.entries().toList(), varied()).markdown() + "\n"
+                    + notes(notes.texts(details), true, width)
                     + paragraphs(List.of(String.join("; ", legend()))).stripTrailing() + "\n";
         }
         return details
@@ -213,7 +228,7 @@ public final class AnswerTable {
                         + notes(false, width)
                         + Paragraphs.fitted(legend(), width)
                         + Paragraphs.fitted(summary.sentences(), width)
-                : brief(whole, width) + closing(List.of(), width);
+                : brief(whole, width) + closing(width);
     }
 
     /** Returns the caption and the table. A terminal gets a sweep over one axis as a grid, unless all tests against a reference are wanted. */
@@ -225,7 +240,7 @@ public final class AnswerTable {
                     .map(Answer.Entry::verdict)
                     .filter(Verdict::isOfMesh)
                     .toList();
-            return rows(whole, Verdict.legend(meshes, Question.POLICY, answer.level()), width);
+            return rows(whole, Verdict.legend(meshes, Question.POLICY, answer.level(), ""), width);
         }
         return Paragraphs.fitted(List.of(caption(commonUnit().isEmpty() ? "" : "in " + commonUnit() + ", ")), width)
                 + new SweepGrid(answer, varied().get(0), means()).text(width);
@@ -248,12 +263,10 @@ public final class AnswerTable {
         return Paragraphs.fitted(caption, width) + Paragraphs.fitted(terms, width) + table.terminal(width);
     }
 
-    /** Returns the few lines below a table: a sentence for each note, including the given ones, and then the answer. */
-    public String closing(List<String> more, int width) {
-        List<String> notes = Stream.concat(new AnswerNotes(answer).brief().stream(), more.stream())
-                .toList();
-        return BriefNotes.of(notes, width)
-                + summary.closing(BriefNotes.MAX_NOTES - BriefNotes.lines(notes).size(), width);
+    /** Returns the few lines below a table: a sentence for each note that matters, and then the answer. */
+    public String closing(int width) {
+        return BriefNotes.of(notes.brief(), width)
+                + summary.closing(BriefNotes.MAX_NOTES - notes.brief().size(), width);
     }
 
     /** Returns the sentences of the answer as the last paragraphs of a Markdown text. */
@@ -263,7 +276,7 @@ public final class AnswerTable {
 
     /** Returns the notes as lines of text. */
     public String notes(boolean markdown, int width) {
-        return notes(new AnswerNotes(answer).all(), markdown, width);
+        return notes(notes.all(), markdown, width);
     }
 
     /** Returns any notes as lines of text. */

@@ -5,8 +5,12 @@ import egoist.sim.messages.internal.MessageLoad;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
+import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.Question;
+import egoist.sim.result.internal.Remedy;
 import egoist.sim.sweep.Point;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,7 +30,7 @@ public record AnswerText(Answer answer) {
     private static final int MAX_NAMES = 8;
 
     /** Returns a note that points to the key {@code compare}, if a run has messages or applications but no question. */
-    public static Optional<String> hint(ResultFolder folder) {
+    public static Optional<Note> hint(ResultFolder folder) {
         if (Answer.storedQuestion(folder).isPresent()) {
             return Optional.empty();
         }
@@ -39,9 +43,12 @@ public record AnswerText(Answer answer) {
                         .filter(declared -> sources.contains(declared.source().split(" ", 2)[0]))
                         .isPresent())
                 .min(Comparator.comparing(name -> !name.endsWith("-p90-ms")))
-                .map(name ->
-                        "the verdict is on the cost; for another, add 'compare: {by: " + name + "}'. That compares the "
-                                + Outcomes.column(name, false).title());
+                .map(name -> NoteKind.NO_QUESTION
+                        .note("the verdict is on the cost")
+                        .advising(new Remedy(
+                                "for another, add 'compare: {by: " + name + "}'", Map.of("compare.by", name)))
+                        .withDetail("That compares the "
+                                + Outcomes.column(name, false).title()));
     }
 
     /** Returns a heading such as {@code Time until 90 % have a message, by policy}. */
@@ -62,8 +69,9 @@ public record AnswerText(Answer answer) {
                 ? answer.outcome().title()
                 : Outcomes.titleForGroups(answer.outcome());
         boolean penalty = answer.entries().anyMatch(entry -> entry.candidate().mean(Beside.NO_PATH) > 0);
-        return (Treatment.widerIsBetter(metric) && !title.startsWith("value of ")
-                        ? title.replace("cost", "bandwidth")
+        return (Treatment.widerIsBetter(metric)
+                                && Outcomes.followsMetric(answer.outcome().name())
+                        ? title.replaceFirst("cost", "bandwidth")
                         : title + (penalty ? " with penalty" : ""))
                 + (group.isEmpty() ? "" : " (group " + group + ")");
     }
@@ -140,14 +148,15 @@ public record AnswerText(Answer answer) {
                     + caveats(setting);
         }
         String standing = switch (leader.verdict()) {
-            case BEST -> " is significantly best: ";
-            case UNTESTED -> " leads, but one seed allows no test: ";
+            case BEST -> " has the " + superlative(setting) + ", " + amount(leader);
+            case UNTESTED -> " leads, but one seed allows no test: " + result;
             default ->
-                answer.tolerance() > 0
-                        ? " leads, but either not significantly or within the tolerance: "
-                        : " leads, but not significantly: ";
+                (answer.tolerance() > 0
+                                ? " leads, but either not significantly or within the tolerance: "
+                                : " leads, but not significantly: ")
+                        + result;
         };
-        String lead = name(leader) + standing + result + (hasPlainMargin(setting) ? ", " + margin(next) : "") + "."
+        String lead = name(leader) + standing + "." + (hasPlainMargin(setting) ? margin(leader, next) + "." : "")
                 + reference(setting, next);
         return (leader.verdict() == Verdict.UNCLEAR
                         ? (label(setting).isEmpty() ? "There" : "there") + " is no clear winner. " + lead
@@ -156,23 +165,49 @@ public record AnswerText(Answer answer) {
                 + caveats(setting);
     }
 
+    /** Returns what the winner of a setting has, such as {@code shortest paths} or {@code lowest cost}. */
+    private String superlative(Answer.Setting setting) {
+        Answer.Entry winner = setting.entries().get(0);
+        return adjective(winner, Outcomes.moreIsBetter(answer.outcome(), setting.metric())) + "est "
+                + (speaksOfPaths(winner) ? "paths" : title(setting.metric()));
+    }
+
+    /** Returns whether the answer names the winner's paths instead of their cost. Only delays make a path short. */
+    private boolean speaksOfPaths(Answer.Entry leader) {
+        return leader.verdict() == Verdict.BEST
+                && ResultColumn.PATH_COST.isCalled(answer.outcome().name())
+                && answer.question().group().isEmpty()
+                && unit(leader).equals("ms");
+    }
+
+    /** Returns the adjective for a great or a small value of the outcome. */
+    private String adjective(Answer.Entry leader, boolean great) {
+        boolean isTime = Outcomes.find(answer.outcome().name())
+                .filter(declared -> declared.unit().equals("ms"))
+                .isPresent();
+        if (isTime || speaksOfPaths(leader)) {
+            return great ? "long" : "short";
+        }
+        return great ? "high" : "low";
+    }
+
     /** Says whom an unclear leader has beaten and whom not, after the sentence has given its margin over one unbeaten rival. */
     private String rivals(Answer.Setting setting, Answer.Entry compared) {
         StringBuilder text = new StringBuilder();
         if (answer.tolerance() == 0
                 && hasPlainMargin(setting)
-                && compared.margin().excludesZero()) {
-            text.append(
-                    compared.doubts().contains(Doubt.SAME_IN_FEW_SEEDS)
-                            ? " All seeds show this same difference, but so few can agree by chance."
-                            : " Unlike the test, that interval ignores the other comparisons.");
+                && compared.doubts().contains(Doubt.SAME_IN_FEW_SEEDS)) {
+            text.append(" All seeds show this same difference, but so few can agree by chance.");
         }
         List<Answer.Entry> unbeaten = setting.casting(Doubt.UNBEATEN);
         if (unbeaten.size() > (hasPlainMargin(setting) ? 1 : 0)) {
-            text.append(" Its lead over ").append(names(unbeaten.stream())).append(" is unclear.");
+            text.append(" The lead over ").append(names(unbeaten.stream())).append(" is unclear.");
         }
         String beaten = names(setting.entries().stream().filter(entry -> entry.verdict() == Verdict.WORSE));
-        return text + (beaten.isEmpty() ? "" : " It is significantly better than " + beaten + ".");
+        return text
+                + (beaten.isEmpty()
+                        ? ""
+                        : " " + name(setting.entries().get(0)) + " is significantly better than " + beaten + ".");
     }
 
     /** Compares the leader with the question's reference, unless the sentence has done so. */
@@ -184,8 +219,8 @@ public record AnswerText(Answer answer) {
                 : setting.entries().stream()
                         .skip(1)
                         .filter(entry -> !entry.equals(compared) || !hasPlainMargin(setting))
-                        .filter(entry -> entry.name().equals(answer.question().against()))
-                        .map(entry -> " That is " + margin(entry)
+                        .filter(this::isReference)
+                        .map(entry -> margin(leader, entry)
                                 + switch (test.verdict()) {
                                     case BETTER, WORSE -> ", which is significant.";
                                     case SAME -> ", which is not significant.";
@@ -233,7 +268,7 @@ public record AnswerText(Answer answer) {
                                         || first.trend().isUnsettled()
                                         || leader.trend().isUnsettled()
                                 ? "."
-                                : "; set " + first.trend().period().longer() + " to see whether that lasts.");
+                                : "; " + first.trend().period().longer().text() + " to see whether that lasts.");
             case UNSETTLED ->
                 " The order may still change, because the " + trendTitle(first) + " with " + all + " has not settled.";
         };
@@ -241,8 +276,12 @@ public record AnswerText(Answer answer) {
 
     /** Names the figure whose trend was judged. */
     String trendTitle(Answer.Entry entry) {
-        String title = Outcomes.column(entry.trend().figure().name(), false).title();
-        return entry.treatment().widerIsBetter() ? title.replace("cost", "bandwidth") : title;
+        ResultColumn figure = entry.trend().figure();
+        String title =
+                (Outcomes.find(figure.name()).isPresent() ? Outcomes.column(figure.name(), false) : figure).title();
+        return entry.treatment().widerIsBetter() && Outcomes.followsMetric(figure.name())
+                ? title.replaceFirst("cost", "bandwidth")
+                : title;
     }
 
     private String late(Answer.Entry entry) {
@@ -269,11 +308,39 @@ public record AnswerText(Answer answer) {
                 + (delivered < 100 ? " (" + Numbers.fixed(delivered, 2) + " % delivered)" : "");
     }
 
-    /** Words the gap in the direction of the table's column of changes. */
-    String margin(Answer.Entry other) {
-        String gap = other.margin().text(unit(other), other.candidate().cutOff());
-        return (other.name().equals(answer.question().against()) ? gap + " than" : "and " + gap) + " with "
-                + name(other) + " (" + amount(other) + ")";
+    /** Returns a sentence on the gap, in the direction of the table's column of changes. It has a space before it, and no full stop. */
+    private String margin(Answer.Entry leader, Answer.Entry other) {
+        boolean paths = speaksOfPaths(leader);
+
+        // A percentage of a percentage, or of a mean that is not positive, would be misread.
+        if (unit(other).equals("%")
+                || Math.min(leader.mean().mean(), other.mean().mean()) <= 0) {
+            return subject(other, paths) + amount(other) + pValue(leader, other);
+        }
+        String gap =
+                (other.candidate().cutOff() ? "over " : "") + other.margin().share() + " % "
+                        + adjective(leader, other.margin().difference() > 0) + "er";
+        String than = (paths ? " than those of " : " than that of ") + name(other);
+        return (isReference(other) ? subject(leader, paths) + gap + than : subject(other, paths) + gap)
+                + pValue(leader, other);
+    }
+
+    private String subject(Answer.Entry entry, boolean paths) {
+        return paths ? " Those of " + name(entry) + " are " : " That of " + name(entry) + " is ";
+    }
+
+    /** Quotes the table's p-value for two entries. The table has none if its tests are against a third. */
+    private String pValue(Answer.Entry leader, Answer.Entry other) {
+        Difference test = isReference(other) ? leader.change() : other.change();
+        boolean inTable = answer.question().against().isEmpty() || isReference(leader) || isReference(other);
+        if (!inTable || test == null || Double.isNaN(test.pValue())) {
+            return "";
+        }
+        return test.pValue() < 0.0005 ? " (p < 0.001)" : " (p = " + Numbers.fixed(test.pValue(), 3) + ")";
+    }
+
+    private boolean isReference(Answer.Entry entry) {
+        return entry.name().equals(answer.question().against());
     }
 
     /** Lists the distinct names of some entries. A long list ends with the number of the rest. */
@@ -303,7 +370,7 @@ public record AnswerText(Answer answer) {
                 .strip();
     }
 
-    private String unit(Answer.Entry entry) {
+    String unit(Answer.Entry entry) {
         return Outcomes.unit(answer.outcome(), entry.treatment().metric()).replaceFirst("^1/", "per ");
     }
 }

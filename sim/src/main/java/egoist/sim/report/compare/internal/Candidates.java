@@ -88,8 +88,8 @@ final class Candidates {
         String omits = observations.outcome(by).omits();
         Map<String, String> noEffect = new HashMap<>();
         observations.limits().stream()
-                .filter(limit -> limit.axis().equals(question.among()))
-                .forEach(limit -> limit.points().forEach(point -> noEffect.put(point, limit.note())));
+                .filter(limit -> limit.scope().axis().equals(question.among()))
+                .forEach(limit -> limit.scope().points().forEach(point -> noEffect.put(point, limit.text())));
         List<Candidate> all = new ArrayList<>();
         boolean any = false;
         for (Treatment treatment : observations.treatments()) {

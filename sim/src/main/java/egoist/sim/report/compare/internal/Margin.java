@@ -10,13 +10,9 @@ import egoist.sim.report.internal.NumberStyle;
  * @param percent the difference in per cent of the base
  */
 public record Margin(double difference, double halfWidth, double percent) {
-    /** Returns whether the interval excludes 0. */
-    boolean excludesZero() {
-        return halfWidth < Math.abs(difference);
-    }
 
     /**
-     * Returns a text such as {@code 53 +-5 ms (39.2 %) less}. The interval is that of the difference, which the test uses
+     * Returns a text such as {@code 53 +-5 ms (39.2 %)}. The interval is that of the difference, which the test uses
      * too. Beside the percentage, it could suggest more than 100 % less.
      *
      * @param cutOff whether the other mean is only a lower bound
@@ -29,7 +25,7 @@ public record Margin(double difference, double halfWidth, double percent) {
         } else if (Double.isFinite(halfWidth)) {
             size = withInterval(unit) + (share.isEmpty() ? "" : " (" + share + ")");
         }
-        return (size + (difference < 0 ? " less" : " more")).strip();
+        return size.strip();
     }
 
     /** Returns the size of the percentage, with one decimal as in the table, unless that would show 0. */

@@ -4,6 +4,8 @@ import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.report.results.InvalidResultsException;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.internal.FolderNames;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
 import egoist.sim.result.internal.OwnOutcome;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,10 +22,10 @@ final class MeasureVersions {
      *
      * @throws InvalidResultsException if its unit or its direction differs too, so that no table could show both runs
      */
-    static List<String> notes(ResultFolder a, ResultFolder b, String outcome) {
+    static List<Note> notes(ResultFolder a, ResultFolder b, String outcome) {
         String name = outcome.split(":", 2)[0];
         Map<String, OwnOutcome> ofB = OwnOutcome.in(b.manifest());
-        List<String> notes = new ArrayList<>();
+        List<Note> notes = new ArrayList<>();
         for (OwnOutcome first : OwnOutcome.in(a.manifest()).values()) {
             OwnOutcome second = ofB.get(first.name());
             if (second == null
@@ -37,8 +39,8 @@ final class MeasureVersions {
                         + "; repeat one run with the other's version of the measure");
             }
             if (!identities(a, first).equals(identities(b, second))) {
-                notes.add("the runs have different versions of the measure " + first.name()
-                        + ", which alone may explain a difference");
+                notes.add(NoteKind.DIFFERENT_RUNS.note("the runs have different versions of the measure " + first.name()
+                        + ", which alone may explain a difference"));
             }
         }
         return notes;

@@ -4,6 +4,9 @@ import egoist.sim.report.results.InvalidResultsException;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.internal.FolderModes;
 import egoist.sim.report.results.internal.FolderNames;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
+import egoist.sim.result.internal.Remedy;
 import egoist.sim.scenario.Mode;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,21 +38,25 @@ public final class ModeChoice {
                         + ", but " + FolderNames.shown(own) + " has only " + String.join(" and ", modes)));
     }
 
-    public static List<String> notes(ResultFolder a, ResultFolder b) {
-        List<String> notes = new ArrayList<>();
+    public static List<Note> notes(ResultFolder a, ResultFolder b) {
+        List<Note> notes = new ArrayList<>();
         String chosen = of(a, b) + of(b, a);
         if (!chosen.isEmpty()) {
-            notes.add("of " + FolderNames.shown(of(a, b).isEmpty() ? b : a) + ", only mode " + chosen + " is compared");
+            notes.add(NoteKind.DIFFERENT_RUNS.note(
+                    "of " + FolderNames.shown(of(a, b).isEmpty() ? b : a) + ", only mode " + chosen + " is compared"));
         } else if (FolderModes.swept(a).isEmpty() && !FolderModes.single(a).equals(FolderModes.single(b))) {
-            notes.add(FolderNames.shown(a) + " is " + described(a) + ", and " + FolderNames.shown(b) + " "
-                    + described(b));
+            notes.add(NoteKind.DIFFERENT_RUNS.note(FolderNames.shown(a) + " is " + described(a) + ", and "
+                    + FolderNames.shown(b) + " " + described(b)));
         }
         if (a.manifest().path("speed_up").asDouble(1)
                 != b.manifest().path("speed_up").asDouble(1)) {
-            notes.add("the runs differ in 'speed-up', which multiplies traffic and other rates per second");
+            notes.add(NoteKind.DIFFERENT_RUNS.note(
+                    "the runs differ in 'speed-up', which multiplies traffic and other rates per second"));
         }
         if (!defaults(a).equals(defaults(b))) {
-            notes.add("only one run has a node's defaults; set 'protocol.defaults: node' in the other");
+            notes.add(NoteKind.DIFFERENT_RUNS
+                    .note("only one run has a node's defaults")
+                    .advising(Remedy.set("protocol.defaults", "node").followedBy(" in the other")));
         }
         return notes;
     }

@@ -1,12 +1,15 @@
 package egoist.sim.report.compare.internal;
 
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
+import egoist.sim.result.internal.Remedy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.apache.commons.math3.distribution.TDistribution;
 
-/** Estimates how many seeds would decide a large difference that is not significant. */
+/** Estimates how many seeds may decide a large difference that is not significant. */
 final class SeedsNeeded {
     static final int MAX_SEEDS = 1000;
 
@@ -20,7 +23,7 @@ final class SeedsNeeded {
     private SeedsNeeded() {}
 
     /** Returns a note on the largest unclear difference from a leader or from the reference. */
-    static Optional<String> note(Answer answer) {
+    static Optional<Note> note(Answer answer) {
         AnswerText text = new AnswerText(answer);
         List<Gap> gaps = unclear(answer);
         // Holm's correction divides the level by the number of tests that are still open.
@@ -33,13 +36,20 @@ final class SeedsNeeded {
                 .max(Comparator.comparingDouble(gap -> Math.abs(gap.margin.percent())))
                 .map(gap -> {
                     int seeds = seeds(gap.margin, gap.entry.mean().count(), level);
-                    return "the gap of " + gap.margin.share() + " % between " + text.name(gap.entry) + " and "
-                            + text.name(gap.other)
-                            + (text.label(gap.setting).isEmpty() ? "" : " (" + text.label(gap.setting) + ")")
-                            + " is unclear, because the seeds are too few; "
-                            + (seeds > MAX_SEEDS
-                                    ? "even " + MAX_SEEDS + " would hardly decide it"
-                                    : "about 'seeds: " + seeds + "' would decide it");
+                    return NoteKind.FEW_SEEDS
+                            .note("the gap of " + gap.margin.share() + " % between " + text.name(gap.entry) + " and "
+                                    + text.name(gap.other)
+                                    + (text.label(gap.setting).isEmpty() ? "" : " (" + text.label(gap.setting) + ")")
+                                    + " is unclear")
+                            .onPolicies(List.of(
+                                    gap.entry.treatment().policy(),
+                                    gap.other.treatment().policy()))
+                            .advising(
+                                    seeds > MAX_SEEDS
+                                            ? Remedy.inWords("even " + MAX_SEEDS + " seeds would hardly decide it")
+                                            : Remedy.NONE
+                                                    .adding("about ", "seeds", seeds)
+                                                    .followedBy(" may decide it"));
                 });
     }
 

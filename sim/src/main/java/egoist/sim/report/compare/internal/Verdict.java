@@ -25,6 +25,9 @@ public enum Verdict {
     /** No test is possible, because the treatment has no value or no rival. */
     NONE("", "");
 
+    /** Precedes the verdict of the winner in the legend of a table. */
+    public static final String STAR = "* ";
+
     private final String word;
     private final String meaning;
 
@@ -38,7 +41,7 @@ public enum Verdict {
     }
 
     /** Returns whether this is the verdict on a policy that links to all peers. */
-    boolean isOfMesh() {
+    public boolean isOfMesh() {
         return this == BOUND || this == REFERENCE;
     }
 
@@ -47,13 +50,13 @@ public enum Verdict {
         return !isOfMesh() && this != INCOMPLETE && this != DELIVERS_LESS;
     }
 
-    /** Explains the verdicts that occur in a table, given a noun for what is compared. */
-    public static List<String> legend(Collection<Verdict> verdicts, String noun, double level) {
+    /** Explains the verdicts that occur in a table, given a noun for what is compared and the mark of the winner. */
+    public static List<String> legend(Collection<Verdict> verdicts, String noun, double level, String mark) {
         return verdicts.stream()
                 .filter(verdict -> verdict != NONE)
                 .distinct()
                 .sorted()
-                .map(verdict -> (verdict == BEST ? "* " : "") + verdict.word + ": "
+                .map(verdict -> (verdict == BEST ? mark : "") + verdict.word + ": "
                         + String.format(Locale.ROOT, verdict.meaning, noun, Numbers.text(level)))
                 .toList();
     }

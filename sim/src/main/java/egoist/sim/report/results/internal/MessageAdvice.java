@@ -1,6 +1,7 @@
 package egoist.sim.report.results.internal;
 
 import egoist.protocol.parameter.Durations;
+import egoist.sim.result.internal.Remedy;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -34,27 +35,28 @@ public record MessageAdvice(String className, double rate, long deadlineMicros, 
     }
 
     /** @param carried the share of the present rate that can be sent */
-    public String lowerRate(double carried) {
+    public Remedy lowerRate(double carried) {
         double advised = LOAD * carried * rate / speedUp;
         if (advised <= 0) {
-            return "lower '" + key("rate") + "'";
+            return Remedy.inWords("lower '" + key("rate") + "'");
         }
         BigDecimal rounded = BigDecimal.valueOf(advised).round(new MathContext(2, RoundingMode.DOWN));
-        return "set '" + key("rate") + ": " + rounded.stripTrailingZeros().toPlainString() + "'";
+        return Remedy.set(key("rate"), rounded.stripTrailingZeros().toPlainString());
     }
 
     /** Publishing stops one deadline before the end, so the run grows with the deadline. */
-    public String longerDeadline() {
+    public Remedy longerDeadline() {
         if (deadlineMicros == 0) {
-            return "raise '" + key("deadline") + "'";
+            return Remedy.inWords("raise '" + key("deadline") + "'");
         }
         long longer = Math.min(2 * deadlineMicros, MAX_DEADLINE_MICROS);
         if (longer == deadlineMicros) {
-            return "no longer deadline is allowed";
+            return Remedy.inWords("no longer deadline is allowed");
         }
         long seconds = (long) Math.ceil((durationMicros + longer - deadlineMicros) * speedUp / 1e6);
-        return "set '" + key("deadline") + ": " + Durations.text(longer) + "' and 'duration: "
-                + Durations.text(seconds * 1_000_000) + "', which helps unless the messages are lost";
+        return Remedy.set(key("deadline"), Durations.text(longer))
+                .and("duration", Durations.text(seconds * 1_000_000))
+                .followedBy(", which helps unless the messages are lost");
     }
 
     private String key(String name) {

@@ -7,12 +7,14 @@ import egoist.sim.report.results.ResultRows;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.GroupColumns;
-import egoist.sim.result.internal.Limit;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
 import egoist.sim.result.internal.Outcome;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.OwnOutcome;
 import egoist.sim.result.internal.Question;
 import egoist.sim.result.internal.RecordNames;
+import egoist.sim.result.internal.StoredNotes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -57,7 +59,7 @@ public final class ObservationTable {
     private final JsonNode manifest;
     private final Map<String, OwnOutcome> own;
     private final Question question;
-    private final List<Limit> limits = new ArrayList<>();
+    private final List<Note> limits = new ArrayList<>();
 
     /** The seeds that the run should have. {@code --until-ci} gives each setting its own. */
     private final Map<Optional<Treatment.Setting>, Set<Integer>> planned = new HashMap<>();
@@ -159,12 +161,13 @@ public final class ObservationTable {
         boolean onlyMeasures = manifest.has(FAILED) && manifest.path(FAILED).isEmpty();
         String shard = manifest.path("shard").asString("");
         if (!status.equals("complete")) {
-            limits.add(new Limit((!status.equals("partial")
+            limits.add(NoteKind.MISSING_RESULTS.note((!status.equals("partial")
                             ? "the run did not finish"
                             : onlyMeasures ? "a measure failed" : "some cells of the run failed")
                     + ", so results are missing; the same command resumes the run"));
         } else if (!shard.isEmpty()) {
-            limits.add(new Limit("this is only part " + shard + " of a run; 'merge' combines the parts"));
+            limits.add(NoteKind.MISSING_RESULTS.note(
+                    "this is only part " + shard + " of a run; 'merge' combines the parts"));
         }
         boolean hasOwnSeeds = manifest.path("only").asString("").matches("(?s).*\\bseed\\b.*")
                 || manifest.path(FolderModes.FIELD).asString("").equals(FolderModes.RECORDED);
@@ -173,8 +176,9 @@ public final class ObservationTable {
                     IntStream.range(0, manifest.path("seeds").asInt(0)).boxed().toList();
             table.keySet().forEach(treatment -> plannedFor(treatment).addAll(seeds));
         }
-        manifest.path(Limit.FIELD)
-                .forEach(limit -> limits.add(JsonMapper.shared().treeToValue(limit, Limit.class)));
+        limits.addAll(StoredNotes.in(
+                manifest,
+                table.keySet().stream().map(Treatment::policy).distinct().toList()));
     }
 
     private Set<Integer> plannedFor(Treatment treatment) {
@@ -272,7 +276,7 @@ public final class ObservationTable {
         return List.copyOf(groups);
     }
 
-    public List<Limit> limits() {
+    public List<Note> limits() {
         return limits;
     }
 

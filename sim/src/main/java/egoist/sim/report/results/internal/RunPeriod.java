@@ -2,6 +2,7 @@ package egoist.sim.report.results.internal;
 
 import egoist.protocol.parameter.Durations;
 import egoist.sim.report.results.ResultRows.Sample;
+import egoist.sim.result.internal.Remedy;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -56,12 +57,14 @@ public record RunPeriod(boolean inGame, double start, double end, double lastFau
     }
 
     /** Returns the settings of a run of twice the length. It measures only the added time, unless that would miss a fault. */
-    public String longer() {
+    public Remedy longer() {
         if (inGame) {
-            return "'game.epochs: " + Math.round(2 * end) + "'";
+            return Remedy.set("game.epochs", Math.round(2 * end));
         }
         long micros = 1000 * Math.round(1000 * end * speedUp);
-        return (hasFault() ? "" : "'warmup: " + Durations.text(micros) + "' and ") + "'duration: "
-                + Durations.text(2 * micros) + "'";
+        String duration = Durations.text(2 * micros);
+        return hasFault()
+                ? Remedy.set("duration", duration)
+                : Remedy.set("warmup", Durations.text(micros)).and("duration", duration);
     }
 }

@@ -94,7 +94,7 @@ class SentenceTest {
                 checkPaths(answer, byCost, sentence, where);
                 assertTrue(
                         byCost
-                                || (sentence.matches(".*value of dial-cost is [0-9.]+ " + unit + ".*")
+                                || (sentence.matches(".*value of dial-cost( is|,) [0-9.]+ " + unit + ".*")
                                         && !sentence.matches(".*\\+-[0-9.]+ (?!" + unit + ").*")),
                         where);
             }
@@ -107,9 +107,9 @@ class SentenceTest {
         for (Answer.Entry entry : entries) {
             String name = entry.name();
             boolean worse = entry.verdict() == Verdict.WORSE;
-            assertEquals(entry.verdict() == Verdict.BEST, sentence.contains(name + " is significantly best"), where);
+            assertEquals(entry.verdict() == Verdict.BEST, sentence.startsWith(name + " has the "), where);
             assertTrue(worse || !sentence.matches(".*significantly better than [^.]*" + name + ".*"), where);
-            assertFalse(worse && sentence.matches(".*not significantly: .* than with " + name + ".*"), where);
+            assertFalse(worse && sentence.matches(".*not significantly: .* That of " + name + " is .*"), where);
             boolean preventsAWin = entry.verdict() == Verdict.UNCLEAR && !sentence.contains(" are tied");
             assertTrue(
                     sentence.contains(name)

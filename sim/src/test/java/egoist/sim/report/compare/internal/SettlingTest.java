@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.sim.Effort;
 import egoist.sim.report.results.ResultFolder;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
 import egoist.sim.result.internal.Question;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -87,7 +89,11 @@ class SettlingTest {
         Files.writeString(folder.resolve("manifest.json"), manifest.replace('\'', '"'));
         Answer answer =
                 Answer.of(new ResultFolder(folder), Question.DEFAULT.with("by", study.figure), Ranking.LEVEL, 0);
-        return new AnswerNotes(answer).brief() + " " + new AnswerSummary(answer).sentences();
+        return new AnswerNotes(answer).all() + " " + new AnswerSummary(answer).sentences();
+    }
+
+    private List<Note> notesThatMatter() {
+        return new AnswerNotes(Answer.byCost(new ResultFolder(folder)).orElseThrow()).brief();
     }
 
     @Test
@@ -147,6 +153,10 @@ class SettlingTest {
         String said = said(study, new Random(1), "");
         assertTrue(said.matches(".*the cost has not settled with a.*; set 'warmup: 48m' and 'duration: 96m'.*"), said);
         assertEquals(seeds < 5, said.contains("heuristic"), said);
+        // With one seed, the improving policy is no proven winner.
+        assertEquals(seeds > 1, notesThatMatter().isEmpty());
+        said(new Study("cost", false, seeds, 20, 0.1, 0, time -> time < 0.3 ? 30 : 60), new Random(1), "");
+        assertEquals(NoteKind.UNSETTLED, notesThatMatter().get(0).kind());
         assertFalse(said(study, new Random(1), "{'from': 0, 'until': 630}").contains("settled"));
     }
 }

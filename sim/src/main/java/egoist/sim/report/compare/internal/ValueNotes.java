@@ -1,0 +1,145 @@
+package egoist.sim.report.compare.internal;
+
+import egoist.sim.measure.internal.MeasureLabels;
+import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.MessageAdvice;
+import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
+import egoist.sim.result.internal.Remedy;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Writes the notes on the compared values of an answer.
+ *
+ * @param included tells whether the note of a kind should cover an entry to which it applies
+ */
+record ValueNotes(Answer answer, BiPredicate<NoteKind, Answer.Entry> included) {
+    List<Note> all() {
+        return Stream.of(
+                        noPath(),
+                        unsettled(true),
+                        unsettled(false),
+                        smallPenalty(),
+                        incomplete(),
+                        deliversLess(),
+                        excused(),
+                        skipped(),
+                        cutOff())
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** The results do not show why a path is missing, so this note gives no cause. */
+    private Optional<Note> noPath() {
+        Remedy remedy = ResultColumn.UNREACHABLE_SHARE.isCalled(answer.outcome().name())
+                ? Remedy.inWords("that is what this answer compares")
+                : answer.question()
+                        .changeTo(ResultColumn.UNREACHABLE_SHARE.name())
+                        .followedBy(" to compare how many");
+        return note(
+                        NoteKind.NO_PATH,
+                        entry -> entry.candidate().paths().missingPercent() > 0,
+                        "some pairs have no path with ",
+                        "")
+                .map(note -> note.advising(remedy));
+    }
+
+    private Optional<Note> unsettled(boolean inGame) {
+        Predicate<Answer.Entry> applies = entry ->
+                entry.trend().period().inGame() == inGame && entry.trend().isUnsettled();
+        return covered(NoteKind.UNSETTLED, applies).stream()
+                .max(Comparator.comparingDouble(entry -> entry.trend().period().end()))
+                .flatMap(longest -> {
+                    String start = "the " + new AnswerText(answer).trendTitle(longest) + " has not settled with ";
+                    String end = longest.trend().isHeuristic() ? " (a heuristic below five seeds)" : "";
+                    Remedy remedy = longest.trend().period().longer().followedBy(" to give it more time");
+                    return note(NoteKind.UNSETTLED, applies, start, end).map(note -> note.advising(remedy));
+                });
+    }
+
+    private Optional<Note> smallPenalty() {
+        Predicate<Answer.Entry> applies = entry ->
+                entry.candidate().mean(Beside.NO_PATH) > 0 && entry.candidate().mean(Beside.DELIVERED) < 100;
+        return note(NoteKind.SMALL_PENALTY, applies, "the penalty is so small that it rewards missing paths with ", "")
+                .map(note -> note.advising(Remedy.set("penalty", 0).followedBy(" to get the default")));
+    }
+
+    private Optional<Note> incomplete() {
+        String start = "not ranked, because some seeds have no value: ";
+        return note(NoteKind.UNRANKED, entry -> entry.verdict() == Verdict.INCOMPLETE, start, "")
+                .map(note -> note.advising("run any missing cells, or compare by a measure that all seeds have"));
+    }
+
+    private Optional<Note> deliversLess() {
+        String start = "not ranked, because another value delivers more: ";
+        return note(NoteKind.UNRANKED, entry -> entry.verdict() == Verdict.DELIVERS_LESS, start, "")
+                .map(note -> note.advising("compare the shares that they deliver instead"));
+    }
+
+    private Optional<Note> excused() {
+        return note(NoteKind.EXCUSED, Answer.Entry::excused, "ranked although another value delivers more: ", "")
+                .map(note -> note.advising("the shortfall explains no lead"));
+    }
+
+    private Optional<Note> skipped() {
+        Predicate<Answer.Entry> applies = entry -> entry.candidate().mean(Beside.SKIPPED) > 0;
+        Remedy remedy = answer.entries()
+                .filter(applies)
+                .map(Answer.Entry::candidate)
+                .max(Comparator.comparingDouble(each -> each.mean(Beside.SKIPPED)))
+                .map(worst -> worst.advice().lowerRate(1 - worst.mean(Beside.SKIPPED) / 100))
+                .orElse(Remedy.NONE);
+        String start = "sources skipped messages that they could not send in time, with ";
+        return note(NoteKind.SKIPPED_MESSAGES, applies, start, "").map(note -> note.advising(remedy));
+    }
+
+    private Optional<Note> cutOff() {
+        Predicate<Answer.Entry> applies = entry -> entry.candidate().cutOff();
+        Remedy remedy = answer.entries()
+                .filter(applies)
+                .map(entry -> entry.candidate().advice())
+                .max(Comparator.comparingLong(MessageAdvice::deadlineMicros))
+                .map(MessageAdvice::longerDeadline)
+                .orElse(Remedy.NONE);
+        return note(NoteKind.CUT_OFF, applies, "the deadline cut off the time, so the true one is longer with ", "")
+                .map(note -> note.advising(remedy));
+    }
+
+    private List<Answer.Entry> covered(NoteKind kind, Predicate<Answer.Entry> applies) {
+        return answer.entries()
+                .filter(entry -> applies.test(entry) && included.test(kind, entry))
+                .toList();
+    }
+
+    /** Returns a note that names its entries between two texts; empty if it has no entry. */
+    private Optional<Note> note(NoteKind kind, Predicate<Answer.Entry> applies, String start, String end) {
+        List<Answer.Entry> entries = covered(kind, applies);
+        if (entries.isEmpty()) {
+            return Optional.empty();
+        }
+        Set<Treatment> cells = entries.stream().map(Answer.Entry::treatment).collect(Collectors.toSet());
+        long settings = answer.settings().stream()
+                .filter(setting -> setting.entries().stream().anyMatch(entry -> cells.contains(entry.treatment())))
+                .count();
+        String names = new AnswerText(answer).names(entries.stream().sorted(Comparator.comparing(Answer.Entry::name)));
+        String where = answer.settings().size() > 1
+                ? " in " + settings + " of " + answer.settings().size() + " settings"
+                : "";
+        return Optional.of(kind.note(start + names + where + end)
+                .onFigures(List.of(MeasureLabels.plain(answer.outcome().name())))
+                .onPolicies(cells.stream().map(Treatment::policy).toList())
+                .atDegrees(cells.stream().map(Treatment::degree).toList())
+                .atPoints(cells.stream()
+                        .map(cell -> cell.point().toString())
+                        .sorted()
+                        .toList()));
+    }
+}

@@ -1,0 +1,66 @@
+package egoist.sim.report.html;
+
+import egoist.sim.report.compare.internal.Answer;
+import egoist.sim.report.compare.internal.AnswerNotes;
+import egoist.sim.report.results.ResultFolder;
+import egoist.sim.report.results.internal.FolderModes;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteTexts;
+import egoist.sim.result.internal.StoredNotes;
+import egoist.sim.scenario.SpeedUp;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Builds the notes of a report. Each stands once: beside the answer if it matters, and otherwise in a folded section. */
+final class NoteData {
+    private NoteData() {}
+
+    static Map<String, List<String>> of(ResultFolder folder, Optional<Answer> asked) {
+        JsonNode manifest = folder.manifest();
+        Optional<Answer> answer = asked.or(() -> Answer.byCost(folder));
+        List<Note> stored = StoredNotes.in(manifest, List.of());
+        Set<String> open = new LinkedHashSet<>();
+        Set<String> folded = new LinkedHashSet<>();
+        if (answer.isPresent()) {
+            AnswerNotes notes =
+                    asked.map(AnswerNotes::new).orElseGet(() -> AnswerNotes.withoutQuestion(answer.get(), folder));
+            open.addAll(notes.texts(false));
+            folded.addAll(new NoteTexts(notes.further()));
+            // The charts also show the cells that the question leaves out.
+            folded.addAll(new NoteTexts(Note.merged(
+                    stored.stream().filter(note -> !covers(answer.get(), note)).toList())));
+        } else {
+            open.addAll(new NoteTexts(Answer.limitsWithoutAnswer(folder)));
+        }
+        SpeedUp speedUp = new SpeedUp(manifest.path("speed_up").asDouble(1));
+        if (speedUp.shortens()) {
+            open.add(speedUp.clockNote());
+        }
+        // The notes of a recording say what it has missed.
+        (FolderModes.isRecording(folder) ? open : folded).addAll(background(manifest));
+        folded.removeAll(open);
+        return new TreeMap<>(Map.of("open", List.copyOf(open), "folded", List.copyOf(folded)));
+    }
+
+    private static boolean covers(Answer answer, Note stored) {
+        return answer.limits().stream()
+                .anyMatch(own -> own.text().equals(stored.text())
+                        || (own.kind() == stored.kind() && own.kind().isRecomputed()));
+    }
+
+    /** Returns the manifest's notes that do not repeat one of its limits. */
+    private static List<String> background(JsonNode manifest) {
+        List<String> limits = manifest.path(StoredNotes.FIELD).findValuesAsString("note");
+        return Stream.of("notes", "policy_notes")
+                .flatMap(field -> manifest.path(field).valueStream())
+                .map(note -> note.asString(""))
+                .filter(note -> !limits.contains(note))
+                .toList();
+    }
+}
