@@ -182,8 +182,11 @@ public final class StatusCommand extends Reading {
                 "links",
                 status.path("outLinks").asInt() + " out, "
                         + status.path("inLinks").asInt() + " in, "
-                        + status.path("counts").path("rewirings").asLong() + " rewirings, "
-                        + status.path("doubtedLinks").asInt() + " of others doubted");
+                        + status.path("counts").path("rewirings").asLong() + " rewirings");
+        int slower = status.path("doubtedLinks").asInt(0);
+        if (slower > 0) {
+            line(out, "probes", "found " + slower + " of the other nodes' links slower than announced");
+        }
         if (status.path("ringLinks").asInt(0) > 0) {
             line(
                     out,

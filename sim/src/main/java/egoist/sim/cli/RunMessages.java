@@ -140,14 +140,19 @@ final class RunMessages {
                                 .flatMap(each -> Repeats.notes(each).stream())
                                 .distinct()
                                 .toList(),
-                        ofEachMode(sweep)
-                                .flatMap(each -> Engines.notes(each).stream())
-                                .distinct()
-                                .toList(),
                         OtherWorlds.notes(sweep),
                         sweep.questionNotes(),
                         GroupNotes.of(sweep))
                 .flatMap(List::stream)
+                .map(note -> "note: " + note)
+                .toList();
+    }
+
+    /** Returns notes on slow policies. A run omits them, because it offers faster choices with their times. */
+    static List<String> speedNotes(Sweep sweep) {
+        return ofEachMode(sweep)
+                .flatMap(each -> Engines.notes(each).stream())
+                .distinct()
                 .map(note -> "note: " + note)
                 .toList();
     }

@@ -67,6 +67,7 @@ final class ValidateCommand implements Callable<Integer> {
         estimate.check();
         spec.commandLine().getOut().println("ok: " + read.base().name() + ", " + estimate.brief());
         RunMessages.data(read).forEach(line -> spec.commandLine().getOut().println(line));
+        RunMessages.speedNotes(read).forEach(spec.commandLine().getOut()::println);
         RunMessages.notes(read).forEach(line -> spec.commandLine().getOut().println(line));
         own.notes().forEach(line -> spec.commandLine().getOut().println("note: " + line));
         Stream.concat(

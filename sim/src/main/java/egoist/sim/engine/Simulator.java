@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,9 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
      * roster, the service from which joining peers learn the members.
      */
     public static final int MAX_PEERS = 65_535;
+
+    /** A run asks whether to pause after this many events, and after each decision, which may take far longer. */
+    private static final int EVENTS_PER_POLL = 128;
 
     private static final Timer[] TIMERS = Timer.values();
 
@@ -186,36 +190,54 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
      * {@code sampleEveryMicros} up to and including {@code untilMicros}.
      */
     public void run(long untilMicros, long sampleEveryMicros, Observer observer) {
+        run(untilMicros, sampleEveryMicros, observer, () -> false);
+    }
+
+    /**
+     * Like {@link #run(long, long, Observer)}, but returns between two events if {@code pause} is true. The simulation
+     * can then be saved or continued, with the same result as without the pause.
+     *
+     * @return false if it has paused
+     */
+    public boolean run(long untilMicros, long sampleEveryMicros, Observer observer, BooleanSupplier pause) {
         if (sampleEveryMicros < 1) {
             throw new RefusalException("the sample interval must be positive, not " + sampleEveryMicros + " us");
         }
-        long sampleAt = (nowMicros() / sampleEveryMicros + 1) * sampleEveryMicros;
-        while (sampleAt <= untilMicros) {
-            run(sampleAt);
-            observer.sample(sampleAt, this);
+        for (long index = nowMicros() / sampleEveryMicros + 1; index <= untilMicros / sampleEveryMicros; index++) {
+            if (!runUnlessPaused(index * sampleEveryMicros, pause)) {
+                return false;
+            }
+            observer.sample(index * sampleEveryMicros, this);
             rewirings.beginPeriod();
-            sampleAt += sampleEveryMicros;
         }
-        run(untilMicros);
+        return runUnlessPaused(untilMicros, pause);
     }
 
     /** Processes all events before {@code untilMicros}. */
     public void run(long untilMicros) {
+        runUnlessPaused(untilMicros, () -> false);
+    }
+
+    /** Returns false if it has paused. A run that checks invariants never does. */
+    private boolean runUnlessPaused(long untilMicros, BooleanSupplier pause) {
         if (invariants.isEmpty()) {
             countAheadUntil(untilMicros);
             while (delivery.next(untilMicros)) {
-                handle(queue.payload());
+                long event = queue.payload();
+                handle(event);
+                if ((events % EVENTS_PER_POLL == 0 || Events.slot(event) == Events.DECIDED) && pause.getAsBoolean()) {
+                    return false;
+                }
             }
-            return;
+            return true;
         }
         while (queue.pop(untilMicros)) {
             long event = queue.payload();
             int peer = targetOf(event);
             handle(event);
-            for (Invariant invariant : invariants) {
-                invariant.check(this, peer);
-            }
+            invariants.forEach(invariant -> invariant.check(this, peer));
         }
+        return true;
     }
 
     /**

@@ -19,10 +19,13 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Prepares the block {@code messages} for one cell, and holds the files of its raw data open. */
 final class CellPublishing implements AutoCloseable {
+    private static final int PROGRESS_STEPS = 1000;
+
     /** Rules plan with delays that are at most this old. */
     private static final long MAX_AGE_MICROS = 10_000_000;
 
@@ -73,15 +76,28 @@ final class CellPublishing implements AutoCloseable {
         return rows == null && !unrepaired();
     }
 
+    /** Returns whether a checkpoint can hold the state of a scenario's messages, if their raw data are kept. */
+    static boolean allowsCheckpoints(Scenario scenario) {
+        return !scenario.publishes()
+                || (scenario.messages().repair() && !scenario.messages().deliveries());
+    }
+
     /** Spreads the messages over the final links of a game, and returns their measures, or null if it was stopped. */
     @Nullable
-    List<Measured> onFinalLinks(Surroundings end, BooleanSupplier stopped) {
+    List<Measured> onFinalLinks(Surroundings end, LongConsumer reachedMicros, BooleanSupplier stopped) {
         if (!unrepaired()) {
             return List.of();
         }
         Surroundings overlay = CellBaselines.forApplications(end, scenario, cell);
         UnrepairedMessages messages = Propagation.underLoad(plan(scenario, cell, shared, rows), at -> overlay, null);
-        return messages.runUntil(scenario.timing().durationMicros(), at -> {}, stopped) ? messages.finish() : null;
+        for (int step = 1; step <= PROGRESS_STEPS; step++) {
+            long untilMicros = scenario.timing().durationMicros() * step / PROGRESS_STEPS;
+            if (stopped.getAsBoolean() || !messages.runUntil(untilMicros, at -> {}, stopped)) {
+                return null;
+            }
+            reachedMicros.accept(untilMicros);
+        }
+        return messages.finish();
     }
 
     /** Returns the messages that run beside a simulation that has not started, or null if there are none. */

@@ -6,6 +6,7 @@ import egoist.sim.engine.Simulator;
 import egoist.sim.game.GameWatch;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,25 @@ public interface CellWatch {
 
     /** Called when a simulation has advanced. {@code durationMicros} is its total virtual length. */
     default void advanced(Cell cell, Simulator simulator, long durationMicros) {}
+
+    /**
+     * Returns the condition on which a simulation pauses within a simulated second, to report its progress, save a
+     * checkpoint or stop. Among thousands of peers, such a second can take minutes.
+     */
+    default BooleanSupplier pauses() {
+        return () -> false;
+    }
+
+    /**
+     * Reports the time that a simulation has reached, after each simulated second and at each pause.
+     *
+     * @param before the number of the cell's simulations that have finished
+     * @param runs the number of all its simulations; misbehaving peers are compared with a run of honest ones
+     */
+    default void simulated(Cell cell, long nowMicros, int before, int runs) {}
+
+    /** Reports the time up to which messages have spread over the final links of a game. */
+    default void spread(Cell cell, long nowMicros) {}
 
     /**
      * Called after the simulation's overlay has been measured for a sample. The time since the last call of

@@ -66,6 +66,9 @@ public final class Experiment implements CellRun {
      */
     private static final int SMALL_MESH = 10;
 
+    /** Up to this size, a cell usually polls within a second whether it has been stopped. */
+    private static final int SHORT_STEP_PEERS = 2000;
+
     private final Grid grid;
     private final Worlds worlds;
     private final CellWatch watch;
@@ -124,7 +127,7 @@ public final class Experiment implements CellRun {
     /**
      * Runs a cell and passes its result and its world to {@code then}. The world is released afterwards.
      *
-     * <p>A large game is stopped at once, but its current step runs to its end on a daemon thread.
+     * <p>A large cell without checkpoints is stopped at once, but its current step runs to its end on a daemon thread.
      *
      * @param then called at most once; not called if the run was stopped
      */
@@ -132,20 +135,29 @@ public final class Experiment implements CellRun {
             Cell cell, BooleanSupplier stopped, BiFunction<Replication, World, R> then) {
         watch.began(cell);
         try {
-            // Many steps of a large game take seconds or minutes, from generating its network to the applications.
-            // On its own thread, the game need not be waited for until it next polls.
-            Outcome outcome = grid.scenario(cell).largeGame(cell.peers())
-                    ? new BackgroundValue<@Nullable Outcome>("game", () -> outcome(cell, stopped)).takeUnless(stopped)
+            Outcome outcome = isAbandonedIfStopped(cell)
+                    ? new BackgroundValue<@Nullable Outcome>("cell", () -> outcome(cell, stopped)).takeUnless(stopped)
                     : outcome(cell, stopped);
             return outcome == null ? null : then.apply(outcome.run(), outcome.world());
         } finally {
             left.decrementAndGet();
-            // An abandoned game may still be generating or reading its world.
+            // An abandoned cell may still be generating or reading its world.
             if (!stopped.getAsBoolean()) {
                 worlds.release(cell);
             }
             watch.ended(cell);
         }
+    }
+
+    /**
+     * Many steps of a large cell take seconds or minutes, from generating its network to the applications. If it has
+     * nothing to save, it runs on its own thread, so that it need not be waited for until it next polls.
+     */
+    private boolean isAbandonedIfStopped(Cell cell) {
+        Scenario scenario = grid.scenario(cell);
+        boolean savesNothing = !scenario.simulated()
+                || (scenario.mode() == Mode.PROTOCOL && !CellPublishing.allowsCheckpoints(scenario));
+        return scenario.largeGame(cell.peers()) || (savesNothing && cell.peers() > SHORT_STEP_PEERS);
     }
 
     private record Outcome(Replication run, World world) {}
@@ -284,7 +296,7 @@ public final class Experiment implements CellRun {
         }
         long endMicros = run.samples().size() * scenario.game().epochMicros();
         Surroundings end = surroundings(scenario, cell, run, endMicros, game.views());
-        List<Measured> published = messages.onFinalLinks(end, stopped);
+        List<Measured> published = messages.onFinalLinks(end, micros -> watch.spread(cell, micros), stopped);
         if (published == null) {
             return null;
         }
@@ -460,8 +472,8 @@ public final class Experiment implements CellRun {
                                 scenario.timing().durationMicros())
                         .run(scenario, setting, hosts)
                 : (stage == Stage.BASELINE
-                                ? new SimulationRun(cell, setting, seen, CellWatch.NONE)
-                                : new SimulationRun(cell, setting, seen, watch)
+                                ? new SimulationRun(cell, stage, setting, seen, watch)
+                                : new SimulationRun(cell, stage, setting, seen, watch)
                                         .with(messages)
                                         .recording(recorder))
                         .run(scenario.timing(), stopped);

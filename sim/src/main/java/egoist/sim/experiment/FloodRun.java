@@ -52,7 +52,8 @@ final class FloodRun {
         long penalty = scenario.penalty() > 0 ? scenario.penalty() : (long) cell.peers() * MAX_LINK_MICROS;
         Observations observations = new Observations(
                 metric, cell.peers(), null, penalty, scenario.timing().warmupMicros(), null, WiringPolicy.ANY_RELAYS);
-        SimulationRun run = new SimulationRun(cell, workload.setting(), workload::beginning, observations, watch);
+        SimulationRun run = new SimulationRun(
+                cell, LiveRun.Stage.ONLY, workload.setting(), workload::beginning, observations, watch);
         try (Simulator simulator = run.simulator()) {
             if (!run.runToEnd(simulator, scenario.timing(), stopped)) {
                 return null;

@@ -6,6 +6,7 @@ import egoist.sim.engine.Observer;
 import egoist.sim.engine.Setting;
 import egoist.sim.engine.Simulator;
 import egoist.sim.engine.Snapshot;
+import egoist.sim.experiment.LiveRun.Stage;
 import egoist.sim.history.internal.HistoryLog;
 import egoist.sim.history.internal.HistoryWriter;
 import egoist.sim.history.internal.RecordListener;
@@ -25,15 +26,22 @@ final class SimulationRun {
 
     private final Cell cell;
     private final Observations observations;
+    private final Stage stage;
+
+    /** Receives only the simulated time, in every stage. */
+    private final CellWatch progress;
+
+    /** Receives all else, except from a baseline, which has no checkpoints. */
     private final CellWatch watch;
+
     private @Nullable CheckpointFile file;
     private @Nullable CellPublishing messages;
     private @Nullable CellRecorder recorder;
     private final Snapshot<ObservationState> snapshot;
     private final Supplier<Simulator> newSimulator;
 
-    SimulationRun(Cell cell, Setting setting, Observations observations, CellWatch watch) {
-        this(cell, setting, () -> new Simulator(setting), observations, watch);
+    SimulationRun(Cell cell, Stage stage, Setting setting, Observations observations, CellWatch watch) {
+        this(cell, stage, setting, () -> new Simulator(setting), observations, watch);
     }
 
     /**
@@ -42,12 +50,18 @@ final class SimulationRun {
      * @param newSimulator creates the simulator in its initial state
      */
     SimulationRun(
-            Cell cell, Setting setting, Supplier<Simulator> newSimulator, Observations observations, CellWatch watch) {
+            Cell cell,
+            Stage stage,
+            Setting setting,
+            Supplier<Simulator> newSimulator,
+            Observations observations,
+            CellWatch watch) {
         this.cell = cell;
         this.newSimulator = newSimulator;
         this.observations = observations;
-        this.watch = watch;
-        this.file = watch.checkpoint(cell);
+        this.stage = stage;
+        this.progress = watch;
+        this.watch = stage == Stage.BASELINE ? CellWatch.NONE : watch;
         this.snapshot = new Snapshot<>(setting, ObservationState.class);
         if (setting.options().threads() > 1) {
             observations.computeInBackground();
@@ -57,7 +71,6 @@ final class SimulationRun {
     /** Makes the run carry a cell's messages. */
     SimulationRun with(CellPublishing own) {
         messages = own;
-        file = own.allowsCheckpoints() ? file : null;
         return this;
     }
 
@@ -84,6 +97,7 @@ final class SimulationRun {
 
     /** Restores the simulator from the checkpoint, or creates a new one. */
     Simulator simulator() {
+        file = messages == null || messages.allowsCheckpoints() ? watch.checkpoint(cell) : null;
         if (file != null && file.exists()) {
             try {
                 Snapshot.Resumed<ObservationState> resumed = file.read(snapshot::read);
@@ -120,7 +134,13 @@ final class SimulationRun {
             observations.sample(atMicros, seen);
             watch.observed(cell);
         };
-        LongConsumer advance = untilMicros -> simulator.run(untilMicros, timing.sampleMicros(), observer);
+        BooleanSupplier pauses = progress.pauses();
+        // The messages need the links of an exact time, and such a cell has no checkpoint to pause for.
+        LongConsumer advanceLinks = untilMicros -> {
+            while (!simulator.run(untilMicros, timing.sampleMicros(), observer, pauses)) {
+                report(simulator.nowMicros());
+            }
+        };
         for (long now = simulator.nowMicros(); now < timing.durationMicros(); ) {
             if (stopped.getAsBoolean()) {
                 if (file != null && save(simulator)) {
@@ -130,17 +150,24 @@ final class SimulationRun {
             }
             long sampleAt = (now / timing.sampleMicros() + 1) * timing.sampleMicros();
             simulator.countAheadUntil(Math.min(sampleAt, timing.durationMicros()));
-            now = Math.min(now + STEP_MICROS, timing.durationMicros());
-            if (beside != null && !beside.runUntil(now, advance, stopped)) {
+            long stepEnd = Math.min((now / STEP_MICROS + 1) * STEP_MICROS, timing.durationMicros());
+            if (beside == null) {
+                now = simulator.run(stepEnd, timing.sampleMicros(), observer, pauses) ? stepEnd : simulator.nowMicros();
+            } else if (beside.runUntil(stepEnd, advanceLinks, stopped)) {
+                advanceLinks.accept(stepEnd);
+                now = stepEnd;
+            } else {
                 return false;
             }
-            advance.accept(now);
             if (log != null) {
                 HistoryWriter writer = Objects.requireNonNull(history);
                 log.drain(event -> writer.accept(afterSample(event, timing)));
                 log.drainBack(event -> writer.back().accept(afterSample(event, timing)));
             }
-            watch.advanced(cell, simulator, timing.durationMicros());
+            if (now == stepEnd) {
+                watch.advanced(cell, simulator, timing.durationMicros());
+            }
+            report(now);
             if (watch.due(cell)) {
                 save(simulator);
             }
@@ -148,6 +175,10 @@ final class SimulationRun {
         // An application may let more time pass.
         simulator.reportRecordsTo(RecordListener.NONE);
         return true;
+    }
+
+    private void report(long nowMicros) {
+        progress.simulated(cell, nowMicros, stage == Stage.AFTER_BASELINE ? 1 : 0, stage == Stage.ONLY ? 1 : 2);
     }
 
     /**

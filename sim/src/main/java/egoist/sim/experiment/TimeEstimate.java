@@ -62,14 +62,34 @@ public record TimeEstimate(double seconds, int known, long cores) {
     private static final double SCORED_LINK_SECONDS = 100e-9;
 
     /**
-     * The measured time to simulate an hour of 1,000 peers with 5 links that rewire every epoch. It grows with the
+     * The measured time to simulate an hour of 1,000 peers with 5 links, without their decisions. It grows with the
      * number of messages, n^2 k.
      */
-    private static final double HOUR_SECONDS = 270;
+    private static final double HOUR_SECONDS = 125;
 
     private static final double HOUR_PEERS = 1000;
     private static final double HOUR_LINKS = 5;
     private static final double HOUR_MICROS = 3.6e9;
+
+    /** The time in which two peers with full views learn of each other and exchange their first messages. */
+    private static final double JOIN_PAIR_SECONDS = 3e-6;
+
+    /** How long those messages last after the last join. */
+    private static final double JOIN_MICROS = 1.5e6;
+
+    /** The further work while an overlay settles, in settled epochs. Peers with partial views take longer to find their links. */
+    private static final double FULL_SETTLING_EPOCHS = 2;
+
+    private static final double PARTIAL_SETTLING_EPOCHS = 6;
+
+    /** The number of epochs in which the rest of that work falls by a factor of e. */
+    private static final double DECAY_EPOCHS = 2;
+
+    /** The time, for each member, of a decision that computes the distances to landmarks from a full view. */
+    private static final double LANDMARK_SECONDS = 3e-6;
+
+    /** Finished cells with this share of another cell's work count as much for its time as the model does. */
+    private static final double CALIBRATING_SHARE = 0.1;
 
     private record Treatment(Point point, int peers, String metric, int degree, int policy) {
         static Treatment of(Cell cell) {
@@ -99,17 +119,18 @@ public record TimeEstimate(double seconds, int known, long cores) {
                 modelled += model(grid, cell.getKey());
             }
         }
-        double scale = modelled > 0 ? took / modelled : 1;
         double seconds = 0;
         for (Cell cell : cells) {
             Sum same = sums.get(Treatment.of(cell));
             Scenario scenario = grid.scenario(cell);
             if (same != null) {
                 seconds += same.seconds / same.cells;
+            } else if (scenario.mode() == Mode.LIVE) {
+                seconds += scenario.timing().durationMicros() / 1e6;
             } else {
-                seconds += scenario.mode() == Mode.LIVE
-                        ? scenario.timing().durationMicros() / 1e6
-                        : scale * model(grid, cell);
+                // A short cell spends most of its time on starting, and so says little about a long one.
+                double own = model(grid, cell);
+                seconds += own * (took + CALIBRATING_SHARE * own) / (modelled + CALIBRATING_SHARE * own);
             }
         }
         return new TimeEstimate(seconds, finished.size(), cells.isEmpty() ? Long.MAX_VALUE : usableCores(grid, cells));
@@ -130,6 +151,24 @@ public record TimeEstimate(double seconds, int known, long cores) {
     /** Returns the share of a cell's estimated time that its published messages take. */
     public static double messageShare(Grid grid, Cell cell) {
         return MessageModel.seconds(grid, cell) / model(grid, cell);
+    }
+
+    /** Returns the share of a simulation's work that is done at a simulated time. */
+    public static double shareUntil(Grid grid, Cell cell, long micros) {
+        long duration = grid.scenario(cell).timing().durationMicros();
+        return simulationSeconds(grid, cell, micros) / simulationSeconds(grid, cell, duration);
+    }
+
+    /** Returns roughly the share of a cell's work that its start takes, up to the end of its first epoch. */
+    public static double startShare(Grid grid, Cell cell) {
+        Scenario scenario = grid.scenario(cell);
+        if (scenario.simulated()) {
+            return shareUntil(
+                    grid,
+                    cell,
+                    (long) joinMicros(scenario) + scenario.protocol().micros("epoch"));
+        }
+        return firstEpoch(grid, cell) / (epochs(grid, cell) - 1 + firstEpoch(grid, cell));
     }
 
     /** Returns the number of epochs that a game is expected to play. */
@@ -190,19 +229,44 @@ public record TimeEstimate(double seconds, int known, long cores) {
         };
     }
 
+    private static double joinMicros(Scenario scenario) {
+        return scenario.timing().joinOverMicros() + JOIN_MICROS;
+    }
+
+    /** Returns the time that a simulation takes up to a simulated time. */
+    private static double simulationSeconds(Grid grid, Cell cell, long micros) {
+        Scenario scenario = grid.scenario(cell);
+        double duration = scenario.timing().durationMicros();
+        double published = micros / duration * MessageModel.seconds(grid, cell);
+        long epochMicros = scenario.protocol().micros("epoch");
+        double epochs = epochMicros == 0 ? 0 : (double) micros / epochMicros;
+        double settling = (scenario.partialViews() ? PARTIAL_SETTLING_EPOCHS : FULL_SETTLING_EPOCHS)
+                * (1 - StrictMath.exp(-epochs / DECAY_EPOCHS));
+        double workMicros = micros + settling * epochMicros;
+        if (scenario.partialViews()) {
+            return workMicros / duration * new PartialViewModel(grid, cell).seconds() + published;
+        }
+        double size = cell.peers() / HOUR_PEERS;
+        // A speed-up shortens the periods with the duration, so it saves no work.
+        double hours = scenario.speedUp().factor() * workMicros / HOUR_MICROS;
+        double messages = HOUR_SECONDS * hours * size * size * grid.links(cell) / HOUR_LINKS;
+        double joined = cell.peers() * Math.min(1, micros / joinMicros(scenario));
+        return JOIN_PAIR_SECONDS * joined * joined + messages + decisionSeconds(grid, cell, epochs) + published;
+    }
+
+    /** Returns the time that the decisions of peers with full views take in their first epochs. */
+    private static double decisionSeconds(Grid grid, Cell cell, double epochs) {
+        if (knowledge(grid, cell) == Knowledge.LANDMARKS) {
+            return epochs * LANDMARK_SECONDS * cell.peers() * cell.peers();
+        }
+        double start = searchesAll(grid, cell) ? Math.min(1, epochs) * cell.peers() / FIRST_EPOCH_PEERS : 0;
+        return (start + epochs) * epochSeconds(grid, cell);
+    }
+
     private static double model(Grid grid, Cell cell) {
         Scenario scenario = grid.scenario(cell);
-        double peers = cell.peers();
-        if (scenario.partialViews()) {
-            return MIN_SECONDS + new PartialViewModel(grid, cell).seconds() + MessageModel.seconds(grid, cell);
-        }
         if (scenario.simulated()) {
-            // A speed-up shortens the periods with the duration, so it saves no work.
-            double hours = scenario.speedUp().factor() * scenario.timing().durationMicros() / HOUR_MICROS;
-            double size = peers / HOUR_PEERS;
-            return MIN_SECONDS
-                    + HOUR_SECONDS * hours * size * size * grid.links(cell) / HOUR_LINKS
-                    + MessageModel.seconds(grid, cell);
+            return MIN_SECONDS + simulationSeconds(grid, cell, scenario.timing().durationMicros());
         }
         if (scenario.largeGame(cell.peers())) {
             return new LargeGameModel(grid, cell).seconds() + MessageModel.seconds(grid, cell);

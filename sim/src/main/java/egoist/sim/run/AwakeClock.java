@@ -21,16 +21,21 @@ final class AwakeClock implements AutoCloseable {
     /** @param real gives the real seconds, from 0 */
     AwakeClock(DoubleSupplier real) {
         this.real = real;
+        everySecond(this::tick);
+    }
+
+    /** Runs a short task on the clock's thread, until the clock is closed. */
+    void everySecond(Runnable work) {
         TimerTask task = new TimerTask() {
             @Override
             public void run() {
-                tick();
+                work.run();
             }
         };
         timer.schedule(task, TICK_MILLIS, TICK_MILLIS);
     }
 
-    /** Normally takes no lock, because games ask at every turn. */
+    /** Normally takes no lock, because simulations ask at every step. */
     double seconds() {
         Reading reading = last;
         double now = real.getAsDouble();

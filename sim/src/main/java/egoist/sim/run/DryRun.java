@@ -153,8 +153,9 @@ public record DryRun(
 
     /** Returns how to shorten the run, if it is long. */
     public Optional<String> advice(RunSpec spec, Grid grid) {
-        return time.seconds() / Math.min(engine.atOnce(), time.cores()) > Shortcuts.LONG_SECONDS
-                ? Shortcuts.of(spec, grid, left)
+        double seconds = time.seconds() / Math.min(engine.atOnce(), time.cores()) + (live == null ? 0 : live.seconds());
+        return seconds > Shortcuts.LONG_SECONDS
+                ? new Shortcuts(spec, grid, left, engine).advice(seconds)
                 : Optional.empty();
     }
 

@@ -6,6 +6,7 @@ import egoist.protocol.annotation.Internal;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
 /**
  * Handles Ctrl-C and SIGTERM during a run. The first Ctrl-C stops the engine so that the finished results can be
@@ -23,6 +24,8 @@ public final class Interruption {
     private final AtomicBoolean happened = new AtomicBoolean();
     private final CountDownLatch written = new CountDownLatch(1);
     private Runnable restoreHandler = () -> {};
+    private volatile Runnable clearProgress = () -> {};
+    private volatile BooleanSupplier savesCells = () -> false;
 
     private Interruption(Runnable stop, String ifAborted) {
         this.stop = stop;
@@ -45,13 +48,26 @@ public final class Interruption {
         return interruption;
     }
 
+    /**
+     * Connects the handler to the cells that are about to run.
+     *
+     * @param clear removes the line of progress for good
+     * @param saves whether stopping has to wait for checkpoints
+     */
+    void during(Runnable clear, BooleanSupplier saves) {
+        clearProgress = clear;
+        savesCells = saves;
+    }
+
     /** Handles Ctrl-C. */
     private void onInterrupt() {
         if (happened.getAndSet(true)) {
             System.err.println("egoist sim: aborted; " + ifAborted);
             Runtime.getRuntime().halt(ExitCodes.INTERRUPTED);
         }
-        System.err.println("egoist sim: writing the finished results; press Ctrl-C again to abort");
+        clearProgress.run();
+        String work = savesCells.getAsBoolean() ? "saving the running cells" : "writing the finished results";
+        System.err.println("egoist sim: " + work + "; press Ctrl-C again to abort");
         stop.run();
     }
 

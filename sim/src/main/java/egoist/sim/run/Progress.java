@@ -1,14 +1,14 @@
 package egoist.sim.run;
 
 import egoist.protocol.annotation.Internal;
-import egoist.sim.engine.Simulator;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Replication;
 import egoist.sim.game.GameProgress;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.DoubleFunction;
 import java.util.function.DoubleSupplier;
-import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shows the progress of a run on standard error: a bar with the remaining time on a terminal, otherwise lines at growing
@@ -39,14 +39,14 @@ public final class Progress implements AutoCloseable {
     private final Underway underway = new Underway();
     private final TimeLeft timeLeft;
     private final ProvisionalValues values;
-    private volatile double nextSeconds;
+    private double nextSeconds;
     private double nextLineSeconds = FIRST_LINE_SECONDS;
     private List<String> shownValues = List.of();
     private int done;
     private int filled;
 
-    /** How to shorten the run; empty once that has been said. */
-    private Supplier<Optional<String>> advice = Optional::empty;
+    /** Gives the faster choices for a run with so many seconds left; null once the run's length has been announced. */
+    private @Nullable DoubleFunction<Optional<String>> advice;
 
     /**
      * Creates the display with no cell done.
@@ -68,17 +68,18 @@ public final class Progress implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** Prints advice once, as soon as the run is expected to be long. */
-    synchronized void adviseIfLong(double modelledSeconds, Supplier<Optional<String>> shortcuts) {
-        advice = shortcuts;
-        advise(modelledSeconds);
+    /** Prints the run's length and faster choices once, as soon as the run is expected to be long. */
+    synchronized void adviseIfLong(double expectedSeconds, DoubleFunction<Optional<String>> shortcuts) {
+        advice = quiet ? null : shortcuts;
+        advise(expectedSeconds);
     }
 
     private void advise(double secondsLeft) {
-        if (secondsLeft > Shortcuts.LONG_SECONDS) {
-            // The advice names no time, which would soon contradict the one that is kept up to date.
-            advice.get().ifPresent(this::say);
-            advice = Optional::empty;
+        DoubleFunction<Optional<String>> shortcuts = advice;
+        if (shortcuts != null && secondsLeft > Shortcuts.LONG_SECONDS) {
+            advice = null;
+            say("this run will take about " + Stopwatch.rough(secondsLeft) + ", by a rough first estimate");
+            shortcuts.apply(secondsLeft).ifPresent(status::printAbove);
         }
     }
 
@@ -106,7 +107,13 @@ public final class Progress implements AutoCloseable {
     /** Records that a cell has started on this machine. */
     synchronized void began(Cell cell) {
         timeLeft.began(cell, clock.getAsDouble());
+        underway.began(cell.index());
         report();
+    }
+
+    /** Records that a running cell has jumped to its checkpoint. */
+    void resumed(Cell cell) {
+        timeLeft.resumed(cell);
     }
 
     /** Records that a cell has finished, stopped or failed. */
@@ -116,30 +123,31 @@ public final class Progress implements AutoCloseable {
         values.ended(cell);
     }
 
-    /** Records the progress of a cell's simulation. */
-    synchronized void simulated(Cell cell, Simulator simulator, long durationMicros) {
+    /** Records the progress of one of a cell's simulations, of which {@code before} have finished. */
+    synchronized void simulated(Cell cell, long nowMicros, long durationMicros, int before, int runs) {
         if (!quiet) {
-            timeLeft.at(cell, (double) simulator.nowMicros() / durationMicros);
-            underway.advanced(cell.index(), simulator, durationMicros, clock.getAsDouble());
+            timeLeft.simulated(cell, nowMicros, before, runs, clock.getAsDouble());
+            underway.reached(cell.index(), "simulated", before * durationMicros + nowMicros, runs * durationMicros);
             report();
         }
     }
 
-    /** Records the share of its duration that a cell on real nodes has run. */
-    synchronized void ranLive(Cell cell, double share) {
+    /** Records the progress of the messages that follow a game. */
+    synchronized void spread(Cell cell, long nowMicros, long durationMicros) {
         if (!quiet) {
-            timeLeft.at(cell, share);
-            underway.ranLive(cell.index(), cell.peers(), share);
+            timeLeft.spread(cell, (double) nowMicros / durationMicros, clock.getAsDouble());
+            underway.reached(cell.index(), "simulated", nowMicros, durationMicros);
             report();
         }
     }
 
-    /**
-     * Returns whether a report of a game's progress to {@link #played} would print anything now. This method takes no
-     * lock.
-     */
-    boolean due() {
-        return !quiet && clock.getAsDouble() >= nextSeconds;
+    /** Records how long a cell on real nodes has run. */
+    synchronized void ranLive(Cell cell, long nowMicros, long durationMicros) {
+        if (!quiet) {
+            timeLeft.at(cell, (double) nowMicros / durationMicros);
+            underway.reached(cell.index(), "ran", nowMicros, durationMicros);
+            report();
+        }
     }
 
     /** Records the progress of a cell's game. */
@@ -154,7 +162,7 @@ public final class Progress implements AutoCloseable {
     /** Prints a message on a separate line, except in quiet mode. */
     synchronized void say(String line) {
         if (!quiet) {
-            status.printAbove(line);
+            status.sayAbove(line);
         }
     }
 
@@ -163,27 +171,27 @@ public final class Progress implements AutoCloseable {
         status.printAbove("warning: " + sentence);
     }
 
-    private void report() {
+    /** Updates the display if that is due. */
+    synchronized void report() {
         double now = clock.getAsDouble();
         if (quiet || now < nextSeconds || done >= total) {
             return;
         }
-        double left = left(now);
+        double left = timeLeft.expected(now);
         advise(now < WARM_SECONDS ? 0 : left);
         if (now >= nextLineSeconds) {
             nextLineSeconds = now + Math.min(now, MAX_LINE_SECONDS);
             printLines(now, left);
         }
         if (status.isTerminal()) {
-            status.show(bar() + " " + done + "/" + total + details(left, underway.brief(now)));
+            status.show(bar() + " " + done + "/" + cells() + details(left));
         }
         nextSeconds = status.isTerminal() ? now + BAR_SECONDS : nextLineSeconds;
     }
 
     private void printLines(double now, double left) {
         if (!status.isTerminal()) {
-            say(done + " of " + total + (total == 1 ? " cell after " : " cells after ") + Stopwatch.text(now)
-                    + details(left, underway.text(now)));
+            say(done + " of " + cells() + " after " + Stopwatch.text(now) + details(left));
         }
         List<String> lines = values.lines();
         if (now >= WARM_SECONDS && now + left > PROVISIONAL_SECONDS && !lines.equals(shownValues)) {
@@ -192,24 +200,19 @@ public final class Progress implements AutoCloseable {
         }
     }
 
-    private static String details(double left, String cells) {
-        String time = left < 120 || left >= 3570 ? Stopwatch.text(left) : Math.round(left / 60) + " min";
-        return (Double.isNaN(left) ? "" : ", about " + time + " left") + (cells.isEmpty() ? "" : "; " + cells);
+    private String cells() {
+        return total + (total == 1 ? " cell" : " cells");
+    }
+
+    private String details(double left) {
+        String position = underway.text();
+        return ", about " + Stopwatch.rough(left) + " left" + (position.isEmpty() ? "" : "; " + position);
     }
 
     /** The bar never moves back, although a cell that has just ended counts neither as running nor as finished. */
     private String bar() {
         filled = Math.min(BAR_WIDTH, Math.max(filled, (int) (BAR_WIDTH * (done + timeLeft.parts()) / total)));
         return "[" + "=".repeat(filled) + " ".repeat(BAR_WIDTH - filled) + "]";
-    }
-
-    /**
-     * Estimates the remaining seconds of the run. If the run times of individual cells are not known, the estimate is
-     * extrapolated from the number of finished cells.
-     */
-    private double left(double now) {
-        double seconds = timeLeft.seconds(now);
-        return Double.isNaN(seconds) && done > 0 ? now / done * (total - done) : seconds;
     }
 
     @Override

@@ -6,7 +6,7 @@ import egoist.sim.checkpoint.CheckpointFile;
 import egoist.sim.engine.Simulator;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.CellWatch;
-import egoist.sim.game.GameProgress;
+import egoist.sim.experiment.Grid;
 import egoist.sim.game.GameWatch;
 import egoist.sim.store.CellKeys;
 import egoist.sim.store.CellStore;
@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,12 +25,10 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class RunWatch implements CellWatch {
-    /**
-     * The interval between progress reports of a game. A game may play 100,000 turns per second, too many to report
-     * each.
-     */
-    private static final double GAME_SECONDS = 0.2;
+    /** The interval between a cell's reports of progress. It may take 100,000 steps a second, too many to report each. */
+    private static final double REPORT_SECONDS = 0.1;
 
+    private final Grid grid;
     private final Progress progress;
     private final Speed speed;
     private final CellStore store;
@@ -44,7 +43,8 @@ public final class RunWatch implements CellWatch {
      *
      * @param everySeconds the real time between checkpoints of a cell; 0 for no checkpoints
      */
-    RunWatch(Progress progress, Speed speed, CellStore store, CellKeys keys, double everySeconds) {
+    RunWatch(Grid grid, Progress progress, Speed speed, CellStore store, CellKeys keys, double everySeconds) {
+        this.grid = grid;
         this.progress = progress;
         this.speed = speed;
         this.store = store;
@@ -64,29 +64,60 @@ public final class RunWatch implements CellWatch {
 
     @Override
     public void ended(Cell cell) {
+        dueSeconds.remove(cell.index());
         progress.ended(cell);
     }
 
     /** Returns an observer that reports the progress of a cell's game at a limited rate. */
     @Override
     public GameWatch game(Cell cell) {
-        return new GameWatch() {
-            private double nextSeconds;
-
-            @Override
-            public void turned(GameProgress game) {
-                if (progress.due() || watch.seconds() >= nextSeconds) {
-                    nextSeconds = watch.seconds() + GAME_SECONDS;
-                    progress.played(cell, game);
-                }
+        BooleanSupplier due = pauses();
+        return game -> {
+            if (due.getAsBoolean()) {
+                progress.played(cell, game);
             }
         };
     }
 
     @Override
+    public BooleanSupplier pauses() {
+        return new BooleanSupplier() {
+            private double nextSeconds;
+
+            @Override
+            public boolean getAsBoolean() {
+                double now = watch.seconds();
+                if (now < nextSeconds) {
+                    return false;
+                }
+                nextSeconds = now + REPORT_SECONDS;
+                return true;
+            }
+        };
+    }
+
+    @Override
+    public void simulated(Cell cell, long nowMicros, int before, int runs) {
+        progress.simulated(cell, nowMicros, durationMicros(cell), before, runs);
+    }
+
+    @Override
+    public void spread(Cell cell, long nowMicros) {
+        progress.spread(cell, nowMicros, durationMicros(cell));
+    }
+
+    private long durationMicros(Cell cell) {
+        return grid.scenario(cell).timing().durationMicros();
+    }
+
+    /** Returns whether a running cell would save a checkpoint if it were stopped now. */
+    boolean hasCellsToSave() {
+        return !dueSeconds.isEmpty();
+    }
+
+    @Override
     public void advanced(Cell cell, Simulator simulator, long durationMicros) {
         speed.advanced(cell.index(), simulator.messages());
-        progress.simulated(cell, simulator, durationMicros);
     }
 
     @Override
@@ -96,7 +127,7 @@ public final class RunWatch implements CellWatch {
 
     @Override
     public void ranLive(Cell cell, long nowMicros, long durationMicros) {
-        progress.ranLive(cell, (double) nowMicros / durationMicros);
+        progress.ranLive(cell, nowMicros, durationMicros);
     }
 
     @Override
@@ -141,13 +172,18 @@ public final class RunWatch implements CellWatch {
 
     @Override
     public void stopped(Cell cell, CheckpointFile file, long nowMicros) {
-        progress.say(cell + " was saved at " + Durations.text(nowMicros) + " in " + file.path()
-                + "; the same command resumes from there");
+        progress.say(cell + " was saved at " + rounded(nowMicros));
     }
 
     @Override
     public void resumed(Cell cell, long nowMicros) {
-        progress.say(cell + " resumes from a checkpoint at " + Durations.text(nowMicros));
+        progress.resumed(cell);
+        progress.say(cell + " resumes from a checkpoint at " + rounded(nowMicros));
+    }
+
+    /** Formats a time in whole seconds, or in milliseconds during the first second. */
+    private static String rounded(long micros) {
+        return Durations.text(micros - micros % (micros < 1_000_000 ? 1000 : 1_000_000));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package egoist.sim.run;
 
+import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.protocol.parameter.Durations;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.experiment.Cell;
@@ -12,16 +14,20 @@ import egoist.sim.run.internal.LivePlan;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.ScenarioReader;
 import egoist.sim.scenario.ScenarioRegistries;
+import egoist.sim.scenario.Sweep;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Names the settings that would shorten a long run most, and what each gives up. */
+/**
+ * Names the two choices that would shorten a long run most, with the time of each and what it gives up. A choice is
+ * estimated from the scenario that it results in, so one that the scenario refuses is never offered.
+ */
 final class Shortcuts {
     /** A shorter run gets no advice. */
     static final double LONG_SECONDS = 600;
@@ -30,152 +36,181 @@ final class Shortcuts {
     private static final int FEW_SEEDS = 3;
     private static final double LOWER_RATE = 0.1;
     private static final int MAX_SHOWN = 2;
-    private static final int TEXT_WIDTH = 75;
+    private static final int TEXT_WIDTH = 79;
 
     /** The faster forms of best response were compared with it from this size on, and over this many epochs. */
     private static final int MANY_PEERS = 1000;
 
     private static final int MANY_EPOCHS = 40;
 
-    /** The time of a game of bounded best response, as a share of that of exact best response. */
-    private static final double BOUNDED_SHARE = 0.05;
-
     /** A smaller share of the time is not worth another setting. */
     private static final double MIN_SAVING = 0.25;
 
-    /** The time grows at least with the square of the peers, except with partial views and in large games. */
-    private static final double HALF_THE_PEERS = 0.75;
-
-    /** Larger data files are not read again to check the advice, because a running study may need the memory. */
+    /** Larger data files are not read again for a choice, because a running study may need the memory. */
     private static final long MAX_CHECKED_BYTES = 20_000_000;
 
     private final RunSpec spec;
     private final Grid grid;
     private final List<Cell> cells;
+    private final Engine engine;
 
-    /** @param saving the share of the run's time */
-    private record Shortcut(String key, String value, double saving, String loss) {
-        String setting() {
-            return key + "=" + value;
-        }
-
-        /** Returns the option on a line of its own, so that it can be copied, and its effect below it. */
-        String text() {
-            String effect = "saves about " + Math.round(100 * saving) + " %, but " + loss;
-            return "  --set " + (key.contains("[") ? "'" + setting() + "'" : setting())
-                    + effect.replaceAll("(.{1," + TEXT_WIDTH + "})(?: |$)", System.lineSeparator() + "    $1");
+    private record Shortcut(List<String> settings, String loss) {
+        Shortcut(String key, Object value, String loss) {
+            this(List.of(key + "=" + value), loss);
         }
     }
 
-    private Shortcuts(RunSpec spec, Grid grid, List<Cell> cells) {
+    /** A shortcut, and the modelled time of the run with it. */
+    private record Choice(Shortcut shortcut, Time time) {
+        /** Returns the options on a line of their own, so that they can be copied, and their effect below them. */
+        String text(double scale) {
+            String options = shortcut.settings.stream()
+                    .map(setting -> " --set " + (setting.contains("[") ? "'" + setting + "'" : setting))
+                    .collect(Collectors.joining());
+            String effect = "    takes about " + Stopwatch.rough(time.seconds(scale)) + ", but " + shortcut.loss;
+            return "\n " + options + "\n" + Terminal.fitted(effect, TEXT_WIDTH, 4);
+        }
+    }
+
+    /** The elapsed seconds of a run's simulated cells and of its live ones. */
+    private record Time(double simulated, double live) {
+        /** @param scale how many times longer simulated cells take than the model says */
+        double seconds(double scale) {
+            return scale * simulated + live;
+        }
+    }
+
+    /** @param cells the cells that have yet to run */
+    Shortcuts(RunSpec spec, Grid grid, List<Cell> cells, Engine engine) {
         this.spec = spec;
         this.grid = grid;
         this.cells = cells;
+        this.engine = engine;
     }
 
-    /** Returns the advice for the cells that have yet to run; empty if there is none. */
-    static Optional<String> of(RunSpec spec, Grid grid, List<Cell> toRun) {
-        List<Cell> simulated =
-                toRun.stream().filter(cell -> !LivePlan.isLive(grid, cell)).toList();
-        return simulated.isEmpty() ? Optional.empty() : new Shortcuts(spec, grid, simulated).advice();
+    /** Estimates the elapsed time of the unchanged run, given the seconds that finished cells took. */
+    double seconds(Map<Cell, Double> took) {
+        return time(grid, cells, took).seconds(1);
     }
 
-    private Optional<String> advice() {
-        List<Shortcut> best = Stream.concat(
-                        best(policies()).stream(), best(Stream.of(epochs(), seeds(), duration(), rate())).stream())
+    private Time time(Grid of, List<Cell> selected, Map<Cell, Double> took) {
+        List<Cell> numbered = Grid.renumbered(selected);
+        int[] twins = of.twins(numbered);
+        List<Cell> toRun = numbered.stream()
+                .filter(cell -> twins[cell.index()] == cell.index())
+                .toList();
+        TimeEstimate simulated = TimeEstimate.of(
+                of, toRun.stream().filter(cell -> !LivePlan.isLive(of, cell)).toList(), took);
+        LivePlan live = new LivePlan(of, toRun, engine.liveAtOnce(), engine.liveHosts());
+        return new Time(
+                simulated.seconds() / Math.min(engine.atOnceInAll(), simulated.cores()),
+                live.cells().isEmpty() ? 0 : live.seconds());
+    }
+
+    /** Returns the advice for a run that is expected to take so many seconds; empty if there is none. */
+    Optional<String> advice(double seconds) {
+        Time modelled = time(grid, cells, Map.of());
+        double scale = modelled.simulated > 0 ? Math.max(0, seconds - modelled.live) / modelled.simulated : 1;
+        List<Choice> policies = worthwhile(policies().flatMap(this::estimated), seconds, scale);
+        Stream<Choice> shorter = Stream.of(epochs(), duration(), rate()).flatMap(this::estimated);
+        List<Choice> others = worthwhile(Stream.concat(seeds(), shorter), seconds, scale);
+        // If possible, one choice keeps the policies.
+        List<Choice> best = Stream.concat(policies.stream().limit(others.isEmpty() ? MAX_SHOWN : 1), others.stream())
+                .limit(MAX_SHOWN)
                 .toList();
         // The size is often what a study is about, so fewer peers are the last resort.
-        String lines = (best.isEmpty() ? best(Stream.of(peers())) : best)
-                .stream().map(each -> System.lineSeparator() + each.text()).collect(Collectors.joining());
+        String lines = (best.isEmpty() ? worthwhile(estimated(peers()), seconds, scale) : best)
+                .stream().map(each -> each.text(scale)).collect(Collectors.joining());
         return lines.isEmpty() ? Optional.empty() : Optional.of("to shorten this run:" + lines);
     }
 
-    private List<Shortcut> best(Stream<Shortcut> shortcuts) {
-        return shortcuts
-                .filter(each -> each.saving >= MIN_SAVING)
-                .sorted(Comparator.comparingDouble(each -> -each.saving))
-                .filter(this::isValid)
-                .limit(MAX_SHOWN)
+    /** Returns the choices that save enough of a run's seconds, the fastest first. */
+    private static List<Choice> worthwhile(Stream<Choice> choices, double seconds, double scale) {
+        return choices.filter(each -> each.time.seconds(scale) <= (1 - MIN_SAVING) * seconds)
+                .sorted(Comparator.comparingDouble(each -> each.time.seconds(scale)))
                 .toList();
     }
 
-    /** Returns whether the scenario accepts a setting, and does not vary it. */
-    private boolean isValid(Shortcut shortcut) {
+    /** Estimates a run in which all cells start anew; empty if the scenario does not allow the shortcut. */
+    private Stream<Choice> estimated(Shortcut shortcut) {
+        try {
+            return changed(shortcut)
+                    .map(other -> new Choice(shortcut, time(other, spec.cells(other, Map.of()), Map.of())))
+                    .filter(choice -> choice.time.seconds(1) > 0)
+                    .stream();
+        } catch (UserError e) {
+            // The option --only selects a policy or a size that the shortcut replaces.
+            return Stream.empty();
+        }
+    }
+
+    /** Returns the grid with a shortcut's settings, unless the scenario refuses or varies one of them. */
+    private Optional<Grid> changed(Shortcut shortcut) {
         Collection<Scenario> scenarios = grid.scenarios().values();
         if (scenarios.stream()
                 .flatMap(each -> each.axes().stream())
-                .anyMatch(axis -> axis.key().equals(shortcut.key))) {
-            return false;
+                .anyMatch(axis -> shortcut.settings.stream().anyMatch(each -> each.startsWith(axis.key() + "=")))) {
+            return Optional.empty();
         }
         long bytes = scenarios.stream()
                 .flatMap(each -> each.files().stream())
                 .distinct()
                 .mapToLong(file -> file.toFile().length())
                 .sum();
-        List<String> overrides = Stream.concat(spec.overrides().stream(), Stream.of(shortcut.setting()))
-                .toList();
-        return bytes > MAX_CHECKED_BYTES
-                || new ScenarioReader(ScenarioRegistries.standard(), OwnPrograms.none())
-                        .readSweep(spec.file(), spec.text(), overrides, spec.directory())
-                        .ok();
+        List<String> overrides = new ArrayList<>(spec.overrides());
+        if (bytes > MAX_CHECKED_BYTES) {
+            // A generated network of the same size takes the same time.
+            overrides.addAll(List.of("network={}", "peers=" + sizesUpTo(Integer.MAX_VALUE)));
+        }
+        overrides.addAll(shortcut.settings);
+        Sweep sweep = new ScenarioReader(ScenarioRegistries.standard(), OwnPrograms.none())
+                .readSweep(spec.file(), spec.text(), overrides, spec.directory())
+                .value();
+        return Optional.ofNullable(sweep).map(Grid::of);
     }
 
     /** Offers faster policies in place of exact best response. */
     private Stream<Shortcut> policies() {
-        return cells.stream().filter(this::isLargeExactGame).limit(1).flatMap(exact -> {
+        return cells.stream().filter(this::isLargeAndExact).limit(1).flatMap(exact -> {
             String key = "policies[" + exact.policy() + "]";
-            double share = saving(cell -> cell.policy() == exact.policy() && isLargeExactGame(cell) ? 1 : 0);
+            String bounded = PolicyProfile.nameOfOnly(PolicyProfile.Trait.FASTEST_SUBSTITUTE);
+            String loss = "peers know less and use their links both ways, so the cost is not that of best-response";
             return Stream.of(
                     new Shortcut(
                             key,
                             "{policy: sampled-best-response, sample: 100, epsilon: 0}",
-                            share * (1 - TimeEstimate.SAMPLED_SHARE),
-                            "it needs all " + MANY_EPOCHS
-                                    + " epochs to come close to the exact cost, and can end lower (by 2 % among 3,000 peers)"),
-                    new Shortcut(
-                            key,
-                            PolicyProfile.nameOfOnly(PolicyProfile.Trait.FASTEST_SUBSTITUTE),
-                            share * (1 - BOUNDED_SHARE),
-                            "its peers know less and use their links both ways, so its cost is not that of best-response"));
+                            "it needs " + MANY_EPOCHS
+                                    + " epochs to come close to the exact cost, and can end lower (by 2 % in a game of 3,000 peers)"),
+                    grid.scenario(exact).simulated()
+                            ? new Shortcut(List.of(key + "=" + bounded, "protocol.view=partial"), loss)
+                            : new Shortcut(key, bounded, loss));
         });
     }
 
     /** Parameters of the policy would be lost by replacing it. */
-    private boolean isLargeExactGame(Cell cell) {
+    private boolean isLargeAndExact(Cell cell) {
         Scenario scenario = grid.scenario(cell);
         Scenario.Chosen<WiringPolicy> policy = scenario.policies().get(cell.policy());
         return !PolicyProfile.orOwn(policy.name()).fasterVariant().isEmpty()
                 && policy.selection().values().isEmpty()
-                && !scenario.simulated()
                 && !scenario.publishes()
-                && scenario.game().epochs() >= MANY_EPOCHS
+                && (scenario.simulated() || scenario.game().epochs() >= MANY_EPOCHS)
                 && cell.metric().equals("delay")
                 && cell.peers() >= MANY_PEERS;
     }
 
-    private Shortcut epochs() {
-        double saving = saving(cell -> {
-            Scenario scenario = grid.scenario(cell);
-            int epochs = TimeEstimate.epochs(grid, cell);
-            return scenario.simulated()
-                    ? 0
-                    : (1 - TimeEstimate.messageShare(grid, cell))
-                            * Math.max(0, epochs - FEW_EPOCHS)
-                            / (epochs - 1 + TimeEstimate.firstEpoch(grid, cell));
-        });
+    private static Shortcut epochs() {
         return new Shortcut(
                 "game.epochs",
-                Integer.toString(FEW_EPOCHS),
-                saving,
+                FEW_EPOCHS,
                 "costs may not have settled, which can change the order of the policies (best response among 2,000 peers then costs 4 % more than after 40 epochs)");
     }
 
-    private Shortcut seeds() {
-        return new Shortcut(
-                "seeds",
-                Integer.toString(FEW_SEEDS),
-                saving(cell -> cell.seed() < FEW_SEEDS ? 0 : 1),
-                "intervals widen, so small leads become unclear");
+    /** Unlike the other choices, this one keeps the finished cells. */
+    private Stream<Choice> seeds() {
+        Shortcut fewer = new Shortcut("seeds", FEW_SEEDS, "intervals widen, so small leads become unclear");
+        List<Cell> left = cells.stream().filter(cell -> cell.seed() < FEW_SEEDS).toList();
+        return estimated(fewer).map(anew -> new Choice(fewer, time(grid, left, Map.of())));
     }
 
     /** Keeps the warm-up, and a quarter of the measured time. In a game, only its messages take that long. */
@@ -186,16 +221,9 @@ final class Shortcuts {
                 .mapToLong(scenario -> asWritten(scenario, quarter(scenario.timing())))
                 .max()
                 .orElse(0);
-        double saving = saving(cell -> {
-            Scenario scenario = grid.scenario(cell);
-            double kept =
-                    (double) micros / asWritten(scenario, scenario.timing().durationMicros());
-            return Math.max(0, 1 - kept) * (scenario.simulated() ? 1 : TimeEstimate.messageShare(grid, cell));
-        });
         return new Shortcut(
                 "duration",
                 Durations.text(micros),
-                saving,
                 "it measures a quarter of the time, and so misses rare and late events");
     }
 
@@ -216,42 +244,21 @@ final class Shortcuts {
                         scenario.messages().rate() / scenario.speedUp().factor())
                 .max()
                 .orElse(0);
-        double saving = saving(cell -> grid.scenario(cell).messages().classes().isEmpty()
-                ? (1 - LOWER_RATE) * TimeEstimate.messageShare(grid, cell)
-                : 0);
         return new Shortcut(
                 "messages.rate",
                 Numbers.text(LOWER_RATE * rate),
-                saving,
                 "links carry a tenth of the load, so queues are shorter");
     }
 
     private Shortcut peers() {
         int peers = cells.stream().mapToInt(Cell::peers).max().orElse(0) / 2;
-        double saving = saving(cell -> cell.peers() <= peers
-                ? 0
-                : grid.scenario(cell).partialViews() || grid.scenario(cell).largeGame(cell.peers())
-                        ? 0.5
-                        : HALF_THE_PEERS);
-        return new Shortcut(
-                "peers",
-                cells.stream()
-                        .map(cell -> Integer.toString(Math.min(cell.peers(), peers)))
-                        .distinct()
-                        .collect(Collectors.joining(",")),
-                saving,
-                "the order of the policies can change with the size");
+        return new Shortcut("peers", sizesUpTo(peers), "the order of the policies can change with the size");
     }
 
-    /** Returns the share of the estimated time that is saved, given the share that each cell saves. */
-    private double saving(ToDoubleFunction<Cell> share) {
-        double saved = 0;
-        double total = 0;
-        for (Cell cell : cells) {
-            double seconds = TimeEstimate.of(grid, List.of(cell), Map.of()).seconds();
-            saved += share.applyAsDouble(cell) * seconds;
-            total += seconds;
-        }
-        return saved / total;
+    private String sizesUpTo(int peers) {
+        return cells.stream()
+                .map(cell -> Integer.toString(Math.min(cell.peers(), peers)))
+                .distinct()
+                .collect(Collectors.joining(","));
     }
 }

@@ -1,5 +1,6 @@
 package egoist.sim.run;
 
+import egoist.cli.internal.Terminal;
 import egoist.text.internal.TextWidth;
 import java.io.PrintWriter;
 
@@ -38,6 +39,11 @@ final class StatusLine {
             shown = line;
         }
         err.flush();
+    }
+
+    /** Prints a message, and breaks its lines between words. */
+    void sayAbove(String message) {
+        printAbove(Terminal.fitted(message, columns, 2));
     }
 
     void printAbove(String message) {

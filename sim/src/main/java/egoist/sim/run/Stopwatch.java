@@ -21,6 +21,14 @@ public final class Stopwatch {
         return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() / 1e9;
     }
 
+    /** Formats an estimate without the digits that it cannot know, like {@code 5 min} or {@code 19 h}. */
+    static String rough(double seconds) {
+        if (seconds >= 3 * 3600) {
+            return Math.round(seconds / 3600) + " h";
+        }
+        return seconds < 120 || seconds >= 3570 ? text(seconds) : Math.round(seconds / 60) + " min";
+    }
+
     /** Formats a duration like {@code 0.8 s}, {@code 42 s}, {@code 3 min 20 s} or {@code 2 h 5 min}. */
     public static String text(double seconds) {
         if (seconds < 9.95) {

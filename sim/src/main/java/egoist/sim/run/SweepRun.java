@@ -3,9 +3,7 @@ package egoist.sim.run;
 import egoist.cli.UserError;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
-import egoist.sim.experiment.CellWatch;
 import egoist.sim.experiment.Grid;
-import egoist.sim.experiment.TimeEstimate;
 import egoist.sim.realtime.internal.LiveModule;
 import egoist.sim.report.Summary;
 import egoist.sim.report.compare.internal.Answer;
@@ -120,7 +118,7 @@ public final class SweepRun {
         while (true) {
             cells = spec.cells(grid, seeds);
             preparation.before(cells);
-            round();
+            round(interruption);
             rows = folder.summary(reference());
             folder.declareOutcomes();
             if (spec.untilCi() == 0
@@ -142,7 +140,7 @@ public final class SweepRun {
         }
     }
 
-    private void round() throws IOException {
+    private void round(Interruption interruption) throws IOException {
         int columns = Integer.getInteger("egoist.terminal", 0);
         int[] twins = grid.twins(cells);
         List<String> outdated = folder.store().ranOnOtherNodes(LiveModule::driver, LivePlan.keys(grid, cells, keys));
@@ -168,17 +166,18 @@ public final class SweepRun {
             folder.store().runOn(LiveModule.driver(), LivePlan.keys(grid, toRun, keys));
         }
         TimeLeft timeLeft = new TimeLeft(grid, toRun, engine.atOnceInAll(), live);
-        timeLeft.ranEarlier(DryRun.took(grid, keys, folder.store()));
+        Map<Cell, Double> took = DryRun.took(grid, keys, folder.store());
+        timeLeft.ranEarlier(took);
         StatusLine status = new StatusLine(
                 err, columns, !System.getenv().getOrDefault("TERM", "dumb").equals("dumb"));
         ProvisionalValues values = new ProvisionalValues(folder.question());
         try (AwakeClock clock = new AwakeClock(new Stopwatch()::seconds);
                 Progress progress = new Progress(status, cells.size(), timeLeft, values, quiet, clock::seconds)) {
-            TimeEstimate modelled = TimeEstimate.of(grid, toRun, Map.of());
-            progress.adviseIfLong(
-                    modelled.seconds() / Math.min(engine.atOnceInAll(), modelled.cores()),
-                    () -> Shortcuts.of(spec, grid, toRun));
-            CellWatch watch = new RunWatch(progress, speed, folder.store(), keys, checkpointSeconds);
+            RunWatch watch = new RunWatch(grid, progress, speed, folder.store(), keys, checkpointSeconds);
+            interruption.during(progress::close, watch::hasCellsToSave);
+            Shortcuts shortcuts = new Shortcuts(spec, grid, toRun, engine);
+            progress.adviseIfLong(shortcuts.seconds(took), shortcuts::advice);
+            clock.everySecond(progress::report);
             Engine.Work work = new Engine.Work(spec, grid, cells, twins, folder.store(), keys, watch);
             complete = engine.run(
                     work, folder.begin(progress::done, progress::finished, failFast ? engine::stop : () -> {}));

@@ -13,6 +13,7 @@ import egoist.sim.run.internal.LivePlan;
 import egoist.sim.store.StoredRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -114,11 +115,11 @@ public final class ThreadPoolEngine implements Engine {
         };
     }
 
-    /** Wraps {@code run} so that it records the run time of each newly computed cell. */
+    /** Wraps {@code run} so that it records the run time of each cell that it computes from the beginning. */
     private static CellRun timed(CellRun run, Work work) {
         return (cell, stopping) -> {
             String key = work.keys().key(cell);
-            boolean kept = work.store().has(key);
+            boolean kept = work.store().has(key) || Files.exists(work.store().checkpoint(key));
             Stopwatch watch = new Stopwatch();
             Replication replication = run.run(cell, stopping);
             if (!kept && replication != null) {

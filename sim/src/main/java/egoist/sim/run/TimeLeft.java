@@ -6,15 +6,17 @@ import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.TimeEstimate;
 import egoist.sim.game.GameProgress;
 import egoist.sim.run.internal.LivePlan;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.DoubleSupplier;
 
 /**
- * Estimates the remaining time of a run. Running cells are extrapolated from their progress, and waiting cells from
+ * Estimates the remaining time of a run. Running cells are extrapolated from their recent speed, and waiting cells from
  * similar cells that are running or finished. Live cells take the real time that their plan gives. Times are in
  * seconds since the start of the run. Thread-safe.
  *
@@ -22,17 +24,27 @@ import java.util.Set;
  */
 @Internal
 public final class TimeLeft {
-    /**
-     * The share of its work that a running cell must have completed before its total run time is estimated from its
-     * progress so far.
-     */
+    /** A cell whose first reported share is larger has not started from the beginning. */
     private static final double MIN_PROGRESS = 0.002;
 
     /** Until a cell has done this share, a finished seed of the same policy predicts its time better. */
     private static final double RELIABLE_PROGRESS = 0.1;
 
+    /** Java compiles the code during the first seconds of a run, so a cell is slower then. */
+    private static final double COMPILING_SECONDS = 10;
+
+    /** More frequent reports of a cell are ignored. */
+    private static final double REPORT_SECONDS = 0.05;
+
+    /** The time between two marks, as a share of the time for which the cell has run. */
+    private static final double MARK_SPACING = 0.05;
+
     private final Grid grid;
     private final int atOnce;
+
+    /** The number of cores that each cell keeps busy. */
+    private final double coresEach;
+
     private final Set<Cell> waiting;
     private final Map<Cell, CellProgress> underway = new LinkedHashMap<>();
     private final Map<Cell, Double> took = new LinkedHashMap<>();
@@ -41,26 +53,44 @@ public final class TimeLeft {
     private int liveStarted;
     private double lastLiveStart;
 
-    /**
-     * The progress of a running cell: its start time, the share of work done then (above 0 after a checkpoint), and
-     * the share done now.
-     */
+    /** The share of its work that a cell had done at a time. */
+    private record Mark(double seconds, double share) {}
+
+    /** The progress of a running cell. */
     private static final class CellProgress {
         final double since;
-        /** The time from which progress is extrapolated. */
-        double from;
 
-        double first = -1;
+        /** The marks of about the latter half of its time, so that a slow start is forgotten. */
+        final List<Mark> marks = new ArrayList<>();
+
+        double reported = Double.NEGATIVE_INFINITY;
+        double first;
         double share;
+        boolean resumed;
 
         CellProgress(double since) {
             this.since = since;
-            this.from = since;
+        }
+
+        void reach(double reached, double now) {
+            first = marks.isEmpty() ? reached : first;
+            share = reached;
+            reported = now;
+            if (marks.isEmpty() || now - marks.get(marks.size() - 1).seconds > MARK_SPACING * (now - since)) {
+                marks.add(new Mark(now, reached));
+            }
+            while (marks.size() > 1 && marks.get(1).seconds <= (since + now) / 2) {
+                marks.remove(0);
+            }
+        }
+
+        boolean hasSpeed() {
+            return !marks.isEmpty() && share > marks.get(0).share;
         }
 
         /** Extrapolates the seconds that the whole cell takes. */
         double whole(double now) {
-            return (now - from) / (share - first);
+            return (now - marks.get(0).seconds) / (share - marks.get(0).share);
         }
     }
 
@@ -82,6 +112,9 @@ public final class TimeLeft {
         this.liveWaiting = new LinkedHashSet<>(live.cells());
         this.liveSecondsLeft = live.secondsLeft();
         waiting.removeAll(liveWaiting);
+        double cores = Math.min(
+                atOnce, TimeEstimate.of(grid, List.copyOf(waiting), Map.of()).cores());
+        this.coresEach = Math.max(1, cores / Math.max(1, waiting.size()));
     }
 
     /** Records the run time of a finished cell whose start was not reported. */
@@ -109,7 +142,9 @@ public final class TimeLeft {
     public synchronized void at(Cell cell, double share) {
         CellProgress progress = underway.get(cell);
         if (progress != null) {
-            progress.first = progress.first < 0 ? (share < MIN_PROGRESS ? 0 : share) : progress.first;
+            if (progress.marks.isEmpty()) {
+                progress.reach(share < MIN_PROGRESS ? 0 : share, progress.since);
+            }
             progress.share = share;
         }
     }
@@ -119,27 +154,45 @@ public final class TimeLeft {
         int epochs = TimeEstimate.epochs(grid, cell);
         double first = TimeEstimate.firstEpoch(grid, cell);
         double share = game.even() ? game.share() : game.share(epochs, first, TimeEstimate.grows(grid, cell));
-        afterPreparation(cell, share, now);
+        afterPreparation(cell, () -> share * (1 - TimeEstimate.messageShare(grid, cell)), now);
+    }
+
+    /** Records the share of their duration for which the messages that follow a game have spread. */
+    void spread(Cell cell, double share, double now) {
+        afterPreparation(cell, () -> 1 - (1 - share) * TimeEstimate.messageShare(grid, cell), now);
+    }
+
+    /** Records the progress of one of a cell's simulations, of which {@code before} have finished. */
+    void simulated(Cell cell, long nowMicros, int before, int runs, double now) {
+        afterPreparation(cell, () -> (before + TimeEstimate.shareUntil(grid, cell, nowMicros)) / runs, now);
+    }
+
+    /** Records that a running cell has jumped to its checkpoint, which says nothing about its speed. */
+    synchronized void resumed(Cell cell) {
+        CellProgress progress = underway.get(cell);
+        if (progress != null) {
+            progress.marks.clear();
+            progress.resumed = true;
+        }
     }
 
     /**
      * Records the progress of a cell that spends a long time on preparation, such as a game with its network. Its
      * speed is measured from its first progress on.
      */
-    synchronized void afterPreparation(Cell cell, double share, double now) {
+    synchronized void afterPreparation(Cell cell, DoubleSupplier share, double now) {
         CellProgress progress = underway.get(cell);
-        if (progress != null && share > 0) {
-            if (progress.first < 0) {
-                progress.first = share;
-                progress.from = now;
+        if (progress != null && now - progress.reported >= REPORT_SECONDS) {
+            double reached = share.getAsDouble();
+            if (reached > 0) {
+                progress.reach(reached, now);
             }
-            progress.share = share;
         }
     }
 
     public synchronized void ended(Cell cell, double now) {
         CellProgress progress = underway.remove(cell);
-        if (progress != null) {
+        if (progress != null && !progress.resumed) {
             took.put(cell, now - progress.since);
         }
     }
@@ -154,13 +207,20 @@ public final class TimeLeft {
                 .sum();
     }
 
-    /** Returns the estimated remaining seconds, or NaN if there is no basis for an estimate yet. */
+    /** Returns the estimated remaining seconds, or NaN if no time has been measured or planned yet. */
     public synchronized double seconds(double now) {
+        if (liveStarted > 0 || !took.isEmpty() || underway.values().stream().anyMatch(CellProgress::hasSpeed)) {
+            return expected(now);
+        }
+        return liveWaiting.isEmpty() ? Double.NaN : liveSecondsLeft[0];
+    }
+
+    /** Returns the estimated remaining seconds, which come from a model until a time has been measured. */
+    synchronized double expected(double now) {
         if (liveStarted > 0) {
             return Math.max(0, liveSecondsLeft[liveStarted] - (now - lastLiveStart));
         }
-        double simulated = simulatedSeconds(now);
-        return liveWaiting.isEmpty() ? simulated : (Double.isNaN(simulated) ? 0 : simulated) + liveSecondsLeft[0];
+        return simulatedSeconds(now) + (liveWaiting.isEmpty() ? 0 : liveSecondsLeft[0]);
     }
 
     private double simulatedSeconds(double now) {
@@ -168,24 +228,38 @@ public final class TimeLeft {
         double longest = 0;
         double work = 0;
         underway.forEach((cell, progress) -> {
-            double needed = hasFinishedSeed(cell) ? RELIABLE_PROGRESS : MIN_PROGRESS;
-            if (progress.share - progress.first > needed && progress.first >= 0) {
-                known.put(cell, progress.whole(now));
+            if (progress.hasSpeed()
+                    && (progress.share - progress.first > RELIABLE_PROGRESS || !hasFinishedSeed(cell))) {
+                known.put(cell, whole(cell, progress, now));
             }
         });
-        if (known.isEmpty()) {
-            return Double.NaN;
-        }
         for (Map.Entry<Cell, CellProgress> entry : underway.entrySet()) {
             Double whole = known.get(entry.getKey());
+            CellProgress progress = entry.getValue();
             double left = whole == null
-                    ? Math.max(0, estimate(List.of(entry.getKey()), known) - now + entry.getValue().since)
-                    : whole * (1 - entry.getValue().share);
+                    ? Math.max(
+                            0, estimate(List.of(entry.getKey()), known) * (1 - progress.first) - now + progress.since)
+                    : whole * (1 - progress.share);
             longest = Math.max(longest, left);
             work += left;
         }
         work += estimate(waiting, known);
         return Math.max(longest, work / atOnce);
+    }
+
+    /**
+     * Estimates the seconds that a running cell takes in all. Its first epoch says little about the others, so the weight
+     * moves gradually from the model to the measured speed. It does so sooner if the model is far too low, as it is for
+     * a slow script. A game's first turns are its slowest, so a game that beats the model is believed at once.
+     */
+    private double whole(Cell cell, CellProgress progress, double now) {
+        double modelled = estimate(List.of(cell), took);
+        double seen = Math.max(progress.share - progress.first, (now - progress.since) / modelled);
+        double start = Math.min(RELIABLE_PROGRESS, TimeEstimate.startShare(grid, cell));
+        double weight = Math.min(1, Math.min(seen / start, now / COMPILING_SECONDS));
+        double measured = progress.whole(now);
+        double blended = modelled * StrictMath.pow(measured / modelled, weight);
+        return grid.scenario(cell).simulated() ? blended : Math.min(measured, blended);
     }
 
     private boolean hasFinishedSeed(Cell cell) {
@@ -196,6 +270,6 @@ public final class TimeLeft {
     }
 
     private double estimate(Collection<Cell> cells, Map<Cell, Double> known) {
-        return TimeEstimate.of(grid, List.copyOf(cells), known).seconds();
+        return TimeEstimate.of(grid, List.copyOf(cells), known).seconds() / (known.isEmpty() ? coresEach : 1);
     }
 }

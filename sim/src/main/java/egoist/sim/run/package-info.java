@@ -7,7 +7,7 @@
  *
  * <ul>
  *   <li>What to run: {@code RunSpec}, {@code Shard}, {@code SeedsUntil}, {@code ShippedScenarios}; {@code DryRun}
- *       estimates the cost.
+ *       estimates the cost, and {@code Shortcuts} offers faster choices.
  *   <li>Execution: {@code SweepRun}, {@code Engine}, {@code ThreadPoolEngine}, {@code Interruption}; {@code RunWatch}
  *       schedules checkpoints.
  *   <li>Output: {@code RunFolder}, {@code Manifest}, {@code ProgramCopies}, {@code CellNotes}, {@code MeasureNotes}.
@@ -18,8 +18,8 @@
  *
  * <h2>Threads</h2>
  *
- * <p>The engine's threads run cells and report to the progress classes, which synchronize. Signal handlers only stop
- * the engine.
+ * <p>The engine's threads run cells and report to the progress classes, which synchronize. Signal handlers only clear
+ * the display and stop the engine. The thread of {@code AwakeClock} updates the display while no cell reports.
  *
  * <h2>Invariants</h2>
  *

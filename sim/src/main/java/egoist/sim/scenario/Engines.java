@@ -31,12 +31,12 @@ public final class Engines {
             return "";
         }
         if (!scenario.quick() || scenario.groups().all().stream().anyMatch(group -> group.loss() > 0)) {
-            return "plain engine";
+            return "slowed by simulating every message";
         }
         List<String> parts = new ArrayList<>();
         Parameters protocol = scenario.protocol();
         if (protocol.micros("flood-pacing") > 0) {
-            parts.add("announcements");
+            parts.add("announcement");
         }
         boolean measuring = protocol.micros("link-ping") > 0
                 || protocol.flag("ignore-noise")
@@ -45,12 +45,12 @@ public final class Engines {
                 || protocol.choice("audit").equals("coordinates")
                 || scenario.metrics().stream().anyMatch(metric -> !metric.name().equals("delay"));
         if (measuring && !scenario.floods()) {
-            parts.add("pings");
+            parts.add("ping");
         }
         if (scenario.faults().stream().anyMatch(fault -> fault.fromMicros() < fault.untilMicros())) {
-            parts.add("fault periods");
+            parts.add("message during faults");
         }
-        return parts.isEmpty() ? "" : "plain engine for " + String.join(" and ", parts);
+        return parts.isEmpty() ? "" : "slowed by simulating every " + String.join(" and every ", parts);
     }
 
     /**

@@ -150,10 +150,9 @@ class InterruptionTest {
     void aLongSimulationIsSavedAndResumes() throws IOException, InterruptedException {
         Path out = folder.resolve("out");
         String first = interruptedSimulation(out);
-        Matcher kept = Pattern.compile("was saved at (.+) in (.+\\.checkpoint); the same command resumes from there")
-                .matcher(first);
+        Matcher kept = Pattern.compile("was saved at (.+)").matcher(first);
         assertTrue(kept.find(), first);
-        assertTrue(Files.exists(Path.of(kept.group(2))), first);
+        assertTrue(first.contains("saving the running cells") && newestCheckpointMillis(out) > 0, first);
         String second = interruptedSimulation(out);
         assertTrue(second.contains("resumes from a checkpoint at " + kept.group(1)), first + second);
         Matcher later = kept.pattern().matcher(second);

@@ -251,25 +251,29 @@ class ShortAnswerTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "{peers: 3000, seeds: 1}|--set 'policies[0]=bounded-best-response' saves about 95 %",
-                "{peers: 4000, seeds: 1, game: {epochs: 30, start: joins}}|--set game.epochs=10 saves about 46 %",
-                "{peers: 2000, seeds: 30, game: {epochs: 30}}|--set seeds=3 saves about 90 %, but intervals widen, so small leads become unclear --set game.epochs=10",
+                "{peers: 3000, seeds: 1}|--set 'policies[0]=bounded-best-response' takes about T",
+                "{peers: 4000, seeds: 1, game: {epochs: 30, start: joins}}|--set game.epochs=10 takes about T",
+                "{peers: 2000, seeds: 30, game: {epochs: 30}}|--set seeds=3 takes about T, but intervals widen, so small leads become unclear --set game.epochs=10",
                 "{peers: 5000, seeds: 1, game: {epochs: 10}}|--set peers=2500",
-                "{peers: 2000, seeds: 1, mode: protocol, duration: 10h, warmup: 2h}|--set duration=4h saves about 60 %",
+                "{peers: 900, seeds: 2, mode: protocol, duration: 10h, warmup: 2h}|--set duration=4h takes about T",
                 "{peers: [100, 200, 5000], seeds: 1, game: {epochs: 10}}|--set peers=100,200,2500",
                 "{peers: 4000, seeds: 1, game: {epochs: 30, measure-epochs: 15, warmup-epochs: 15}}|--set peers=2000",
                 "{peers: 4000, seeds: 1, sweep: {game.epochs: [20, 30]}}|--set peers=2000",
-                "{peers: 2000, seeds: 1, mode: protocol, duration: 4h, faults: [{fault: partition, peers: 20%, from: 3h, until: 200m}]}|--set peers=1000",
-                "{peers: 2000, seeds: 1, mode: protocol, duration: 10h, warmup: 2h, speed-up: 4}|--set duration=4h saves about 60 %",
-                "{peers: 500, seeds: 1, duration: 10h, messages: {repair: false, rate: 500}}|--set messages.rate=50 saves about 90 %,"
+                "{peers: 900, seeds: 2, mode: protocol, duration: 4h, faults: [{fault: partition, peers: 20%, from: 3h, until: 200m}]}|--set peers=450",
+                "{peers: 900, seeds: 2, mode: protocol, duration: 10h, warmup: 2h, speed-up: 4}|--set duration=4h takes about T",
+                "{peers: 500, seeds: 1, duration: 10h, messages: {repair: false, rate: 500}}|--set messages.rate=50 takes about T,"
                         + " but links carry a tenth of the load, so queues are shorter --set duration=",
+                "{peers: 5000, mode: protocol}|--set 'policies[0]=bounded-best-response' --set protocol.view=partial takes about T",
+                "{peers: 8, seeds: 1, mode: live}|--set duration=22m takes about T",
                 "{peers: 100, seeds: 1}|"
             })
     void aLongRunSaysHowToShortenIt(String settings, String advice) throws IOException {
         String out = flat(run(settings.replaceFirst("}$", ", k: 5, policies: [best-response]}"), "--dry-run", "-j", "1")
                 .expect(0)
                 .out());
-        assertTrue(advice == null ? !out.contains("shorten") : out.contains("to shorten this run: " + advice), out);
+        String timeless = out.replaceAll("takes about [^,]+", "takes about T");
+        assertTrue(
+                advice == null ? !out.contains("shorten") : timeless.contains("to shorten this run: " + advice), out);
     }
 
     @ParameterizedTest

@@ -20,13 +20,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks that a simulation gives the same results as an uninterrupted one if it is stopped and resumed, including when
@@ -41,6 +45,8 @@ class CheckpointedRunTest {
     private Scenario scenario;
     private Cell cell;
     private final List<String> events = new ArrayList<>();
+    private BooleanSupplier pauses = () -> false;
+    private int checkpointSteps = 3;
 
     @BeforeEach
     void makePlan() throws IOException {
@@ -86,8 +92,13 @@ class CheckpointedRunTest {
             }
 
             @Override
+            public BooleanSupplier pauses() {
+                return pauses;
+            }
+
+            @Override
             public boolean due(Cell which) {
-                return asked.incrementAndGet() % 3 == 0;
+                return asked.incrementAndGet() % checkpointSteps == 0;
             }
 
             @Override
@@ -149,6 +160,30 @@ class CheckpointedRunTest {
         assertEquals(
                 List.of("resumed at 40000000", "resumed at 80000000", "resumed at 120000000", "resumed at 160000000"),
                 events);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "peers: 20, policies: [best-response]",
+                "peers: 20, policies: [best-response], messages: {rate: 1}, faults: [{fault: partition, peers: 20%, from: 9s, until: 20s}]",
+                "peers: 100, policies: [bounded-best-response], protocol.view: partial"
+            })
+    void aStopBetweenAnyTwoEventsChangesNothing(String settings) throws IOException {
+        plan("{mode: protocol, k: 3, seeds: 1, duration: 60s, warmup: 5s, sample: 2500ms, history: true,"
+                + " protocol.epoch: 10s, churn: {model: exponential, session: 1m, absence: 10s}, " + settings + "}");
+        checkpointSteps = Integer.MAX_VALUE;
+        Replication expected = run(watch("me"), Integer.MAX_VALUE);
+        String history = HistoryRows.text(folder);
+        SplittableRandom random = new SplittableRandom(1);
+        pauses = random::nextBoolean;
+        for (int stops = 0; stops < 8; stops++) {
+            assertNull(run(watch("me"), random.nextInt(1, 8)));
+        }
+        assertSame(expected, run(watch("me"), Integer.MAX_VALUE));
+        assertEquals(history, HistoryRows.text(folder));
+        assertTrue(events.stream().allMatch(each -> each.startsWith("resumed")), events::toString);
+        assertTrue(events.stream().anyMatch(each -> !each.endsWith("000000")), events::toString);
     }
 
     @Test

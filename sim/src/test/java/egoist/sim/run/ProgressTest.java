@@ -59,7 +59,7 @@ class ProgressTest {
                     0,
                     List.of(new Measured("stretch", "p95", 3))));
         }
-        progress.adviseIfLong(0, () -> Optional.of("use fewer seeds"));
+        progress.adviseIfLong(0, left -> Optional.of("use fewer seeds"));
         progress.began(slow);
         progress.measured(slow, 82.2);
         for (int turn = 0; turn <= 60_000; turn += 100) {
@@ -87,20 +87,21 @@ class ProgressTest {
             play(progress, 1200);
             assertEquals(
                     List.of(
+                            "this run will take about 20 min, by a rough first estimate",
                             "use fewer seeds",
                             "provisional cost (ms), 2000 peers, k = 5:",
                             "  best-response  seed 0 now costs 82.2 ms",
                             "  k-random       150.5 in 2 seeds",
-                            "[=======   ] 0/1, about 5 min left; epoch 31/40, turn 0/2000"),
+                            "[=======   ] 0/1 cell, about 5 min left; epoch 31/40, turn 0/2000"),
                     screen());
         }
-        assertEquals("", screen().get(4));
+        assertEquals("", screen().get(5));
     }
 
     @Test
     void aShortRunShowsOnlyABarThatFitsTheTerminal() {
-        play(progress(30, "cost", false), 55);
-        assertEquals(List.of("[=======   ] 0/1, about 14 s"), screen());
+        play(progress(35, "cost", false), 55);
+        assertEquals(List.of("[=======   ] 0/1 cell, about 14 s"), screen());
     }
 
     @Test
@@ -114,6 +115,21 @@ class ProgressTest {
     }
 
     @Test
+    void theLineMovesWithinASimulatedSecondAndStaysAwayOnceClosed() {
+        Progress progress = progress(80, "cost", false);
+        progress.began(slow);
+        assertTrue(screen().get(0).endsWith(" min left; preparing"), err::toString);
+        now = 1;
+        progress.simulated(slow, 430_000, 3_600_000_000L, 0, 1);
+        assertTrue(screen().get(0).endsWith(" min left; simulated 0.43 of 3600 s"), err::toString);
+        progress.close();
+        now = 2;
+        progress.report();
+        progress.say("saved");
+        assertEquals(List.of("saved", ""), screen());
+    }
+
+    @Test
     void aQuietRunPrintsOnlyWarnings() {
         Progress progress = progress(80, "cost", true);
         play(progress, 1200);
@@ -123,9 +139,9 @@ class ProgressTest {
 
     @Test
     void aRunOfOverTenMinutesGetsAdviceAtOnce() {
-        progress(0, "cost", false).adviseIfLong(600, () -> Optional.of("short"));
-        progress(0, "cost", false).adviseIfLong(601, () -> Optional.of("long"));
-        assertEquals("long", err.toString().strip());
+        progress(0, "cost", false).adviseIfLong(600, left -> Optional.of("short"));
+        progress(0, "cost", false).adviseIfLong(601, left -> Optional.of("long"));
+        assertEquals(List.of("this run will take about 10 min, by a rough first estimate", "long", ""), screen());
     }
 
     @ParameterizedTest

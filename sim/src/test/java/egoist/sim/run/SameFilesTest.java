@@ -32,7 +32,7 @@ class SameFilesTest {
                 "flood-workload peers=50"
             })
     void bothEnginesWriteTheSame(String run) throws IOException {
-        Path plain = results(run, "plain", "plain engine; results");
+        Path plain = results(run, "plain", "simulating every message; results");
         Path quick = results(run, "quick", "; results");
         int files = 0;
         try (DirectoryStream<Path> written = Files.newDirectoryStream(plain, "*.csv")) {

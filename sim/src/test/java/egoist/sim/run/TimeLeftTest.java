@@ -87,9 +87,9 @@ class TimeLeftTest {
         Cell cell = slow.get(0);
         TimeLeft left = new TimeLeft(grid, List.of(cell), 1);
         left.began(cell, 0);
-        left.afterPreparation(cell, 0, 50);
-        left.afterPreparation(cell, 0.01, 100);
-        left.afterPreparation(cell, 0.11, 110);
+        left.afterPreparation(cell, () -> 0, 50);
+        left.afterPreparation(cell, () -> 0.01, 100);
+        left.afterPreparation(cell, () -> 0.11, 110);
         assertEquals(89, left.seconds(110), 1e-6);
     }
 
@@ -155,6 +155,38 @@ class TimeLeftTest {
         TimeLeft left = new TimeLeft(grid, slow.subList(1, 3), 1);
         left.ranEarlier(Map.of(slow.get(0), 100.0, slow.get(1), 7.0));
         assertEquals(200, left.seconds(0), 1e-6);
+    }
+
+    @Test
+    void aCostlyStartDoesNotDominateTheEstimate() {
+        Grid large = ProgressRecorder.grid("{mode: protocol, peers: 5000, k: 5, policies: [best-response]}");
+        Cell cell = large.cells().get(0);
+        TimeLeft left = new TimeLeft(large, large.cells(), 1);
+        double modelled = left.expected(0);
+        left.began(cell, 0);
+        for (int second = 1; second <= 10; second++) {
+            left.simulated(cell, second * 1_000_000L, 0, 1, 30 * second);
+            assertEquals(1, left.expected(30 * second) / modelled, 0.3, "at this speed, a cell would take 30 hours");
+        }
+    }
+
+    @Test
+    void aShortCellSaysLittleAboutALongOne() {
+        Grid large = ProgressRecorder.grid("{peers: 3000, k: 5, policies: [k-random, best-response]}");
+        TimeLeft left = new TimeLeft(large, large.cells(), 1);
+        double modelled = left.expected(0);
+        left.ran(large.cells().get(0), 20);
+        assertEquals(1, left.expected(20) / modelled, 0.3);
+    }
+
+    @Test
+    void theRestOfAResumedCellIsNotTakenForAWholeOne() {
+        TimeLeft left = new TimeLeft(grid, slow, 1);
+        left.ran(slow.get(0), 100);
+        left.began(slow.get(1), 0);
+        left.resumed(slow.get(1));
+        left.ended(slow.get(1), 2);
+        assertEquals(100, left.seconds(2), 1e-6);
     }
 
     @Test

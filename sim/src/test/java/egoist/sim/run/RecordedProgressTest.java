@@ -1,0 +1,65 @@
+package egoist.sim.run;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.sim.experiment.Cell;
+import egoist.sim.experiment.Grid;
+import egoist.sim.game.GameProgress;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Judges the estimate of the time left on traces of real runs, which {@link ProgressRecorder} has printed. */
+class RecordedProgressTest {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "game-350",
+                "game-500",
+                "game-700",
+                "full-200",
+                "full-500",
+                "full-1000",
+                "partial-1000",
+                "partial-2000",
+                "partial-5000"
+            })
+    void afterAFifthOfARunTheEstimateIsWithinAFactorOfTwo(String name) throws IOException {
+        List<String> trace = Files.readAllLines(Path.of("src/test/resources/progress", name + ".txt"));
+        List<Double> ratios = ratios(trace);
+        assertTrue(ratios.size() > 10 && ratios.stream().allMatch(ratio -> ratio > 0.5 && ratio < 2), ratios::toString);
+    }
+
+    /** Returns the ratios of the estimated to the true time left, from a fifth of the run to nine tenths. */
+    private static List<Double> ratios(List<String> trace) {
+        Grid grid = ProgressRecorder.grid(trace.get(0));
+        Cell cell = grid.cells().get(0);
+        double end = Double.parseDouble(trace.get(trace.size() - 1));
+        TimeLeft left = new TimeLeft(grid, List.of(cell), 1);
+        left.began(cell, 0);
+        List<Double> ratios = new ArrayList<>();
+        for (String line : trace.subList(1, trace.size() - 1)) {
+            String[] fields = line.split(" ", -1);
+            double now = Double.parseDouble(fields[0]);
+            if (grid.scenario(cell).simulated()) {
+                left.simulated(cell, Long.parseLong(fields[1]), 0, 1, now);
+            } else {
+                left.played(cell, game(fields, grid.scenario(cell).game().epochs(), cell.peers()), now);
+            }
+            if (now >= 0.2 * end && now <= 0.9 * end) {
+                ratios.add(left.expected(now) / (end - now));
+            }
+        }
+        return ratios;
+    }
+
+    private static GameProgress game(String[] fields, int planned, int peers) {
+        int epochs = Integer.parseInt(fields[1]);
+        int turns = Integer.parseInt(fields[2]);
+        return new GameProgress(epochs, planned, Boolean.parseBoolean(fields[3]), turns, peers, 0, 1);
+    }
+}
