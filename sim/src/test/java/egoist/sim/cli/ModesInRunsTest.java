@@ -104,6 +104,18 @@ class ModesInRunsTest {
     }
 
     @Test
+    void aRunOnHostsIsComparedWithItsSimulationByItsLiveCells() {
+        String hosts = "src/test/resources/released/88cfc420/results-hosts";
+        String simulated = path("simulated");
+        egoist("run", hosts + "/simulation.yaml", "--out", simulated).expect(0);
+        for (List<String> pair : List.of(List.of(hosts, simulated), List.of(simulated, hosts))) {
+            String compared = egoist("compare", pair.get(0), pair.get(1)).out();
+            assertTrue(compared.contains("only mode live is compared"), compared);
+            assertFalse(compared.contains("equal"), compared);
+        }
+    }
+
+    @Test
     void shardsMergeToTheSameComparison() throws IOException {
         run("part-1", "--shard", "1/2");
         run("part-2", "--shard", "2/2");

@@ -1,5 +1,6 @@
 package egoist.sim.report.compare.internal;
 
+import egoist.sim.network.internal.HostDelays;
 import egoist.sim.report.results.InvalidResultsException;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.internal.FolderModes;
@@ -18,7 +19,8 @@ public final class ModeChoice {
 
     /**
      * Returns the mode of {@code own} that is compared with {@code other}: the same mode, or for a recording the most
-     * realistic simulated one. Empty if both folders or neither have an axis of modes.
+     * realistic simulated one. A run on several hosts meets its simulation with its live cells, because its simulated cells
+     * are that simulation. Empty if both folders or neither have an axis of modes.
      *
      * @throws InvalidResultsException if there is no such mode
      */
@@ -28,6 +30,12 @@ public final class ModeChoice {
             return "";
         }
         String single = FolderModes.single(other);
+        if (single.equals(Mode.PROTOCOL.toString())
+                && modes.contains(Mode.LIVE.toString())
+                && hasHostDelays(own)
+                && hasHostDelays(other)) {
+            return Mode.LIVE.toString();
+        }
         List<String> wanted = single.equals(FolderModes.RECORDED)
                 ? List.of(Mode.PROTOCOL.toString(), Mode.GAME.toString(), Mode.LIVE.toString())
                 : modes.size() == 1 ? modes : List.of(single);
@@ -59,6 +67,14 @@ public final class ModeChoice {
                     .advising(Remedy.set("protocol.defaults", "node").followedBy(" in the other")));
         }
         return notes;
+    }
+
+    private static boolean hasHostDelays(ResultFolder folder) {
+        return !folder.manifest()
+                .path("network")
+                .path(HostDelays.KEY)
+                .asString("")
+                .isBlank();
     }
 
     private static String described(ResultFolder folder) {
