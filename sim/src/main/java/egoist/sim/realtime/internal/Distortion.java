@@ -21,6 +21,12 @@ public record Distortion(double timerMillis, double worstTimerMillis, double del
     /** The measure that counts the datagrams of peers with partial views, by their fate. */
     public static final String DATAGRAMS = "datagrams";
 
+    /** The measure that counts the datagrams that the kernel refused to send. Its {@code at} is the first error. */
+    public static final String SEND_ERRORS = "datagram-send-errors";
+
+    /** The measure of how far the clocks of a cell's hosts drifted apart. */
+    public static final String DRIFT = "clock-drift-ms";
+
     /** The greatest {@link #lostShare} without a warning. */
     public static final double MAX_LOST_SHARE = 0.001;
 
@@ -49,11 +55,22 @@ public record Distortion(double timerMillis, double worstTimerMillis, double del
     public static List<Measured> raised(List<Measured> measures, List<Measured> honestRun) {
         return measures.stream()
                 .map(own -> {
-                    boolean distortion = own.name().equals(TIMERS) || own.name().equals(DELAYS);
-                    double other = distortion ? value(honestRun, own.name(), own.at()) : Double.NaN;
+                    double other = isDistortion(own) ? value(honestRun, own.name(), own.at()) : Double.NaN;
                     return other > own.value() ? new Measured(own.name(), own.at(), other) : own;
                 })
                 .toList();
+    }
+
+    private static boolean isDistortion(Measured measure) {
+        return List.of(TIMERS, DELAYS, DRIFT).contains(measure.name())
+                || DistortionCause.isPart(measure)
+                || DistortedHosts.isOfHost(measure);
+    }
+
+    /** Returns the drift of a cell's clocks if it exceeds the bound on the error of a delay, and otherwise 0. */
+    public static double excessiveDriftMillis(List<Measured> measures) {
+        double drift = value(measures, DRIFT, "max");
+        return drift > MAX_DELAY_SHARE * in(measures).meanDelayMillis() ? drift : 0;
     }
 
     /** Returns the share of a cell's datagrams that were really lost, beyond the scenario's loss; NaN if it has none. */
@@ -61,7 +78,7 @@ public record Distortion(double timerMillis, double worstTimerMillis, double del
         return 1 - value(measures, DATAGRAMS, "received") / value(measures, DATAGRAMS, "sent");
     }
 
-    private static double value(List<Measured> measures, String name, String at) {
+    static double value(List<Measured> measures, String name, String at) {
         return measures.stream()
                 .filter(each -> each.name().equals(name) && each.at().equals(at))
                 .mapToDouble(Measured::value)
@@ -79,6 +96,15 @@ public record Distortion(double timerMillis, double worstTimerMillis, double del
                 .stream()
                 .filter(each -> !Double.isNaN(each.value()))
                 .toList();
+    }
+
+    public double meanDelayMillis() {
+        return delayMillis / delayShare;
+    }
+
+    /** Returns the distortion with another error of the same delays. */
+    public Distortion withDelayMillis(double millis) {
+        return new Distortion(timerMillis, worstTimerMillis, millis, millis / meanDelayMillis());
     }
 
     public boolean hasLateTimers() {

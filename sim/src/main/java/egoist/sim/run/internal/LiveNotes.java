@@ -3,7 +3,9 @@ package egoist.sim.run.internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.Replication;
+import egoist.sim.realtime.internal.DistortedHosts;
 import egoist.sim.realtime.internal.Distortion;
+import egoist.sim.realtime.internal.DistortionCause;
 import egoist.sim.result.internal.Note;
 import egoist.sim.result.internal.NoteKind;
 import java.util.ArrayList;
@@ -13,15 +15,12 @@ import java.util.OptionalDouble;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
-/** Writes the notes on how much the machine distorted a run's live cells. */
+/** Writes the notes on how much a run's live cells were distorted, and by what. */
 public final class LiveNotes {
     private static final String DISTORTED = "distorted: ";
     private static final String LOST = "the kernel or the network lost up to ";
     private static final String REPEAT = ", and repeat the run with --force";
     private static final int MAX_LISTED = 3;
-
-    /** Sockets round each delay to a millisecond, so shorter delays exceed the bound even on an idle machine. */
-    private static final double MIN_SOCKET_DELAY_MILLIS = 10;
 
     private LiveNotes() {}
 
@@ -53,14 +52,34 @@ public final class LiveNotes {
         if (!distorted.isEmpty()) {
             notes.add(warning(distorted, grid));
         }
-        worstLoss(live)
-                .ifPresent(lost -> notes.add(NoteKind.LIVE_WARNING.note(String.format(
-                        Locale.ROOT,
-                        "%s%.1f %% of a live cell's datagrams, which a simulation does not; if measures.csv counts them as kernel-dropped, send less at once"
-                                + " or raise net.core.rmem_max, and otherwise check the network between the hosts",
-                        LOST,
-                        100 * lost))));
+        worstLoss(live).ifPresent(lost -> notes.add(lossWarning(lost, live)));
+        worstDrift(live).ifPresent(drift -> notes.add(driftWarning(drift)));
         return notes;
+    }
+
+    private static Note lossWarning(double share, List<Replication> live) {
+        String remedy = live.stream()
+                .flatMap(run -> run.measures().stream())
+                .filter(measure -> measure.name().equals(Distortion.SEND_ERRORS))
+                .findFirst()
+                .map(error -> "the kernel refused to send " + Math.round(error.value()) + " ("
+                        + error.at().replace('-', ' ') + "), so check the senders' routes and firewalls")
+                .orElse("if measures.csv counts them as kernel-dropped, send less at once or raise net.core.rmem_max,"
+                        + " and otherwise check the network between the hosts");
+        return NoteKind.LIVE_WARNING
+                .note(String.format(
+                        Locale.ROOT,
+                        "%s%.1f %% of a live cell's datagrams, which a simulation does not",
+                        LOST,
+                        100 * share))
+                .advising(remedy);
+    }
+
+    private static Note driftWarning(double millis) {
+        return NoteKind.LIVE_WARNING
+                .note("the hosts' clocks drifted up to " + Math.round(millis)
+                        + " ms apart in a cell, which shifts the times of messages, records and the history")
+                .advising("run NTP on all hosts, or use shorter cells");
     }
 
     /** Returns the short notes that stand beside every answer. The warnings have the details and the remedies. */
@@ -75,6 +94,9 @@ public final class LiveNotes {
         }
         if (worstLoss(live).isPresent()) {
             limits.add("a live cell lost datagrams; see " + Distortion.DATAGRAMS + " in measures.csv");
+        }
+        if (worstDrift(live).isPresent()) {
+            limits.add("the hosts' clocks drifted apart; see " + Distortion.DRIFT + " in measures.csv");
         }
         return limits.stream().map(NoteKind.DISTORTED::note).toList();
     }
@@ -96,20 +118,37 @@ public final class LiveNotes {
                 .max();
     }
 
+    private static OptionalDouble worstDrift(List<Replication> live) {
+        return live.stream()
+                .mapToDouble(run -> Distortion.excessiveDriftMillis(run.measures()))
+                .filter(drift -> drift > 0)
+                .max();
+    }
+
     private static Note warning(List<Replication> distorted, Grid grid) {
-        String named = distorted.stream()
-                .limit(MAX_LISTED)
-                .map(run -> run.cell().toString())
-                .collect(Collectors.joining("; ", "", distorted.size() > MAX_LISTED ? "; ..." : ""));
-        List<String> sentences = new ArrayList<>(List.of(DISTORTED + named, symptom(distorted)));
-        if (distorted.stream().anyMatch(run -> hasShortDelays(run, grid))) {
-            sentences.add("Use delays that average at least " + Math.round(MIN_SOCKET_DELAY_MILLIS)
-                    + " ms, because sockets round them to 1 ms");
-        }
-        List<Cell> slow = distorted.stream()
-                .filter(run -> distortion(run).hasLateTimers() || !hasShortDelays(run, grid))
-                .map(Replication::cell)
+        List<String> cells =
+                distorted.stream().map(run -> run.cell().toString()).toList();
+        List<String> hosts = distorted.stream()
+                .flatMap(run -> DistortedHosts.in(run.measures()))
+                .distinct()
                 .toList();
+        List<String> sentences = new ArrayList<>(List.of(DISTORTED + listed(cells, "; "), symptom(distorted)));
+        if (!hosts.isEmpty()) {
+            sentences.add("A bound was exceeded on " + listed(hosts, ", "));
+        }
+        if (!causedBy(DistortionCause.NETWORK, distorted, grid).isEmpty()) {
+            sentences.add(
+                    "The network between the hosts varied its delays; use a steadier one, or simulate it with 'network.jitter'");
+        }
+        List<Cell> rounded = causedBy(DistortionCause.ROUNDING, distorted, grid);
+        if (!rounded.isEmpty()) {
+            sentences.add(roundingRemedy(worst(
+                    distorted.stream()
+                            .filter(run -> rounded.contains(run.cell()))
+                            .toList(),
+                    Distortion::meanDelayMillis)));
+        }
+        List<Cell> slow = causedBy(DistortionCause.PROCESSOR, distorted, grid);
         if (!slow.isEmpty()) {
             sentences.add(remedies(slow, grid));
         }
@@ -127,10 +166,29 @@ public final class LiveNotes {
                 : String.format(Locale.ROOT, "Delays were %.1f %% off", 100 * worst(distorted, Distortion::delayShare));
     }
 
-    private static boolean hasShortDelays(Replication run, Grid grid) {
-        Distortion distortion = distortion(run);
-        return grid.scenario(run.cell()).partialViews()
-                && distortion.delayMillis() / distortion.delayShare() < MIN_SOCKET_DELAY_MILLIS;
+    /** Just above the least mean delay, rounding can still be the largest part of an error that exceeds the bound. */
+    private static String roundingRemedy(double meanDelayMillis) {
+        long least = Math.round(DistortionCause.MIN_SOCKET_DELAY_MILLIS);
+        return (meanDelayMillis < least ? "Use delays that average at least " + least + " ms" : "Use longer delays")
+                + ", because sockets round them to 1 ms";
+    }
+
+    private static String listed(List<String> names, String separator) {
+        return names.stream()
+                .limit(MAX_LISTED)
+                .collect(Collectors.joining(
+                        separator,
+                        "",
+                        names.size() > MAX_LISTED ? " and " + (names.size() - MAX_LISTED) + " more" : ""));
+    }
+
+    private static List<Cell> causedBy(DistortionCause cause, List<Replication> distorted, Grid grid) {
+        return distorted.stream()
+                .filter(run -> DistortionCause.of(
+                                run.measures(), grid.scenario(run.cell()).partialViews())
+                        .contains(cause))
+                .map(Replication::cell)
+                .toList();
     }
 
     private static String remedies(List<Cell> slow, Grid grid) {

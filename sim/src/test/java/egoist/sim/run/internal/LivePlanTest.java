@@ -11,7 +11,11 @@ import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.ExperimentRunner;
 import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.Replication;
+import egoist.sim.measure.Measured;
+import egoist.sim.realtime.internal.DistortedHosts;
 import egoist.sim.realtime.internal.Distortion;
+import egoist.sim.realtime.internal.DistortionCause;
+import egoist.sim.realtime.internal.Host;
 import egoist.sim.result.internal.NoteTexts;
 import egoist.sim.scenario.ScenarioReader;
 import egoist.sim.scenario.Sweep;
@@ -19,10 +23,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -186,6 +192,54 @@ class LivePlanTest {
                 new Replication(grid.cells().get(0), Map.of(), 0, new Distortion(2, latestMillis, 0.3, 0.3).measures());
         String warning = LiveNotes.sideBySide(LiveNotes.of(List.of(run), grid).get(1));
         assertTrue(warning.endsWith(end), warning);
+    }
+
+    /** Returns the measures of a host whose delays average 40 ms. */
+    private static List<Measured> host(double latestMillis, double networkMillis) {
+        List<Measured> measures =
+                new ArrayList<>(new Distortion(2, latestMillis, networkMillis, networkMillis / 40).measures());
+        measures.add(DistortionCause.NETWORK.measure(networkMillis));
+        measures.add(DistortionCause.ROUNDING.measure(0.25));
+        measures.add(DistortionCause.PROCESSOR.measure(0.1));
+        return measures;
+    }
+
+    private static String warningOnHosts(List<List<Measured>> ofEach, Measured... further) {
+        Grid grid = grid("mode=live", "protocol.view=partial");
+        List<Host> hosts = Host.parseAll(Path.of("hosts.txt"), "a\nb:9\nc");
+        List<Measured> measures = new ArrayList<>(DistortedHosts.measures(hosts, ofEach));
+        measures.addAll(List.of(further));
+        Replication run = new Replication(grid.cells().get(0), Map.of(), 0, measures);
+        return LiveNotes.of(List.of(run), grid).stream()
+                .filter(note -> note.kind().isWarning())
+                .map(LiveNotes::sideBySide)
+                .collect(Collectors.joining("\n"));
+    }
+
+    @Test
+    void aWarningNamesTheHostsAndTheirCauses() {
+        List<Measured> calm = host(9, 0.3);
+        assertEquals("", warningOnHosts(List.of(calm, calm, calm)));
+        String jitter = warningOnHosts(List.of(calm, host(9, 10), calm));
+        assertTrue(jitter.matches(".* exceeded on b:9. The network between the hosts .*'network.jitter'"), jitter);
+        String stall = warningOnHosts(List.of(calm, calm, host(3000, 0.3)));
+        assertTrue(stall.contains("exceeded on c. Stop other programs"), stall);
+        String both = warningOnHosts(List.of(host(9, 10), calm, host(3000, 0.3)));
+        assertTrue(both.matches(".* exceeded on a, c. The network .* Stop other programs.*"), both);
+    }
+
+    @Test
+    void driftAndSendErrorsHaveTheirOwnWarnings() {
+        List<List<Measured>> calm = Collections.nCopies(3, host(9, 0.3));
+        assertEquals("", warningOnHosts(calm, new Measured(Distortion.DRIFT, "max", 1.1)));
+        String drift = warningOnHosts(calm, new Measured(Distortion.DRIFT, "max", 111));
+        assertTrue(drift.startsWith("the hosts' clocks drifted up to 111 ms apart"), drift);
+        String loss = warningOnHosts(
+                calm,
+                new Measured(Distortion.DATAGRAMS, "sent", 100),
+                new Measured(Distortion.DATAGRAMS, "received", 93),
+                new Measured(Distortion.SEND_ERRORS, "network-is-unreachable", 7));
+        assertTrue(loss.contains("refused to send 7 (network is unreachable)") && !loss.contains("rmem_max"), loss);
     }
 
     @Test

@@ -3,6 +3,7 @@ package egoist.sim.live.internal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import egoist.sim.cli.SimCli;
 import egoist.sim.live.hosts.internal.LoopbackHosts;
@@ -18,8 +19,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One scenario in two processes on loopback. {@code src/test/sh/hosts.sh} has real delays and firewalls. */
@@ -100,6 +99,13 @@ class TwoHostsTest {
         assertEquals(0, again.waitFor());
         assertEquals(2, study.rows("runs.csv").size());
         assertEquals(finished.get(0), study.rows("runs.csv").get(0));
+        for (Host host : hosts) {
+            long cells = study.rows("measures.csv").stream()
+                    .filter(row -> row.text("measure").equals("host-late-timers-ms")
+                            && row.text("at").equals(host.toString()))
+                    .count();
+            assertEquals(2, cells, "both the kept and the new cell name " + host);
+        }
         for (int repeats = 0; repeats < 5 && study.reportStall(); repeats++) {
             Process repeated = second();
             study.run(
@@ -141,8 +147,8 @@ class TwoHostsTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
     void aKeyThatOthersCanReadGetsAWarning() throws IOException {
+        assumeTrue(folder.getFileSystem().supportedFileAttributeViews().contains("posix"));
         Files.writeString(folder.resolve("hosts.txt"), "localhost:23000\nlocalhost:24000\n");
         Path key = Files.writeString(folder.resolve("run.key"), "k".repeat(32));
         for (String mode : List.of("rw-------", "rw-r-----", "rw----r--")) {

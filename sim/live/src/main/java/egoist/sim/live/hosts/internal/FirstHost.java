@@ -4,23 +4,26 @@ import egoist.sim.engine.internal.ObservedPeers;
 import egoist.sim.live.cell.internal.CellClock;
 import egoist.sim.live.cell.internal.Moment;
 import egoist.sim.live.socket.internal.HostCell;
+import egoist.sim.live.socket.internal.HostOutcome;
 import egoist.sim.live.socket.internal.HostReport;
 import egoist.sim.live.socket.internal.SocketCell;
 import egoist.sim.live.wire.internal.RunKey;
 import egoist.sim.measure.Measured;
 import egoist.sim.network.internal.HostDelays;
+import egoist.sim.realtime.internal.DistortedHosts;
+import egoist.sim.realtime.internal.Distortion;
 import egoist.sim.realtime.internal.Hosts;
 import egoist.sim.realtime.internal.LiveCell;
 import egoist.sim.realtime.internal.LiveDriver;
 import egoist.sim.realtime.internal.LostHostException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
-import java.util.stream.IntStream;
+import java.util.function.DoubleUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Starts each cell on all hosts, and measures it from their reports. One thread at a time may call it. */
@@ -32,16 +35,13 @@ final class FirstHost implements Hosts.First {
     private final int peers;
     private final RunKey key;
     private final List<Connection> others;
-    private final Consumer<String> progress;
-    private final DistortedHosts distorted = new DistortedHosts();
     private @Nullable LostHostException lost;
 
-    FirstHost(ListedAddresses addresses, int peers, RunKey key, List<Connection> others, Consumer<String> progress) {
+    FirstHost(ListedAddresses addresses, int peers, RunKey key, List<Connection> others) {
         this.addresses = addresses;
         this.peers = peers;
         this.key = key;
         this.others = others;
-        this.progress = progress;
     }
 
     @Override
@@ -123,18 +123,32 @@ final class FirstHost implements Hosts.First {
             });
         }
         own.startAt(start);
-        Moment end = SocketCell.follow(cell, distorted.watch(hosts), watcher);
-        if (end == null) {
-            return null;
-        }
+        long duration = cell.scenario().timing().durationMicros();
+        return SocketCell.follow(cell, hosts, watcher, outcomes -> distortion(outcomes, before, start, duration));
+    }
+
+    /** Reads the clocks again, and returns the measures of their errors and of the hosts' distortion. */
+    private List<Measured> distortion(
+            List<HostOutcome> outcomes, List<ClockOffset> before, long startNanos, long durationMicros) {
         List<ClockOffset> after = clocks();
-        long error = IntStream.range(0, others.size())
-                .mapToLong(i -> before.get(i).errorNanosUntil(after.get(i)))
-                .max()
-                .orElse(0);
-        List<Measured> measures = new ArrayList<>(end.measures());
-        measures.add(new Measured("clock-error-ms", "max", error / 1e6));
-        return end.finished(0, measures);
+        List<DoubleUnaryOperator> drifts = new ArrayList<>(List.of(micros -> 0));
+        long errorNanos = 0;
+        for (int i = 0; i < others.size(); i++) {
+            ClockOffset offset = before.get(i);
+            double rate = offset.driftRateUntil(after.get(i), 1000 * addresses.realDelayMicros(0, i + 1));
+            double readMicros = (offset.atNanos() - startNanos) / 1e3;
+            drifts.add(micros -> rate * (micros - readMicros));
+            errorNanos = Math.max(errorNanos, offset.errorNanosUntil(after.get(i)));
+        }
+        List<List<Measured>> ofEach =
+                outcomes.stream().map(outcome -> outcome.measures(drifts)).toList();
+        DoubleSummaryStatistics gained = drifts.stream()
+                .mapToDouble(drift -> drift.applyAsDouble((double) durationMicros))
+                .summaryStatistics();
+        List<Measured> measures = new ArrayList<>(DistortedHosts.measures(addresses.listed(), ofEach));
+        measures.add(new Measured("clock-error-ms", "max", errorNanos / 1e6));
+        measures.add(new Measured(Distortion.DRIFT, "max", (gained.getMax() - gained.getMin()) / 1e3));
+        return measures;
     }
 
     /** Reads the clocks of all hosts at once, because each takes several round trips. */
@@ -164,6 +178,5 @@ final class FirstHost implements Hosts.First {
         String reason = lost == null ? failure : String.valueOf(lost.getMessage());
         others.forEach(other -> other.end(reason));
         others.forEach(Connection::close);
-        distorted.warning(addresses::name).ifPresent(progress);
     }
 }

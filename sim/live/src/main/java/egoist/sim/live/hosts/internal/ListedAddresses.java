@@ -111,6 +111,10 @@ final class ListedAddresses implements Addresses {
         return Host.loopbackAdvice(hosts).orElse(usual);
     }
 
+    List<Host> listed() {
+        return hosts;
+    }
+
     void setDelays(HostDelays measured) {
         delays = measured;
     }

@@ -59,7 +59,7 @@ public final class Meeting {
     public static Hosts of(Hosts.Setup setup) {
         Meeting meeting = new Meeting(setup);
         return setup.place() == 0
-                ? new FirstHost(meeting.addresses, setup.peers(), meeting.key, meeting.gather(), setup.progress())
+                ? new FirstHost(meeting.addresses, setup.peers(), meeting.key, meeting.gather())
                 : new FurtherHost(meeting.addresses, setup.peers(), meeting.key, meeting.join());
     }
 

@@ -4,7 +4,9 @@ package egoist.sim.live.socket.internal;
 enum Count {
     SENT,
     RECEIVED,
-    /** The kernel refused to send them, or had no room to receive them. */
+    /** The kernel refused to send them. */
+    SEND_ERRORS,
+    /** The kernel had no room to receive them. */
     KERNEL_DROPPED,
     CONTROL_BYTES,
     MESSAGE_BYTES,

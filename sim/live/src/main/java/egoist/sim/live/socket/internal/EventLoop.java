@@ -61,7 +61,7 @@ final class EventLoop {
     }
 
     /** Returns the first tick at or after a time. */
-    private static long tick(long micros) {
+    static long tick(long micros) {
         return micros + Math.floorMod(-micros, TICK_MICROS);
     }
 

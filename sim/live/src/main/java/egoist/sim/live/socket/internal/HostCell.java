@@ -209,7 +209,11 @@ public final class HostCell implements HostReport.Source, AutoCloseable {
                 .map(station -> station.socket.localAddress())
                 .collect(Collectors.toSet());
         log.count(Count.KERNEL_DROPPED, KernelDrops.at(bound));
-        return log.report(endMicros, host.distortion.result());
+        String sendError = stations.values().stream()
+                .flatMap(station -> station.socket.firstSendError().stream())
+                .findFirst()
+                .orElse("");
+        return log.report(endMicros, new HostOutcome(host.distortion.result(), host.delayErrors, sendError));
     }
 
     private void stopLoops(long waitMicros) throws InterruptedException {

@@ -20,6 +20,7 @@ final class HostContext {
     final CellClock clock;
     final HostLog log;
     final DistortionMeter distortion;
+    final DelayErrors delayErrors;
 
     /** Null unless peers publish messages. */
     final SocketSpreader.@Nullable Settings messages;
@@ -42,6 +43,7 @@ final class HostContext {
         this.clock = clock;
         this.log = new HostLog(clock);
         this.distortion = new DistortionMeter(cell.peers(), () -> isMeasured(clock.nowMicros()));
+        this.delayErrors = new DelayErrors(addresses.place(), addresses.hosts());
         this.silence = new AtomicIntegerArray(addresses.hosts());
         MessagePlan plan = cell.setting().messages();
         this.messages = plan == null ? null : SocketSpreader.Settings.of(plan, cell);

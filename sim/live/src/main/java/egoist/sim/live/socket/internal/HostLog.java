@@ -4,7 +4,6 @@ import egoist.protocol.message.Message;
 import egoist.sim.engine.Traffic;
 import egoist.sim.live.cell.internal.CellClock;
 import egoist.sim.live.wire.internal.Rejection;
-import egoist.sim.realtime.internal.Distortion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -49,11 +48,11 @@ final class HostLog {
     }
 
     /** Returns the totals, and hands over the events up to a time that has passed. */
-    synchronized HostReport report(long untilMicros, @Nullable Distortion distortion) {
+    synchronized HostReport report(long untilMicros, @Nullable HostOutcome outcome) {
         List<PeerEvent> due =
                 events.stream().filter(event -> event.micros() <= untilMicros).toList();
         events.removeIf(event -> event.micros() <= untilMicros);
         long[] totals = Stream.of(Count.values()).mapToLong(this::total).toArray();
-        return new HostReport(due, traffic.toArray(), totals, rejections.clone(), distortion);
+        return new HostReport(due, traffic.toArray(), totals, rejections.clone(), outcome);
     }
 }

@@ -2,10 +2,8 @@ package egoist.sim.live.socket.internal;
 
 import egoist.sim.live.wire.internal.WireReader;
 import egoist.sim.live.wire.internal.WireWriter;
-import egoist.sim.realtime.internal.Distortion;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
 /** What the peers of one host did in one step of a cell. The last report of a cell has the final counts. */
@@ -18,7 +16,7 @@ public final class HostReport {
     final long[] rejections;
 
     /** Null in all but the last report. */
-    final @Nullable Distortion distortion;
+    final @Nullable HostOutcome outcome;
 
     /** Yields the reports of one host in order. */
     public interface Source {
@@ -32,31 +30,20 @@ public final class HostReport {
     }
 
     HostReport(
-            List<PeerEvent> events, long[] traffic, long[] counts, long[] rejections, @Nullable Distortion distortion) {
+            List<PeerEvent> events, long[] traffic, long[] counts, long[] rejections, @Nullable HostOutcome outcome) {
         this.events = events;
         this.traffic = traffic;
         this.counts = counts;
         this.rejections = rejections;
-        this.distortion = distortion;
-    }
-
-    /** Returns whether this is the last report of a cell, and its host has exceeded the bounds on distortion. */
-    public boolean isDistorted() {
-        return distortion != null && distortion.exceedsBounds();
+        this.outcome = outcome;
     }
 
     public void write(WireWriter out) {
         out.number(events.size());
         events.forEach(event -> PeerEventCodec.write(event, out));
-        out.numbers(traffic).numbers(counts).numbers(rejections).flag(distortion != null);
-        if (distortion != null) {
-            DoubleStream.of(
-                            distortion.timerMillis(),
-                            distortion.worstTimerMillis(),
-                            distortion.delayMillis(),
-                            distortion.delayShare())
-                    .mapToLong(Double::doubleToLongBits)
-                    .forEach(out::number);
+        out.numbers(traffic).numbers(counts).numbers(rejections).flag(outcome != null);
+        if (outcome != null) {
+            outcome.write(out);
         }
     }
 
@@ -66,14 +53,6 @@ public final class HostReport {
             events.add(PeerEventCodec.read(in));
         }
         return new HostReport(
-                events,
-                in.numbers(),
-                in.numbers(),
-                in.numbers(),
-                in.flag() ? new Distortion(real(in), real(in), real(in), real(in)) : null);
-    }
-
-    private static double real(WireReader in) {
-        return Double.longBitsToDouble(in.number());
+                events, in.numbers(), in.numbers(), in.numbers(), in.flag() ? HostOutcome.read(in) : null);
     }
 }

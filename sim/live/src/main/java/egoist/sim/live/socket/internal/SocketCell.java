@@ -9,6 +9,7 @@ import egoist.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a live cell with partial views, and measures it from the reports of its hosts. */
@@ -19,12 +20,21 @@ public final class SocketCell {
     public static @Nullable Moment run(LiveCell cell, LiveDriver.Watcher watcher) throws InterruptedException {
         try (HostCell host = new HostCell(cell, new LoopbackAddresses(cell.peers()), new RunKey(RunKey.nonce()))) {
             host.startAt(System.nanoTime());
-            return follow(cell, List.of(host), watcher);
+            return follow(
+                    cell, List.of(host), watcher, outcomes -> outcomes.get(0).measures(List.of(time -> 0)));
         }
     }
 
-    /** Follows a cell whose hosts have started. Returns its end, or null if the watcher stopped it. */
-    public static @Nullable Moment follow(LiveCell cell, List<HostReport.Source> hosts, LiveDriver.Watcher watcher)
+    /**
+     * Follows a cell whose hosts have started. Returns its end, or null if the watcher stopped it.
+     *
+     * @param distortion measures the distortion once all hosts have finished
+     */
+    public static @Nullable Moment follow(
+            LiveCell cell,
+            List<HostReport.Source> hosts,
+            LiveDriver.Watcher watcher,
+            Function<List<HostOutcome>, List<Measured>> distortion)
             throws InterruptedException {
         Scenario.Timing timing = cell.scenario().timing();
         Collector collector = new Collector(cell, watcher);
@@ -51,7 +61,8 @@ public final class SocketCell {
                 watcher.sample(now, collector.moment(now, totals));
             }
             if (now == timing.durationMicros()) {
-                List<Measured> measures = new ArrayList<>(totals.measures(warmup, peerSeconds));
+                List<Measured> measures = new ArrayList<>(distortion.apply(totals.outcomes()));
+                measures.addAll(totals.measures(warmup, peerSeconds));
                 measures.addAll(collector.finish(now));
                 return collector.moment(now, totals).finished(0, measures);
             }

@@ -73,6 +73,9 @@ final class Station implements PeerSocket.Listener {
     void timer(long dueMicros, Runnable action) {
         input(dueMicros, lateMicros -> {
             host.distortion.timerFired(lateMicros);
+            if (host.isMeasured(dueMicros + lateMicros)) {
+                host.delayErrors.timerFired(dueMicros, dueMicros + lateMicros);
+            }
             action.run();
         });
     }
@@ -118,7 +121,7 @@ final class Station implements PeerSocket.Listener {
         int bytes = socket.send(to, nowMicros, hold, nowMicros - joinedMicros, body);
         host.log.count(traffic, bytes);
         if (bytes == 0) {
-            host.log.count(Count.KERNEL_DROPPED, 1);
+            host.log.count(Count.SEND_ERRORS, 1);
         }
     }
 
@@ -148,17 +151,28 @@ final class Station implements PeerSocket.Listener {
                                     + " MiB of datagrams are waiting for their peers; use fewer peers, messages or letters, or shorter delays and pauses"));
             return;
         }
+        long arrival = host.clock.nowMicros();
         // Within a host, the time in the kernel is part of the scenario's delay. Between hosts, the real delay comes on
         // top.
-        long since = host.addresses.isLocal(datagram.from()) ? datagram.sentMicros() : host.clock.nowMicros();
+        long since = host.addresses.isLocal(datagram.from()) ? datagram.sentMicros() : arrival;
         // This selects the nearest tick instead of the next, so that delays are right on average.
         long due = since + datagram.holdMicros() - EventLoop.TICK_MICROS / 2;
         input(due, lateMicros -> {
             host.heldBytes.addAndGet(-bytes);
-            long delay = datagram.holdMicros() + host.addresses.realDelayMicros(datagram.from(), id);
-            host.distortion.arrived(delay, Math.abs(due + lateMicros - datagram.sentMicros() - delay));
+            measure(datagram, arrival, since + datagram.holdMicros(), due + lateMicros);
             deliver(datagram, content);
         });
+    }
+
+    private void measure(Datagram datagram, long arrivalMicros, long dueMicros, long deliveredMicros) {
+        long realDelay = host.addresses.realDelayMicros(datagram.from(), id);
+        long delay = datagram.holdMicros() + realDelay;
+        host.distortion.arrived(delay, Math.abs(deliveredMicros - datagram.sentMicros() - delay));
+        if (host.isMeasured(deliveredMicros)) {
+            long transit = arrivalMicros - datagram.sentMicros() - realDelay;
+            host.delayErrors.delivered(
+                    host.addresses.hostOf(datagram.from()), arrivalMicros, transit, dueMicros, deliveredMicros);
+        }
     }
 
     private void deliver(Datagram datagram, Object content) {

@@ -25,6 +25,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -172,6 +173,23 @@ class MeetingTest {
             assertTrue(
                     Math.abs(offset.nanos() + hour) <= offset.errorNanos() && offset.errorNanos() < 28_000_000,
                     offset::toString);
+        }
+    }
+
+    @Test
+    void driftIsFoundOverALongLineButJitterIsNotTakenForIt() {
+        SplittableRandom random = new SplittableRandom(4);
+        long delay = 80_000_000;
+        for (int i = 0; i < 200; i++) {
+            double rate = i % 2 * 30e-6;
+            AtomicLong now = new AtomicLong();
+            LongSupplier other = () -> {
+                now.addAndGet(delay + random.nextLong(20_000_000));
+                return Math.round((1 + rate) * now.getAndAdd(delay + random.nextLong(20_000_000)));
+            };
+            ClockOffset before = ClockOffset.measure(now::get, other);
+            now.addAndGet(Duration.ofHours(1).toNanos());
+            assertEquals(rate, before.driftRateUntil(ClockOffset.measure(now::get, other), delay), rate / 5);
         }
     }
 

@@ -11,8 +11,11 @@ import egoist.sim.live.wire.internal.BodyCodec;
 import egoist.sim.live.wire.internal.Datagram;
 import egoist.sim.live.wire.internal.Rejection;
 import egoist.sim.live.wire.internal.RunKey;
+import egoist.sim.measure.Measured;
+import egoist.sim.realtime.internal.DistortionCause;
 import egoist.sim.realtime.internal.LiveCell;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,7 +29,7 @@ class StationTest {
     private static final String SCENARIO =
             "{mode: live, protocol: {view: partial}, peers: 6, k: 2, seeds: 1, policies: k-random, duration: 20s, warmup: 10s, sample: 5s}";
     private static final int SENDER = 0;
-    private static final long SENT_MICROS = 5_000;
+    private static final long SENT_MICROS = 10_005_000;
 
     private final AtomicLong nanos = new AtomicLong();
 
@@ -63,6 +66,13 @@ class StationTest {
             assertEquals(1, host.log.total(Count.SENT), "the roster's reply");
             assertEquals(Bootstrap.ID, receive(sender).from());
             assertEquals(0, host.heldBytes.get());
+
+            List<Measured> parts = host.delayErrors.parts(List.of(time -> 0));
+            // The test's clock stands at the exact delay, so it has passed the nearest tick only if that is the earlier
+            // one.
+            long lateMicros = Math.max(0, delayMicros - 1000 * Math.round(delayMicros / 1e3));
+            assertEquals(lateMicros / 1e3, DistortionCause.PROCESSOR.millisIn(parts));
+            assertEquals(0, DistortionCause.NETWORK.millisIn(parts));
         } finally {
             loop.stop();
         }
