@@ -2,16 +2,19 @@
 # Runs one scenario on four hosts with delays of 10 to 80 ms that the scenario does not know. The clock of one host is an hour ahead, and
 # another has its listed address on no interface. Exits with 0 if all checks pass, with 1 if one fails, and with 2 if it cannot start.
 #
-#   sudo EGOIST=./egoist sim/live/src/test/sh/hosts.sh [failures] [agreement]
+#   sudo EGOIST=./egoist sim/live/src/test/sh/hosts.sh [guide] [failures] [agreement]
 #
 # Needs an idle machine, root, /dev/net/tun, iproute2, nftables and a C compiler. Everything runs in network namespaces of its own.
-# KEEP=FOLDER keeps the logs.
+# The part 'guide' also needs OpenSSH and Python, but no idle machine. KEEP=FOLDER keeps the logs.
 set -u
 egoist=$(realpath "${EGOIST:-./egoist}")
-node_tests=$(realpath "$(dirname "$0")/../../../../../node/src/test")
-parts=${*:-failures agreement}
+project=$(realpath "$(dirname "$0")/../../../../..")
+node_tests=$project/node/src/test
+parts=${*:-guide failures agreement}
 # shellcheck source=node/src/test/sh/network.sh
 . "$node_tests/sh/network.sh"
+# shellcheck source=sim/live/src/test/sh/hosts-guide.sh
+. "$project/sim/live/src/test/sh/hosts-guide.sh"
 
 build_network() {
   cc -O2 -o links "$node_tests/resources/native/links.c" || exit 2
@@ -86,7 +89,7 @@ check_agreement() {
   await_hosts
   check "600 peers run on four hosts" test "$failures" = 0
   cat real/host-delays.txt
-  grep -E 'clock-error|delay-error|late-timers|datagrams' real/measures.csv
+  grep -E 'clock-|delay-error|late-timers|datagrams' real/measures.csv
   "$egoist" sim run real/simulation.yaml --out simulated >simulated.log 2>&1
   "$egoist" sim run real/simulation.yaml --out random --set policies=random-regular --set mode=game >random.log 2>&1
   "$egoist" sim compare real simulated
@@ -111,9 +114,10 @@ network: {latency: {model: euclidean, side: 5ms}}
 compare: {by: path-cost}
 SCENARIO
 printf '%s\r\n' '# saved on Windows' "$net.1" "$net.2" "$net.3" "$net.4" >hosts.txt
-head -c 32 /dev/urandom | base64 >run.key
+(umask 077 && head -c 32 /dev/urandom | base64 >run.key)
 "$egoist" sim validate study.yaml >validate.log && "$egoist" --live-jars >/dev/null || exit 2
 build_network
+case $parts in *guide*) check_guide ;; esac
 case $parts in *failures*) check_failures ;; esac
 case $parts in *agreement*) check_agreement ;; esac
 finish
