@@ -1,6 +1,9 @@
 package egoist.sim.data;
 
 import egoist.protocol.annotation.Internal;
+import egoist.sim.data.input.internal.BoundedGzipStream;
+import egoist.sim.data.input.internal.Spreadsheet;
+import egoist.sim.data.input.internal.TextDecoder;
 import egoist.sim.data.internal.HeapLimit;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
@@ -57,7 +60,11 @@ public final class DataFile {
 
     private final @Nullable String sheetName;
 
-    private @Nullable Spreadsheet sheet;
+    private @Nullable Sheet sheet;
+
+    /** A sheet as CSV in UTF-8, so that every reader of tables also reads workbooks. */
+    private record Sheet(byte[] csv, String description) {}
+
     private @Nullable String beginning;
     private @Nullable String text;
     private @Nullable TableDialect dialect;
@@ -191,9 +198,12 @@ public final class DataFile {
         }
         try {
             if (source == Source.WORKBOOK && content != null) {
-                Spreadsheet selected = sheet == null ? Spreadsheet.read(this, content, sheetName) : sheet;
-                sheet = selected;
-                return new ByteArrayInputStream(selected.csv());
+                if (sheet == null) {
+                    TableBuilder table = new TableBuilder(this);
+                    String description = Spreadsheet.read(path, content, sheetName, table::add);
+                    sheet = new Sheet(table.bytes(), description);
+                }
+                return new ByteArrayInputStream(sheet.csv());
             }
             InputStream buffered = new BufferedInputStream(
                     content == null ? Files.newInputStream(path) : new ByteArrayInputStream(content), BUFFER_SIZE);

@@ -2,6 +2,7 @@ package egoist.sim.data;
 
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.error.internal.RefusalException;
+import egoist.sim.data.internal.Messages;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;

@@ -1,6 +1,7 @@
 package egoist.sim.data;
 
 import egoist.protocol.annotation.Internal;
+import egoist.sim.data.internal.Messages;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -5,6 +5,7 @@ import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.ShortestPaths;
 import egoist.protocol.overlay.internal.MultiSourcePaths;
 import egoist.sim.data.internal.HeapLimit;
+import egoist.sim.data.internal.Messages;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;

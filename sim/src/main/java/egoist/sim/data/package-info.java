@@ -8,7 +8,7 @@
  * <h2>Classes</h2>
  *
  * <ul>
- *   <li>Input: {@code DataFile} handles gzip, pipes and encodings, and {@code Spreadsheet} turns a sheet into CSV.
+ *   <li>Input: {@code DataFile} opens files and pipes, and unpacks gzip, encodings and workbooks with {@code input.internal}.
  *       {@code TableDialect} detects separators. {@code CellReader} and {@code Table} split tables, {@code FieldLines}
  *       generated text, {@code JsonInput} JSON and {@code XmlInput} XML.
  *   <li>Formats: the {@code *Format} classes implement {@code Form} and are listed in {@code Forms}.
@@ -25,6 +25,9 @@
  *       {@code LinkTable}, {@code LinkGraph}) and sessions with the parts for lists of pairs.
  *   <li>Other files: {@code NodeLabels} and {@code ServerNames} name nodes, and {@code PlainForm} writes a matrix.
  * </ul>
+ *
+ * <p>The formats stay in one package, because they share the rules for columns, units and missing values, and use
+ * package-private members of the public types.
  *
  * <h2>Invariants</h2>
  *

@@ -1,11 +1,11 @@
-package egoist.sim.data;
+package egoist.sim.data.input.internal;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.zip.GZIPInputStream;
 
 /** Decompresses a gzip stream and fails once it has expanded far more than any measured data does. */
-final class BoundedGzipStream extends GZIPInputStream {
+public final class BoundedGzipStream extends GZIPInputStream {
     /**
      * Up to this decompressed size, any compression ratio is accepted. A matrix of 5,000 nodes with equal delays
      * compresses extremely well and must still be readable.
@@ -17,7 +17,7 @@ final class BoundedGzipStream extends GZIPInputStream {
     private long compressed;
     private long expanded;
 
-    BoundedGzipStream(InputStream input, int bufferSize) throws IOException {
+    public BoundedGzipStream(InputStream input, int bufferSize) throws IOException {
         super(input, bufferSize);
     }
 

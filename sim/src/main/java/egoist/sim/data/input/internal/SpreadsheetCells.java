@@ -1,4 +1,4 @@
-package egoist.sim.data;
+package egoist.sim.data.input.internal;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;

@@ -1,4 +1,4 @@
-package egoist.sim.data;
+package egoist.sim.data.internal;
 
 import egoist.config.Nearest;
 import java.util.List;
@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Formats the recurring parts of error messages and summaries. */
-final class Messages {
+public final class Messages {
     private static final int MAX_TEXT = 60;
     private static final int MAX_CANDIDATES = 6;
     private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
@@ -15,19 +15,19 @@ final class Messages {
     private Messages() {}
 
     /** Shortens text from a file and replaces its control characters, so that a message stays one short line. */
-    static String excerpt(String text) {
+    public static String excerpt(String text) {
         return CONTROL.matcher(text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT) + "...")
                 .replaceAll(" ");
     }
 
     /** Joins the first {@code max} items into a list for a message, followed by the number of items omitted. */
-    static String list(List<String> items, int max) {
+    public static String list(List<String> items, int max) {
         String shown = items.stream().limit(max).map(Messages::excerpt).collect(Collectors.joining(", "));
         return items.size() <= max ? shown : shown + " and " + (items.size() - max) + " more";
     }
 
     /** Returns a count with its noun, such as "1 row" or "2 rows". */
-    static String count(long count, String noun) {
+    public static String count(long count, String noun) {
         return count + " " + noun + (count == 1 ? "" : "s");
     }
 
@@ -35,7 +35,7 @@ final class Messages {
      * Returns the part of an error message that asks the user to choose one of the candidates. It shows the setting
      * both as a scenario key and as a command-line option.
      */
-    static String chooseOne(String key, List<String> candidates) {
+    public static String chooseOne(String key, List<String> candidates) {
         String choices = candidates.stream()
                 .limit(MAX_CANDIDATES)
                 .map(candidate -> "'" + key + ": " + excerpt(candidate) + "'")
@@ -46,7 +46,7 @@ final class Messages {
     }
 
     /** Returns a suggestion of the nearest valid name, or an empty string if none is close. */
-    static String didYouMean(String given, List<String> names) {
+    public static String didYouMean(String given, List<String> names) {
         return Nearest.of(given, names)
                 .map(name -> "; did you mean '" + excerpt(name) + "'?")
                 .orElse("");

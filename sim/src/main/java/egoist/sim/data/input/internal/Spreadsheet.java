@@ -1,10 +1,14 @@
-package egoist.sim.data;
+package egoist.sim.data.input.internal;
 
+import egoist.sim.data.DataException;
+import egoist.sim.data.internal.Messages;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.dhatim.fastexcel.reader.Cell;
@@ -16,18 +20,15 @@ import org.dhatim.fastexcel.reader.SheetVisibility;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One sheet of a workbook ({@code .xlsx}) as CSV text, so that every reader of tables also reads workbooks. Cells appear as the sheet shows
- * them: dates in ISO 8601, durations in seconds, and percentages with their sign.
- *
- * @param csv UTF-8
- * @param description which sheet this is if there are several; otherwise empty
+ * Reads one sheet of a workbook ({@code .xlsx}) as rows of text. Cells appear as the sheet shows them: dates in ISO 8601,
+ * durations in seconds, and percentages with their sign.
  */
-record Spreadsheet(byte[] csv, String description) {
+public final class Spreadsheet {
     /** The first four bytes of a zip archive, and therefore of a workbook. */
-    static final int MAGIC = 0x504b0304;
+    public static final int MAGIC = 0x504b0304;
 
     /** The first four bytes of a workbook of Excel 2003 and earlier. */
-    static final int XLS_MAGIC = 0xd0cf11e0;
+    public static final int XLS_MAGIC = 0xd0cf11e0;
 
     /**
      * The maximum distance between two neighbouring used columns. A wider gap is taken to separate the table from
@@ -44,9 +45,17 @@ record Spreadsheet(byte[] csv, String description) {
     /** The part of a sheet that holds data: the indexes of the used columns and the number of non-empty rows. */
     private record Extent(int[] columns, int rows) {}
 
-    /** @param name the name of the sheet or its number from 1; null for the first visible sheet that holds a table */
-    static Spreadsheet read(DataFile file, byte[] bytes, @Nullable String name) throws IOException {
-        SpreadsheetCheck check = new SpreadsheetCheck(file.path());
+    private Spreadsheet() {}
+
+    /**
+     * Passes the non-empty rows of a sheet to {@code rows}.
+     *
+     * @param name the name of the sheet or its number from 1; null for the first visible sheet that holds a table
+     * @return which sheet this is if there are several; otherwise empty
+     */
+    public static String read(Path file, byte[] bytes, @Nullable String name, Consumer<List<String>> rows)
+            throws IOException {
+        SpreadsheetCheck check = new SpreadsheetCheck(file);
         check.check(bytes);
         try (ReadableWorkbook workbook =
                 new ReadableWorkbook(new ByteArrayInputStream(bytes), new ReadingOptions(check.hasStyles(), false))) {
@@ -57,26 +66,26 @@ record Spreadsheet(byte[] csv, String description) {
             for (Sheet sheet : name == null ? visible : List.of(find(file, all, name))) {
                 Extent extent = extent(file, sheet);
                 if (extent.rows > 1 && extent.columns.length > 1) {
-                    String description = visible.size() == 1 && name == null
+                    readRows(sheet, extent, rows);
+                    return visible.size() == 1 && name == null
                             ? ""
                             : "sheet '" + sheet.getName() + "' of " + Math.max(visible.size(), sheet.getIndex() + 1);
-                    return new Spreadsheet(csv(file, sheet, extent), description);
                 }
             }
         } catch (DataException e) {
             throw e;
         } catch (RuntimeException e) {
             // The library that reads workbooks reports most kinds of damage with general runtime exceptions.
-            throw new DataException(file.path() + ": is a damaged spreadsheet: " + e.getMessage(), e);
+            throw new DataException(file + ": is a damaged spreadsheet: " + e.getMessage(), e);
         }
         throw DataException.in(
-                file.path(),
+                file,
                 name == null
                         ? "is a spreadsheet without a table on a visible sheet"
                         : "has no table on sheet '" + name + "'");
     }
 
-    private static Sheet find(DataFile file, List<Sheet> sheets, String name) {
+    private static Sheet find(Path file, List<Sheet> sheets, String name) {
         List<String> names = sheets.stream().map(Sheet::getName).toList();
         return sheets.stream()
                 .filter(sheet -> sheet.getName().equalsIgnoreCase(name))
@@ -85,12 +94,12 @@ record Spreadsheet(byte[] csv, String description) {
                         .filter(sheet -> Integer.toString(sheet.getIndex() + 1).equals(name))
                         .findFirst())
                 .orElseThrow(() -> DataException.in(
-                        file.path(),
+                        file,
                         "has no sheet '" + name + "'; its sheets are " + Messages.list(names, 12)
                                 + Messages.didYouMean(name, names)));
     }
 
-    private static Extent extent(DataFile file, Sheet sheet) throws IOException {
+    private static Extent extent(Path file, Sheet sheet) throws IOException {
         BitSet used = new BitSet();
         int rows = 0;
         long cells = 0;
@@ -99,7 +108,7 @@ record Spreadsheet(byte[] csv, String description) {
                 cells += row.getCellCount();
                 if (cells > MAX_PADDED_CELLS) {
                     throw DataException.in(
-                            file.path(),
+                            file,
                             "spans more than " + MAX_PADDED_CELLS
                                     + " cells; delete the cells far beside the table, or save it as CSV");
                 }
@@ -119,8 +128,7 @@ record Spreadsheet(byte[] csv, String description) {
         return new Extent(columns, rows);
     }
 
-    private static byte[] csv(DataFile file, Sheet sheet, Extent extent) throws IOException {
-        TableBuilder table = new TableBuilder(file);
+    private static void readRows(Sheet sheet, Extent extent, Consumer<List<String>> rows) throws IOException {
         SpreadsheetCells cells = new SpreadsheetCells();
         try (Stream<Row> stream = sheet.openStream()) {
             for (Row row : (Iterable<Row>) stream::iterator) {
@@ -130,11 +138,10 @@ record Spreadsheet(byte[] csv, String description) {
                                 : "")
                         .toList();
                 if (texts.stream().anyMatch(text -> !text.isEmpty())) {
-                    table.add(texts);
+                    rows.accept(texts);
                 }
             }
         }
-        return table.bytes();
     }
 
     static String raw(@Nullable Cell cell) {

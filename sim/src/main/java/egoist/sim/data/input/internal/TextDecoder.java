@@ -1,4 +1,4 @@
-package egoist.sim.data;
+package egoist.sim.data.input.internal;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,7 +8,7 @@ import java.io.Reader;
  * Decodes UTF-8, UTF-16 and Windows-1252, with or without a byte order mark. A byte that is not valid UTF-8 is decoded
  * as Windows-1252. This is safe because a single non-ASCII byte is never valid UTF-8.
  */
-final class TextDecoder extends Reader {
+public final class TextDecoder extends Reader {
     /** The characters of Windows-1252 from 0x80 to 0x9f. The five unassigned codes map to themselves. */
     private static final String WINDOWS =
             "\u20ac\u0081\u201a\u0192\u201e\u2026\u2020\u2021\u02c6\u2030\u0160\u2039\u0152\u008d\u017d\u008f"
@@ -31,7 +31,7 @@ final class TextDecoder extends Reader {
     private char waiting;
     private boolean windows;
 
-    TextDecoder(InputStream input) throws IOException {
+    public TextDecoder(InputStream input) throws IOException {
         this.input = input;
         fill();
         this.encoding = encoding();
@@ -139,7 +139,7 @@ final class TextDecoder extends Reader {
     }
 
     /** Returns whether any byte so far was decoded as Windows-1252. */
-    boolean isWindows1252() {
+    public boolean isWindows1252() {
         return windows;
     }
 
