@@ -37,6 +37,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -44,6 +46,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scenarios that combine features at random keep the promises that each feature makes alone. */
 class CombinationsTest {
+    /** The policies that need a file, or that are too slow for these sizes. */
+    private static final Set<String> UNSUITED = Set.of("wirings", "optimal", "max-min-broadcast", "max-sum-broadcast");
+
     /** The greatest number of members among which a peer has decided. */
     private final AtomicInteger mostMembers = new AtomicInteger();
 
@@ -77,9 +82,37 @@ class CombinationsTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void keepsItsPromises(long seed) throws IOException {
-        DrawnScenario drawn = new DrawnScenario(seed, folder);
+        checkPromises(new DrawnScenario(seed, folder));
+    }
+
+    static Stream<String> policies() {
+        return ScenarioRegistries.standard().policies().names().stream().filter(name -> !UNSUITED.contains(name));
+    }
+
+    /** The seeds derive from the name, so a new policy changes no other's scenarios. */
+    @ParameterizedTest
+    @MethodSource("policies")
+    @Tag("slow")
+    void everyPolicyKeepsThem(String policy) throws IOException {
+        int missing = Effort.cases(1, 3);
+        for (long draw = 0; missing > 0; draw++) {
+            assertTrue(draw < 100, "nearly all scenarios with " + policy + " are refused");
+            DrawnScenario drawn = new DrawnScenario((policy.hashCode() >>> 2) + draw, folder, policy);
+            if (read(drawn.text()).value() != null) {
+                mostMembers.set(0);
+                checkPromises(drawn);
+                missing--;
+            }
+        }
+    }
+
+    private Checked<Sweep> read(String text) {
+        return observingReader().readSweep(folder.resolve("s.yaml"), text, List.of(), folder);
+    }
+
+    private void checkPromises(DrawnScenario drawn) {
         String text = drawn.text();
-        Checked<Sweep> read = observingReader().readSweep(folder.resolve("s.yaml"), text, List.of(), folder);
+        Checked<Sweep> read = read(text);
         if (read.value() == null) {
             read.problems()
                     .forEach(problem -> assertTrue(

@@ -28,6 +28,11 @@ final class DrawnScenario {
 
     /** Draws a scenario, and writes the data files that it names into a folder. */
     DrawnScenario(long seed, Path folder) throws IOException {
+        this(seed, folder, "");
+    }
+
+    /** Draws a scenario around a given policy, or around a drawn one if the name is empty. */
+    DrawnScenario(long seed, Path folder, String given) throws IOException {
         random = new SplitMix64(SplitMix64.mix(seed));
         simulated = random.nextInt(8) == 0;
         List<String> nodes = nodes(folder);
@@ -46,7 +51,7 @@ final class DrawnScenario {
                 + sometimes(5, "metric: " + oneOf("load", "bandwidth") + "\n")
                 + sometimes(
                         4, "preferences: " + (listed.isEmpty() ? "zipf" : "{model: stake, file: stakes.csv}") + "\n");
-        policy = policy();
+        policy = given.isEmpty() ? policy() : given;
         addGroup("a", "share: " + oneOf("10%", "25%", "60%"));
         if (random.nextBoolean()) {
             addGroup("b", "count: " + (1 + random.nextInt(3)));

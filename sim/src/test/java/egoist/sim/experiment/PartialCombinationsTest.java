@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.parameter.Registry;
+import egoist.protocol.partial.internal.PartialViews;
+import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.Effort;
@@ -28,6 +31,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -56,8 +61,27 @@ class PartialCombinationsTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void keepsItsPromises(long seed) throws IOException {
+        checkPromises(seed, "");
+    }
+
+    /** Returns the policies that run with partial views. */
+    static Stream<String> policies() {
+        return WiringPolicies.registry().entries().stream()
+                .filter(entry -> PartialViews.refusal(entry.create(Map.of())).isEmpty())
+                .map(Registry.Entry::name);
+    }
+
+    @ParameterizedTest
+    @MethodSource("policies")
+    @Tag("slow")
+    void everyPolicyKeepsThem(String policy) throws IOException {
+        checkPromises(policy.hashCode() >>> 2, policy);
+    }
+
+    /** @param policy the main policy; empty to draw one */
+    private void checkPromises(long seed, String policy) throws IOException {
         random = new SplitMix64(SplitMix64.mix(seed));
-        String text = scenario(seed);
+        String text = scenario(seed, policy);
         Scenario scenario = new ScenarioReader()
                 .read(Files.writeString(folder.resolve("s.yaml"), text), List.of())
                 .orThrow();
@@ -126,18 +150,19 @@ class PartialCombinationsTest {
         assertTrue(Arrays.stream(wirings).filter(wiring -> wiring.size() > 0).count() > wirings.length / 3, text);
     }
 
-    private String scenario(long seed) throws IOException {
+    private String scenario(long seed, String policy) throws IOException {
         Files.writeString(
                 folder.resolve("sessions.csv"),
                 IntStream.range(0, 50)
                         .mapToObj(node -> "n" + node + "," + node + "," + (100 + 2 * node) + "\nn" + node + ","
                                 + (110 + 2 * node) + ",900\n")
                         .collect(Collectors.joining("", "node,up_s,down_s\n", "")));
-        publishes = random.nextInt(3) == 0;
+        // A given policy may need messages to score its links.
+        publishes = random.nextInt(3) == 0 || !policy.isEmpty();
         return "mode: protocol\nseeds: 1\nduration: 240s\nwarmup: 120s\nsample: 40s\nseed: " + seed
                 + "\npeers: " + (20 + random.nextInt(30)) + "\nk: " + (3 + random.nextInt(4))
                 + "\nprotocol: {view: partial" + sometimes(3, ", view-size: 8") + sometimes(4, ", epoch: 30s") + "}"
-                + "\npolicies: [" + policy() + "]"
+                + "\npolicies: [" + (policy.isEmpty() ? policy() : policy) + "]"
                 + "\nnetwork: {latency: " + oneOf("geographic", "euclidean", "barabasi-albert")
                 + sometimes(3, ", loss: 0.03") + sometimes(3, ", jitter: heavy-tailed") + "}"
                 + "\ngroups:\n  a: {share: 25%" + group() + "}\n  b: {count: 2" + group() + "}"

@@ -14,11 +14,22 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A built-in policy's declaration is enforced, unless it was released without that. */
 class EntryLimitsTest {
+    /** The policies whose results would change if their declarations were enforced. This list never grows. */
+    private static final Set<String> UNENFORCED = Set.of("""
+            best-response best-response-both-ways best-response-one-swap bitcoin bounded-best-response
+            capped-best-response cardano close-random direct epsilon-best-response full-mesh gossipsub gossipsub-unscored
+            hybrid-best-response k-closest k-random k-regular max-min-broadcast max-sum-broadcast min-max-best-response
+            one-relay optimal perigee-subset perigee-ucb perigee-vanilla quorum-mesh sampled-best-response scramble
+            short-random-rings social-best-response t-man topology-biased-best-response variable-degree widest-of-random
+            x-bot
+            """.split("\\s"));
+
     /** Takes the nearest of the candidates, which are to be a sample. */
     private record NearestOfTwo() implements WiringPolicy {
         @Override
@@ -60,11 +71,12 @@ class EntryLimitsTest {
     }
 
     @Test
-    void theReleasedEntriesAreNotWrapped() {
-        List<String> wrapped = WiringPolicies.registry().entries().stream()
-                .filter(entry -> ForwardingPolicy.find(entry.create(Map.of()), DeclaredPolicy.class) != null)
-                .map(Registry.Entry::name)
-                .toList();
-        assertEquals(List.of(), wrapped, "list a new policy here, but no released one");
+    void exactlyTheNewEntriesAreHeldToTheirDeclarations() {
+        for (Registry.Entry<WiringPolicy> entry : WiringPolicies.registry().entries()) {
+            WiringPolicy policy = entry.create(Map.of());
+            boolean enforced = !UNENFORCED.contains(entry.name())
+                    && policy.reads(DeclaredPolicy.ANY_DEGREE).isDeclared();
+            assertEquals(enforced, ForwardingPolicy.find(policy, DeclaredPolicy.class) != null, entry.name());
+        }
     }
 }
