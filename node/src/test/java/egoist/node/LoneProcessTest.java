@@ -10,9 +10,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +33,7 @@ class LoneProcessTest {
     private static final int NET = 56;
     private static final int JOINS = Integer.getInteger("egoist.joins", Effort.cases(3, 20));
     private static final int IDLE_SECONDS = Integer.getInteger("egoist.idle.seconds", Effort.cases(20, 60));
+    private static final int DECISIONS = 21;
     private static final double TICKS_PER_SECOND = 100;
     private static final double MAX_RSS_KIB = 144 * 1024;
     private static final int MAX_THREADS = 126;
@@ -79,6 +82,7 @@ class LoneProcessTest {
             Collections.sort(before);
             note("join p50 s", now.get(JOINS / 2), before.get(JOINS / 2), 2);
             note("join greatest s", now.get(JOINS - 1), before.get(JOINS - 1), 5);
+            compareDecisions(currentJava, releasedJava);
             ratios.check();
         }
     }
@@ -119,15 +123,35 @@ class LoneProcessTest {
         double threads = status(node.pid(), "Threads:");
         note("threads", threads, status(released.pid(), "Threads:"), 2);
         assertTrue(threads <= MAX_THREADS, threads + " threads");
-        // A node has made only a few decisions, of milliseconds each, so one preemption multiplies their mean.
-        note("mean decision s", decisionSeconds(node), decisionSeconds(released), 20);
         assertEquals(OTHERS + 2L, node.alive(), node::tail);
     }
 
-    private static double decisionSeconds(NodeProcess node) throws Exception {
-        // The first epoch starts at a random time within a minute.
-        Await.until("a decision", () -> metric(node, "egoist_rewire_seconds_count") > 0, node::tail);
-        return metric(node, "egoist_rewire_seconds_sum") / metric(node, "egoist_rewire_seconds_count");
+    /** A decision takes about a millisecond, so one preemption multiplies a mean. Short epochs yield enough for a median. */
+    private void compareDecisions(QuickStart currentJava, QuickStart releasedJava) throws Exception {
+        int number = OTHERS + 1 + 2 * JOINS;
+        try (NodeProcess current = new NodeProcess(number, NET, DEGREE, directory, currentJava);
+                NodeProcess released = new NodeProcess(number + 1, NET, DEGREE, directory, releasedJava)) {
+            secondsToReady(released.with("protocol.epoch", "1s"));
+            secondsToReady(current.with("protocol.epoch", "1s"));
+            double[] now = new double[DECISIONS];
+            double[] before = new double[DECISIONS];
+            for (int i = 0; i < DECISIONS; i++) {
+                now[i] = nextDecisionSeconds(current);
+                before[i] = nextDecisionSeconds(released);
+            }
+            Arrays.sort(now);
+            Arrays.sort(before);
+            note("decision p50 s", now[DECISIONS / 2], before[DECISIONS / 2], 3);
+        }
+    }
+
+    private static double nextDecisionSeconds(NodeProcess node) throws Exception {
+        String count = "egoist_rewire_seconds_count";
+        String sum = "egoist_rewire_seconds_sum";
+        String before = node.text("/metrics");
+        Await.until("a decision", () -> metric(node.text("/metrics"), count) > metric(before, count), node::tail);
+        String after = node.text("/metrics");
+        return (metric(after, sum) - metric(before, sum)) / (metric(after, count) - metric(before, count));
     }
 
     private void note(String what, double value, double released, double maxRatio) throws Exception {
@@ -151,8 +175,7 @@ class LoneProcessTest {
                 .orElseThrow();
     }
 
-    private static double metric(NodeProcess node, String name) {
-        String all = node.text("/metrics");
+    private static double metric(@Nullable String all, String name) {
         return all == null
                 ? Double.NaN
                 : all.lines()
