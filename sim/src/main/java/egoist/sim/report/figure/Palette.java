@@ -76,12 +76,16 @@ final class Palette {
         List<String> colors = new ArrayList<>();
         for (int i = 0; i < 216; i++) {
             String color = String.format(Locale.ROOT, "#%02x%02x%02x", i / 36 * 51, i / 6 % 6 * 51, i % 6 * 51);
-            double luminance = dot(LUMINANCE, linear(color));
+            double luminance = luminance(color);
             if (luminance >= MIN_LUMINANCE && luminance <= MAX_LUMINANCE && !color.matches("#(..)\\1\\1")) {
                 colors.add(color);
             }
         }
         return colors;
+    }
+
+    static double luminance(String color) {
+        return dot(LUMINANCE, linear(color));
     }
 
     private static double[][] appearances(String color) {

@@ -23,8 +23,9 @@ import java.util.Map;
  */
 @Internal
 public record PolicyStyle(String color, List<Integer> dash, Marker marker, boolean prominent) {
+    /** The first four and the grey of the full mesh most often appear together, and so are furthest apart. */
     private static final List<String> COLORS =
-            List.of("#d55e00", "#2f86c9", "#009e73", "#b565a7", "#c08a00", "#3aa6b9", "#8c6d46", "#5f6fd0", "#c4517a");
+            List.of("#d55e00", "#4488ff", "#009e73", "#9933bb", "#c08a00", "#3aa6b9", "#8c6d46", "#5f6fd0", "#c4517a");
 
     private static final List<List<Integer>> DASHES = List.of(
             List.of(),
@@ -35,7 +36,7 @@ public record PolicyStyle(String color, List<Integer> dash, Marker marker, boole
             List.of(6, 2, 2, 2, 2, 2),
             List.of(2, 5));
 
-    private static final PolicyStyle MESH = new PolicyStyle("#808890", List.of(5, 5), Marker.FRAME);
+    private static final PolicyStyle MESH = new PolicyStyle("#646a70", List.of(5, 5), Marker.FRAME);
 
     /** Styles for a user's own policies, in colours that no built-in policy has. */
     private static final List<PolicyStyle> OWN = List.of(
@@ -88,8 +89,10 @@ public record PolicyStyle(String color, List<Integer> dash, Marker marker, boole
                 .thenComparing(policy -> declared(policy) == PolicyProfile.NO_STYLE)
                 .thenComparingInt(PolicyStyle::declared));
         // The bound stays grey, as its bar in an answer is.
-        order.removeIf(policy -> MESH.equals(styles.get(policy)));
         Palette palette = new Palette(COLORS);
+        if (order.removeIf(policy -> MESH.equals(styles.get(policy)))) {
+            palette.take(MESH.color);
+        }
         for (String policy : order) {
             styles.computeIfPresent(
                     policy,

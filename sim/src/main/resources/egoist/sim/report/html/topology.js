@@ -152,12 +152,27 @@ class Topology {
     const head = 'Epoch ' + this.epoch + ' of ' + this.last + (time ? ' (' + time + ')' : '') + ': ';
     const story = this.last === this.first ? 'The links at the end of the run.'
       : this.epoch === this.first ? head + (this.first ? 'the first links in this page.' : 'the initial links.')
-        : head + this.rewired.size + (this.rewired.size === 1 ? ' peer' : ' peers') + ' rewired, ' + gained
-          + (gained === 1 ? ' link is' : ' links are') + ' new.';
+        : head + this.tellOpened();
     byId('epoch-text').textContent = story + this.tellDrawn() + (this.run.note ? ' ' + this.run.note : '');
     byId('map').setAttribute('aria-label', 'Map of ' + this.run.n + ' peers and their links under ' + this.run.policy + '. ' + story);
     byId('rewired').querySelector('summary').textContent = 'Rewirings and their causes';
     byId('rewired').hidden = this.epoch === this.first || !this.rewired.size;
+  }
+
+  /** Counts as timeseries.csv does: a two-way link once, and only the peer that opened it. */
+  tellOpened() {
+    const targets = entry => entry ? parseLinks(entry[7]).map(link => link.to) : [];
+    const latest = new Map(this.earlier), peers = new Set();
+    let links = 0;
+    for (const entry of this.changes) {
+      const old = targets(latest.get(entry[1]));
+      const opened = targets(entry).filter(to => !old.includes(to)).length;
+      latest.set(entry[1], entry);
+      if (opened) peers.add(entry[1]);
+      links += opened;
+    }
+    return peers.size + (peers.size === 1 ? ' peer' : ' peers') + ' opened ' + links + (links === 1 ? ' link.' : ' links.')
+      + (this.run.log[0][2] === 'h' ? ' Unlike timeseries.csv, this compares only the start and the end of the epoch.' : '');
   }
 
   tellDrawn() {

@@ -70,4 +70,18 @@ class PolicyStyleTest {
         assertEquals("#d62728", palette.take("#d62728"));
         assertEquals("#1f77b4", palette.take("#2ca02c"));
     }
+
+    @Test
+    void theQuickstartHasFiveClearlyDifferentColoursOnBothPages() {
+        List<String> policies = List.of("k-random", "k-closest", "k-regular", "best-response", "full-mesh");
+        Palette earlier = new Palette(List.of());
+        PolicyStyle.all(policies, List.of()).forEach((policy, style) -> {
+            assertEquals(PolicyStyle.of(policy, policies), style, "keeps its usual colour");
+            assertTrue(earlier.distance(style.color()) >= 0.09, policy);
+            earlier.take(style.color());
+            // WCAG asks graphics for a contrast of 3 to 1.
+            double luminance = Palette.luminance(style.color()) + 0.05;
+            assertTrue(1.05 / luminance >= 3 && luminance / (Palette.luminance("#14181d") + 0.05) >= 3, policy);
+        });
+    }
 }
