@@ -2,6 +2,7 @@ package egoist.node;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.Program;
+import egoist.node.address.Names;
 import egoist.node.cli.HangUps;
 import egoist.node.cli.NodeCommand;
 
@@ -15,6 +16,7 @@ public final class NodeCli {
         boolean service = args.length > 0 && NodeCommand.isService(args[0]);
         if (service) {
             hangUps.listen(); // install early: without a handler, SIGHUP terminates the process
+            Names.shortenJavaCache();
         }
         int code = NodeCommand.commandLineFor(System.getenv(), hangUps, args).execute(args);
         System.exit(service ? code : Program.exitCode(code, ExitCodes.ERROR));

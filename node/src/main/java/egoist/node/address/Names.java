@@ -4,6 +4,7 @@ import egoist.node.Endpoint;
 import egoist.protocol.annotation.Internal;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.security.Security;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -67,6 +68,19 @@ public final class Names implements AutoCloseable {
                     return thread;
                 });
         threads.allowCoreThreadTimeOut(true);
+    }
+
+    /**
+     * Makes Java's own cache expire before this one retries. By default, Java repeats an answer for 30 s and a failure
+     * for 10 s. This affects the whole process, and must precede its first lookup. An operator's own time is kept.
+     */
+    public static void shortenJavaCache() {
+        if (Security.getProperty("networkaddress.cache.ttl") == null
+                && System.getProperty("sun.net.inetaddr.ttl") == null) {
+            String seconds = Long.toString(TimeUnit.NANOSECONDS.toSeconds(RETRY_NANOS) - 1);
+            Security.setProperty("networkaddress.cache.ttl", seconds);
+            Security.setProperty("networkaddress.cache.negative.ttl", seconds);
+        }
     }
 
     /** Returns the cached addresses of a host without blocking, and starts a lookup if they are missing or stale. */

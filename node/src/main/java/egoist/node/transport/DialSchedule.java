@@ -1,5 +1,6 @@
 package egoist.node.transport;
 
+import egoist.node.Endpoint;
 import egoist.node.identity.GlobalId;
 import egoist.node.transport.DialTargets.Address;
 import egoist.node.transport.DialTargets.Target;
@@ -325,7 +326,7 @@ final class DialSchedule {
         }
     }
 
-    synchronized List<Seed> seeds() {
-        return targets.describeSeeds();
+    synchronized List<Seed> seeds(Predicate<Endpoint> unknown) {
+        return targets.describeSeeds(unknown);
     }
 }

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -310,8 +311,8 @@ final class DialTargets {
         return members;
     }
 
-    /** Returns who answers at each seed. */
-    List<Seed> describeSeeds() {
+    /** Returns who answers at each seed, given which host names have no address. */
+    List<Seed> describeSeeds(Predicate<Endpoint> unknown) {
         List<Seed> all = new ArrayList<>();
         seeds().forEach((seed, entry) -> {
             KnownNode owner = owner(seed, entry);
@@ -319,6 +320,15 @@ final class DialTargets {
             if (owner != null) {
                 boolean self = owner.id().equals(directory.self().id());
                 answer = new Answer(self ? Answer.Kind.SELF : Answer.Kind.MEMBER, owner.id());
+            } else if (unknown.test(seed)) {
+                all.add(
+                        0,
+                        new Seed(
+                                entry.toString(),
+                                seed.toString(),
+                                "nobody",
+                                "unknown host: check the name and the name server"));
+                return;
             }
             String label = answer == null ? "untried" : answer.kind().name().toLowerCase(Locale.ROOT);
             String text = answer == null

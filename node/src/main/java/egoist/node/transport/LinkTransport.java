@@ -110,7 +110,8 @@ public final class LinkTransport implements AutoCloseable {
             server.bind(endpoint.resolve(), BACKLOG);
         } catch (IOException | IllegalArgumentException e) {
             server.close();
-            throw new IOException("cannot listen on " + endpoint + ": " + e.getMessage(), e);
+            throw new IOException(
+                    "cannot listen on " + endpoint + ": " + e.getMessage() + "; see the setting 'listen'", e);
         }
         return server;
     }
@@ -310,7 +311,9 @@ public final class LinkTransport implements AutoCloseable {
             context.reporter().happened(new NodeEvent(NodeEvent.Kind.CONNECT_FAILED, remote, reason, text));
         } else {
             context.counters().rejected(reason);
-            context.reporter().rejected(remote, reason, text);
+            if (!(e instanceof Sockets.PortCheck)) {
+                context.reporter().rejected(remote, reason, text);
+            }
         }
     }
 

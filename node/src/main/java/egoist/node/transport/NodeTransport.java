@@ -296,7 +296,7 @@ public class NodeTransport implements AutoCloseable {
     }
 
     public List<Seed> seeds() {
-        return healing.schedule().seeds();
+        return healing.schedule().seeds(context.addresses()::isUnknown);
     }
 
     /** Stores the record of another node of this process, and derives the key for probes to it. */

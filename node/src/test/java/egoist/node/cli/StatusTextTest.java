@@ -47,6 +47,17 @@ class StatusTextTest {
     }
 
     @Test
+    void countsTheSeedsThatItLeavesOut() {
+        String silent = "{\"address\": \"a:1\", \"answer\": \"nobody\", \"text\": \"nobody answers\"},";
+        String stranger = "{\"address\": \"b:1\", \"answer\": \"stranger\", \"text\": \"a stranger answers\"}";
+        for (int count = 1; count < 9; count++) {
+            String text = text("{\"seeds\": [" + silent.repeat(count - 1) + stranger + "]}");
+            assertTrue(text.contains("b:1: a stranger answers"), text);
+            assertEquals(count > 5, text.contains("seed     and " + (count - 5) + " more"), text);
+        }
+    }
+
+    @Test
     void printsTheLatestLostMembers() {
         String member = """
                 {"id": "0123456789", "name": "nas", "since": "2026-01-01T00:00:00Z", "text": "it does not answer"}""";

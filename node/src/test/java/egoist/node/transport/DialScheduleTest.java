@@ -220,10 +220,11 @@ class DialScheduleTest {
         expected.keySet().removeAll(found);
         assertEquals(expected, losses());
         Map<Integer, String> answers = new TreeMap<>();
-        schedule.seeds()
+        schedule.seeds(address -> false)
                 .forEach(one -> answers.put(Endpoint.parse(one.address()).port(), one.answer()));
         answers.remove(10);
         assertEquals(Map.of(50, "member", 51, "stranger", 52, "nobody", SELF, "self", SELF + 2, "self"), answers);
+        assertTrue(schedule.seeds(address(52)::equals).get(0).text().startsWith("unknown host"));
 
         List<Integer> later = dialled(600);
         for (int port : ports.subList(1, ports.size())) {

@@ -34,6 +34,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -42,6 +45,13 @@ import tools.jackson.databind.JsonNode;
  * machine. If the node is running, the checks query it; otherwise they briefly bind its ports.
  */
 public final class Examination {
+    /** The name of the check of the node's own port. */
+    public static final String TCP_PORT = "TCP port";
+
+    /** The name of the check of the seeds. */
+    public static final String BOOTSTRAP = "bootstrap";
+
+    private static final int MAX_PARALLEL_ADDRESSES = 64;
     private static final int TIMEOUT_MILLIS = 2000;
     private static final long FEW_DESCRIPTORS = 4096;
 
@@ -73,7 +83,7 @@ public final class Examination {
 
     public List<Finding> findings() {
         if (running == null) {
-            tcp("TCP port", config.listen());
+            tcp(TCP_PORT, config.listen());
             udp();
         } else {
             found(Verdict.OK, "ports", config.listen() + " is in use by " + config.name() + ", which is running");
@@ -150,7 +160,7 @@ public final class Examination {
 
     private void bootstraps() {
         if (config.bootstraps().isEmpty()) {
-            found(Verdict.NOTE, "bootstrap", "none given: this node is the first one, or waits for others to connect");
+            found(Verdict.NOTE, BOOTSTRAP, "none given: this node is the first one, or waits for others to connect");
         }
         HttpProxy proxy = config.httpProxy();
         if (proxy != null) {
@@ -169,8 +179,8 @@ public final class Examination {
         String connectError =
                 connectError(bootstrap, InetAddress::getAllByName, running == null ? null : config.listen());
         return connectError.isEmpty()
-                ? new Finding(Verdict.OK, "bootstrap", bootstrap + " is reachable")
-                : new Finding(Verdict.NOTE, "bootstrap", bootstrap + ": " + connectError);
+                ? new Finding(Verdict.OK, BOOTSTRAP, bootstrap + " is reachable")
+                : new Finding(Verdict.NOTE, BOOTSTRAP, bootstrap + ": " + connectError);
     }
 
     /**
@@ -180,25 +190,45 @@ public final class Examination {
      * @param listen where this node listens, if it runs; its own answer would prove nothing about the other seeds
      */
     static String connectError(Endpoint bootstrap, Names.Resolver resolver, @Nullable Endpoint listen) {
-        StringJoiner why = new StringJoiner("; ");
         try {
-            for (InetAddress address : resolver.lookUp(bootstrap.host())) {
-                String label = Endpoint.isNumeric(bootstrap.host()) ? "" : address.getHostAddress() + ": ";
-                try (Socket socket = new Socket()) {
-                    if (listen != null && listen.port() == bootstrap.port() && listensOn(listen, address)) {
-                        why.add(label + "this node's own address");
-                        continue;
-                    }
-                    socket.connect(new InetSocketAddress(address, bootstrap.port()), TIMEOUT_MILLIS);
-                    return "";
-                } catch (IOException e) {
-                    why.add(label + e.getMessage());
-                }
-            }
+            return tryAll(
+                    List.of(resolver.lookUp(bootstrap.host())), address -> addressError(bootstrap, address, listen));
         } catch (UnknownHostException e) {
-            why.add("unknown host");
+            return "unknown host";
         }
-        return why.toString();
+    }
+
+    /** Tries addresses side by side, because each silent one costs a timeout. An empty error means success. */
+    static <T> String tryAll(List<T> addresses, Function<T, String> error) {
+        ExecutorService threads = Executors.newFixedThreadPool(MAX_PARALLEL_ADDRESSES);
+        try {
+            List<CompletableFuture<String>> attempts = addresses.stream()
+                    .map(address -> CompletableFuture.supplyAsync(() -> error.apply(address), threads))
+                    .toList();
+            StringJoiner errors = new StringJoiner("; ");
+            for (CompletableFuture<String> attempt : attempts) {
+                if (attempt.join().isEmpty()) {
+                    return "";
+                }
+                errors.add(attempt.join());
+            }
+            return errors.toString();
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    private static String addressError(Endpoint bootstrap, InetAddress address, @Nullable Endpoint listen) {
+        String label = Endpoint.isNumeric(bootstrap.host()) ? "" : address.getHostAddress() + ": ";
+        try (Socket socket = new Socket()) {
+            if (listen != null && listen.port() == bootstrap.port() && listensOn(listen, address)) {
+                return label + "this node's own address";
+            }
+            socket.connect(new InetSocketAddress(address, bootstrap.port()), TIMEOUT_MILLIS);
+            return "";
+        } catch (IOException e) {
+            return label + e.getMessage();
+        }
     }
 
     private static boolean listensOn(Endpoint listen, InetAddress address) throws IOException {

@@ -13,7 +13,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** Checks whether the bootstrap nodes can be reached through the HTTP proxy. */
 final class ProxyExamination {
@@ -32,14 +37,20 @@ final class ProxyExamination {
         int forbidden = 0;
         try (Names names = new Names(InetAddress::getAllByName)) {
             ProxyConnector connector = new ProxyConnector(proxy, names, System::nanoTime);
-            InetAddress anywhere = new InetSocketAddress(0).getAddress();
-            for (Endpoint bootstrap : bootstraps.stream().filter(proxy::carries).toList()) {
-                try {
-                    connector
-                            .call(new ArrayList<>(List.of(bootstrap)), anywhere, TIMEOUT)
-                            .close();
+            List<Endpoint> seeds = bootstraps.stream().filter(proxy::carries).toList();
+            Map<Endpoint, CompletableFuture<Optional<IOException>>> attempts = new HashMap<>();
+            Function<Endpoint, CompletableFuture<Optional<IOException>>> start = seed -> CompletableFuture.supplyAsync(
+                    () -> failure(connector, seed), task -> new Thread(task, "examine " + seed).start());
+            for (Endpoint bootstrap : seeds) {
+                // The first seed goes alone, so that a wrong password is sent only once. The others go side by side.
+                if (attempts.size() == 1) {
+                    seeds.forEach(seed -> attempts.computeIfAbsent(seed, start));
+                }
+                IOException e =
+                        attempts.computeIfAbsent(bootstrap, start).join().orElse(null);
+                if (e == null) {
                     findings.add(new Finding(Verdict.OK, WHAT, bootstrap + " is reachable through " + proxy.address()));
-                } catch (IOException e) {
+                } else {
                     boolean failed = e instanceof ProxyException failure
                             && switch (failure.kind()) {
                                 case UNUSABLE, AUTHENTICATION -> true;
@@ -55,5 +66,15 @@ final class ProxyExamination {
             }
         }
         return findings;
+    }
+
+    private static Optional<IOException> failure(ProxyConnector connector, Endpoint seed) {
+        InetAddress anywhere = new InetSocketAddress(0).getAddress();
+        try {
+            connector.call(new ArrayList<>(List.of(seed)), anywhere, TIMEOUT).close();
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(e);
+        }
     }
 }

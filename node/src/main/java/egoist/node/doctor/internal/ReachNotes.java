@@ -2,6 +2,7 @@ package egoist.node.doctor.internal;
 
 import egoist.node.client.internal.Texts;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -94,13 +95,20 @@ public final class ReachNotes {
         List<String> usual = status.path("members").asInt(0) > 1
                 ? List.of("member", "untried", "self")
                 : List.of("member", "untried");
-        return status.path("seeds")
+        // Silent seeds come last, so that they hide none that shows a cause.
+        List<String> all = status.path("seeds")
                 .valueStream()
                 .filter(seed -> !usual.contains(seed.path("answer").asString()))
-                .limit(MAX_NAMES)
+                .sorted(Comparator.comparing(
+                        seed -> seed.path("answer").asString().equals("nobody")))
                 .map(seed -> seed.path("address").asString() + ": "
                         + seed.path("text").asString())
                 .toList();
+        List<String> shown = new ArrayList<>(all.subList(0, Math.min(all.size(), MAX_NAMES)));
+        if (all.size() > shown.size()) {
+            shown.add("and " + (all.size() - shown.size()) + " more; '--format json' lists all");
+        }
+        return shown;
     }
 
     /**

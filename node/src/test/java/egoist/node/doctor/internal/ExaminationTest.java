@@ -6,7 +6,11 @@ import egoist.node.Endpoint;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.List;
+import java.util.concurrent.Phaser;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class ExaminationTest {
     /** Checks a seed name with these addresses, where only 127.0.0.1 accepts connections. */
@@ -27,5 +31,16 @@ class ExaminationTest {
         assertEquals("127.0.0.1: this node's own address", error("127.0.0.1", "127.0.0.1"));
         assertEquals("127.0.0.1: this node's own address", error("0.0.0.0", "127.0.0.1"));
         assertEquals("", error("127.0.0.2", "127.0.0.2", "127.0.0.1"));
+    }
+
+    @Test
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void theAddressesOfASeedAreTriedSideBySide() {
+        List<String> addresses = IntStream.range(0, 30).mapToObj(i -> "a" + i).toList();
+        Phaser allBegun = new Phaser(addresses.size());
+        assertEquals(String.join("; ", addresses), Examination.tryAll(addresses, address -> {
+            allBegun.arriveAndAwaitAdvance();
+            return address;
+        }));
     }
 }

@@ -186,6 +186,11 @@ public final class AddressBook implements AutoCloseable {
         return all.isEmpty() || all.stream().anyMatch(this::isProxied) ? List.of(endpoint) : all;
     }
 
+    /** Returns whether this node has to look up an endpoint's host name, and no lookup has found an address. */
+    public boolean isUnknown(Endpoint endpoint) {
+        return !isProxied(endpoint) && List.of().equals(names.knownUnlessPending(endpoint.host()));
+    }
+
     private boolean isProxied(Endpoint endpoint) {
         return proxy != null && proxy.carries(endpoint);
     }

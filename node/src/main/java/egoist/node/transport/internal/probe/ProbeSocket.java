@@ -127,7 +127,8 @@ public final class ProbeSocket implements AutoCloseable {
             socket.socket().setSendBufferSize(SOCKET_BUFFER / 2);
         } catch (IOException | IllegalArgumentException e) {
             socket.close();
-            throw new IOException("cannot listen on UDP " + address + ": " + e.getMessage(), e);
+            throw new IOException(
+                    "cannot listen on UDP " + address + ": " + e.getMessage() + "; see the setting 'listen'", e);
         }
         return socket;
     }

@@ -87,6 +87,13 @@ public final class Sockets {
         return new Secured(plain, tls);
     }
 
+    /** Thrown when a caller closes without sending a byte, as {@code join}, {@code doctor} and load balancers do. */
+    public static final class PortCheck extends EOFException {
+        PortCheck() {
+            super("closed the connection without sending a handshake");
+        }
+    }
+
     /**
      * Reads a TLS record header and the handshake type, which must be ClientHello. Returns the consumed bytes for the
      * TLS socket to read again.
@@ -96,7 +103,7 @@ public final class Sockets {
         for (int i = 0; i < head.length; i++) {
             int next = in.read();
             if (next < 0) {
-                throw new EOFException("closed the connection without sending a handshake");
+                throw i == 0 ? new PortCheck() : new EOFException("closed the connection within a handshake");
             }
             head[i] = (byte) next;
             boolean known = i >= FIXED.length || (FIXED[i] == ANY ? next <= MAX_MINOR : next == FIXED[i]);
