@@ -13,6 +13,7 @@ import egoist.node.view.NodeProblem;
 import egoist.node.view.StreamAccess;
 import egoist.node.view.internal.Problems;
 import egoist.node.view.internal.RepeatedWarnings;
+import egoist.protocol.PeerStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -105,7 +106,9 @@ final class Announcer implements Reporter {
         boolean wasReady = before.notReady().isEmpty();
         boolean isReady = now.notReady().isEmpty();
         if (wasReady != isReady) {
-            happened(isReady ? NodeEvent.Kind.READY : NodeEvent.Kind.NOT_READY, "", "", now.notReady());
+            PeerStatus.Phase phase = now.peer().phase();
+            String reason = phase == PeerStatus.Phase.LEAVING || phase == PeerStatus.Phase.GONE ? "departure" : "";
+            happened(isReady ? NodeEvent.Kind.READY : NodeEvent.Kind.NOT_READY, "", reason, now.notReady());
         }
     }
 

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -57,12 +58,13 @@ final class ConfigOptions implements ConfigSource {
      * Adds a flag for every setting. Flags of nested keys, such as {@code --protocol.ping}, are hidden from the help.
      */
     static void addFlags(CommandSpec command) {
+        Set<String> switches = NodeFormat.switches();
         for (NodeFormat.Setting setting : NodeFormat.settings()) {
             String value = setting.defaultValue().isEmpty() ? "" : " (default: " + setting.defaultValue() + ")";
             command.addOption(OptionSpec.builder(setting.flag())
                     .type(String.class)
                     .paramLabel("VALUE")
-                    .arity(setting.expects().equals("true or false") ? "0..1" : "1")
+                    .arity(switches.contains(setting.path()) ? "0..1" : "1")
                     .fallbackValue("true")
                     .hidden(setting.path().contains("."))
                     .description((setting.description() + value).replace("%", "%%"))

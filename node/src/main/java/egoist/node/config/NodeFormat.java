@@ -16,10 +16,13 @@ import egoist.protocol.parameter.Registry;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /**
  * Defines every key of a node's configuration file. Validation, command-line flags, environment variables and the
@@ -374,19 +377,32 @@ public final class NodeFormat {
      */
     public static List<Setting> settings() {
         List<Setting> settings = new ArrayList<>();
-        collect(root(NodePrograms.none()), "", settings);
+        forEachKey(
+                root(NodePrograms.none()),
+                "",
+                (path, key) -> settings.add(new Setting(
+                        path, expects(key.shape()), Objects.toString(key.defaultValue(), ""), key.description())));
         return settings;
     }
 
-    private static void collect(Shape.Block block, String prefix, List<Setting> settings) {
+    /** Returns the paths of the settings that are true or false, whose flags need no value. */
+    public static Set<String> switches() {
+        Set<String> paths = new HashSet<>();
+        forEachKey(root(NodePrograms.none()), "", (path, key) -> {
+            if (key.shape() instanceof Shape.Scalar scalar && scalar.parameter().kind() == Parameter.Kind.FLAG) {
+                paths.add(path);
+            }
+        });
+        return paths;
+    }
+
+    private static void forEachKey(Shape.Block block, String prefix, BiConsumer<String, Key> action) {
         for (Key key : block.keys()) {
             String path = prefix + key.name();
             if (key.shape() instanceof Shape.Block inner) {
-                collect(inner, path + ".", settings);
+                forEachKey(inner, path + ".", action);
             } else {
-                String value =
-                        key.defaultValue() == null ? "" : key.defaultValue().toString();
-                settings.add(new Setting(path, expects(key.shape()), value, key.description()));
+                action.accept(path, key);
             }
         }
     }

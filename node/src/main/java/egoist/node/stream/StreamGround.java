@@ -79,7 +79,7 @@ public record StreamGround(
         }
         String both = selfName() + " and " + label(exit) + " are hidden";
         if (directOnly) {
-            return both + "; remove 'direct' from the forward, so that it can use a relay";
+            return both + ", so only a route without 'direct' can connect them";
         }
         List<GlobalId> relays = legs.relays();
         if (relays.stream().anyMatch(relay -> reach.relayReaches(relay, exit))) {

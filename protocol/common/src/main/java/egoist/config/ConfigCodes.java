@@ -88,8 +88,8 @@ public final class ConfigCodes {
         """);
 
     public static final Code NOT_A_DURATION = new Code("E015", "not a duration", """
-        A duration is a number and a unit without a space: 500us, 20ms, 35s, 1.5m, 2h or 1d. A number without a unit
-        is rejected because it is ambiguous.\
+        A duration is a number and a unit: 500us, 20ms, 35s, 1.5m, 2h or 1d. The unit may follow a space, and from seconds
+        on it may be a word, as in 20 min or 2 hours. A number without a unit is rejected because it is ambiguous.\
         """);
 
     public static final Code NOT_FINITE = new Code("E016", "not a finite number", """
@@ -106,6 +106,9 @@ public final class ConfigCodes {
         Give several whole numbers as a list, '[2, 4, 8]', or as a range, '2..8' or '20..100 step 20'. The first value
         must not be larger than the last, and a range has at most 1000 values.\
         """);
+
+    /** A program whose file cannot be read. Users see the code of a mistyped name, but a node waits for the file. */
+    public static final Code NO_PROGRAM = new Code(NOT_ALLOWED.id(), "no such program", NOT_ALLOWED.explanation());
 
     public static final Code FILE = new Code("E019", "a file named in the configuration cannot be used", """
         The file does not exist, is a directory, is not readable by you, or has invalid content. A relative path in a

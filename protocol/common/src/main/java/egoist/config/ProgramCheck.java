@@ -3,6 +3,7 @@ package egoist.config;
 import egoist.config.YamlValue.YamlList;
 import egoist.config.YamlValue.YamlMap;
 import egoist.config.YamlValue.YamlScalar;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -50,10 +51,10 @@ final class ProgramCheck {
                                 + name.text().substring(0, name.text().lastIndexOf('/') + 1) + near.getFileName()
                                 + "'?"));
                 help.add("looked for " + named.file());
-                String message = refusal.equals("no such file")
+                String message = !Files.exists(named.file())
                         ? "there is no " + shape.registry().kind() + " '" + name.shown() + "'"
                         : "'" + name.shown() + "': " + refusal;
-                return new Problem(ConfigCodes.NOT_ALLOWED, name.origin(), path.toString(), message, help);
+                return new Problem(ConfigCodes.NO_PROGRAM, name.origin(), path.toString(), message, help);
             }
             shape.open(value);
             return null;

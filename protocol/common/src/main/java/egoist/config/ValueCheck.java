@@ -221,9 +221,7 @@ final class ValueCheck {
                 ConfigCodes.NOT_TOGETHER,
                 value.origin(),
                 path,
-                message.contains("'" + entry.name() + "'")
-                        ? message
-                        : selected.registry().kind() + " '" + entry.name() + "': " + message);
+                selected.registry().kind() + " '" + entry.name() + "': " + message);
     }
 
     /**

@@ -48,7 +48,7 @@ final class CoordinatesLatency implements LatencyModel {
     private final long accessMicros;
 
     CoordinatesLatency(Parameters parameters) {
-        this.file = DataSettings.file(parameters, "latency model 'coordinates'");
+        this.file = DataSettings.file(parameters, "latency");
         this.rows = read(file, DataSettings.factor(parameters));
         this.random = parameters.choice("choose").equals("random");
         this.accessMicros = parameters.micros("access");

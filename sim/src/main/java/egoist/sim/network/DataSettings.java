@@ -221,8 +221,8 @@ public final class DataSettings {
     static Path file(Parameters parameters, String model) {
         String file = parameters.file("file");
         if (file == null) {
-            throw new NetworkDataException("the " + model + " needs a file: give it as 'file', or by --set network."
-                    + model.substring(0, model.indexOf(' ')) + ".file=FILE");
+            throw new NetworkDataException(
+                    "needs a file: give it as 'file', or by --set network." + model + ".file=FILE");
         }
         return Path.of(file);
     }

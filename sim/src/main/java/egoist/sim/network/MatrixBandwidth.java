@@ -29,7 +29,7 @@ final class MatrixBandwidth implements BandwidthModel {
     private final Map<String, Integer> rowsByName = new HashMap<>();
 
     MatrixBandwidth(Parameters parameters, MatrixFiles files) {
-        this.matrix = files.matrix(parameters, "bandwidth model 'matrix'");
+        this.matrix = files.matrix(parameters, "bandwidth");
         this.dataSet = files.dataSet(parameters).map(DataSet::name).orElse("");
         for (Place place : PlaceNames.of(matrix)) {
             rowsByName.put(place.name(), rowsByName.size());

@@ -63,7 +63,7 @@ final class MatrixFiles {
     /**
      * Reads one matrix, or the first snapshot of a data set.
      *
-     * @param model the model's name in messages, as in {@code latency model 'matrix'}
+     * @param model the model's key below {@code network}, such as {@code latency}
      */
     Matrix matrix(Parameters parameters, String model) {
         return dataSet(parameters)

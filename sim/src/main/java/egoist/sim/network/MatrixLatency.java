@@ -142,7 +142,7 @@ final class MatrixLatency implements LatencyModel {
 
     /** Creates the model {@code matrix}. */
     static MatrixLatency matrix(Parameters parameters, MatrixFiles files) {
-        Matrix matrix = files.matrix(parameters, "latency model 'matrix'");
+        Matrix matrix = files.matrix(parameters, "latency");
         return new MatrixLatency(
                 parameters,
                 Series.of(matrix),
@@ -158,7 +158,7 @@ final class MatrixLatency implements LatencyModel {
         if (set.isPresent()) {
             return snapshots(parameters, files.snapshots(set.get(), parameters), List.of());
         }
-        Path file = DataSettings.file(parameters, "latency model 'snapshots'");
+        Path file = DataSettings.file(parameters, "latency");
         SnapshotFiles found = SnapshotFiles.find(file, parameters.integer("last"));
         return snapshots(parameters, found.read(DataSettings.latency(parameters)), found.notes());
     }

@@ -61,7 +61,7 @@ final class MeasuredLoad {
 
     /** Creates the model {@code file}. Each line has a load, optionally preceded by the row's name or number. */
     static LoadModel file(Parameters parameters) {
-        Path file = DataSettings.file(parameters, "load model 'file'");
+        Path file = DataSettings.file(parameters, "load");
         double factor = thousandths(parameters);
         int[] loads = new int[64];
         int count = 0;
@@ -111,7 +111,7 @@ final class MeasuredLoad {
      * the diagonal. Columns of nodes without peers count too, since load belongs to the node.
      */
     static LoadModel matrixMean(Parameters parameters) {
-        Path file = DataSettings.file(parameters, "load model 'matrix-mean'");
+        Path file = DataSettings.file(parameters, "load");
         Unit unit = parameters.choice("unit").equals("percent") ? Unit.PERCENT : Unit.PROCESSORS;
         Matrix matrix = Matrix.read(file, new Wanted(Quantity.LOAD, unit, null, Statistic.MEAN, null, null));
         int[] loads = new int[matrix.size()];
@@ -169,7 +169,7 @@ final class MeasuredLoad {
      * there are enough.
      */
     static LoadModel trace(Parameters parameters) {
-        Path file = DataSettings.file(parameters, "load model 'trace'");
+        Path file = DataSettings.file(parameters, "load");
         int[][] traces = traces(file, thousandths(parameters));
         long period = parameters.micros("period");
         LoadModel model = (placement, seeds) -> {

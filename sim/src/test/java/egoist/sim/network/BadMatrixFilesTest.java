@@ -173,9 +173,7 @@ class BadMatrixFilesTest {
             var entry = LatencyModels.registry().get(model);
             NetworkDataException refusal = assertThrows(NetworkDataException.class, () -> entry.create(Map.of()));
             assertEquals(
-                    "the latency model '" + model
-                            + "' needs a file: give it as 'file', or by --set network.latency.file=FILE",
-                    refusal.getMessage());
+                    "needs a file: give it as 'file', or by --set network.latency.file=FILE", refusal.getMessage());
         }
     }
 

@@ -51,7 +51,10 @@ public final class ApiAccess {
         return ApiClient.parse(address, response.text());
     }
 
-    /** Returns the error in a document about topics. Commands check their input, so only an older node refuses its syntax. */
+    /**
+     * Returns the error in a document about topics. Commands check their input, so only an older node refuses its syntax.
+     * The texts matched here are those of versions 0.4 and 0.5, and so cannot change.
+     */
     static String error(JsonNode document, String otherwise) {
         String error = document.path("error").asString(otherwise);
         String version = error.contains("'durable'") || error.contains("'session'") ? "0.6" : "0.5";

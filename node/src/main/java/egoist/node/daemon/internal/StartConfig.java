@@ -62,10 +62,8 @@ public record StartConfig(Checked<NodeConfig> checked, List<NodeProblem> problem
     }
 
     private static boolean canPass(Problem error) {
-        // A missing program has the code of a mistyped name, but names the file that was looked for.
-        return List.of(ConfigCodes.FILE, ConfigCodes.NOT_STARTED, ConfigCodes.PROGRAM)
-                        .contains(error.code())
-                || error.help().stream().anyMatch(line -> line.startsWith("looked for "));
+        return List.of(ConfigCodes.FILE, ConfigCodes.NOT_STARTED, ConfigCodes.PROGRAM, ConfigCodes.NO_PROGRAM)
+                .contains(error.code());
     }
 
     /**

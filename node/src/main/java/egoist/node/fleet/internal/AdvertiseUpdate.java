@@ -50,11 +50,9 @@ public final class AdvertiseUpdate {
             return;
         }
         try {
-            running.order("/v1/reload", stored).path("lines").forEach(line -> {
-                if (!line.asString().startsWith("advertise is")) {
-                    err.println("note: " + line.asString());
-                }
-            });
+            running.order("/v1/reload", stored)
+                    .path("lines")
+                    .forEach(line -> err.println("reloaded: " + line.asString()));
         } catch (IOException | UserError e) {
             String why = e instanceof IOException io ? FileTrouble.text(io) : e.getMessage();
             err.println("note: the node announces it after 'egoist node reload' (" + why + ")");

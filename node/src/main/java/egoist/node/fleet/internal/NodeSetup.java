@@ -282,13 +282,13 @@ public final class NodeSetup implements AutoCloseable {
         for (Examination.Finding finding :
                 examine ? new Examination(config, RunningNode.TIMEOUT).findings() : List.<Examination.Finding>of()) {
             if (finding.verdict() == Examination.Verdict.FAILED) {
-                String hint = finding.what().equals("TCP port")
+                String hint = finding.what().equals(Examination.TCP_PORT)
                         ? ". If a node runs here already, name its configuration with -c, or choose another --listen"
                         : "";
                 throw new UserError(ExitCodes.ERROR, finding.what() + ": " + finding.text() + hint);
             }
-            boolean expected =
-                    finding.what().equals("bootstrap") && config.bootstraps().isEmpty();
+            boolean expected = finding.what().equals(Examination.BOOTSTRAP)
+                    && config.bootstraps().isEmpty();
             if (finding.verdict() == Examination.Verdict.NOTE && !expected) {
                 err.println("note: " + finding.what() + ": " + finding.text());
             }

@@ -120,9 +120,7 @@ public final class EventLog implements NodeListener {
     /** Returns whether an event belongs to a departure or restart that an operator has asked for. */
     private static boolean isOrderly(NodeEvent event) {
         return switch (event.kind()) {
-            case LINK_LOST -> event.reason().equals("departure");
-            case NOT_READY ->
-                event.detail().startsWith("it is leaving") || event.detail().startsWith("it has left");
+            case LINK_LOST, NOT_READY -> event.reason().equals("departure");
             default -> false;
         };
     }

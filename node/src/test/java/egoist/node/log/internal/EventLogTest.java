@@ -67,7 +67,7 @@ class EventLogTest {
 
     @Test
     void anOrderlyDepartureIsNoWarning() {
-        log.happened(new NodeEvent(NodeEvent.Kind.NOT_READY, "", "", "it is leaving"));
+        log.happened(new NodeEvent(NodeEvent.Kind.NOT_READY, "", "departure", "it is leaving"));
         log.happened(new NodeEvent(NodeEvent.Kind.LINK_LOST, "ab", "departure", ""));
         log.happened(new NodeEvent(NodeEvent.Kind.LINK_LOST, "ab", "timeout", ""));
         assertEquals(

@@ -144,6 +144,7 @@ public record Comparison(
             ResultFolder run, String against, ResultColumn quantity, double level, double tolerance) {
         return of(
                 quantity,
+                true,
                 () -> Answer.ofDifferences(run, question(run, quantity, Question.POLICY, against), level, tolerance));
     }
 
@@ -182,10 +183,15 @@ public record Comparison(
 
     /** Returns the tests of an answer. There are none if the quantity has no value, or a mode or group does not exist. */
     private static Comparison of(ResultColumn quantity, Supplier<Answer> answer) {
+        return of(quantity, false, answer);
+    }
+
+    /** @param amongPolicies whether the reference is a policy, which must exist */
+    private static Comparison of(ResultColumn quantity, boolean amongPolicies, Supplier<Answer> answer) {
         try {
             return of(quantity, answer.get().differences());
         } catch (Question.InvalidException e) {
-            if (String.valueOf(e.getMessage()).startsWith("there is no policy")) {
+            if (amongPolicies && e.key().equals("against")) {
                 throw e;
             }
             return new Comparison(quantity, List.of(), List.of(), List.of(), true);

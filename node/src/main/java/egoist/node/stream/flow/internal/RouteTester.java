@@ -261,8 +261,7 @@ final class RouteTester implements EntryAssociation.Listener {
         if (subjects.isEmpty()) {
             fail(failure);
         }
-        // What follows a semicolon is advice on forwards, which does not apply to a test.
-        String cause = String.valueOf(failure.getMessage()).replaceFirst("; .*", "");
+        String cause = String.valueOf(failure.getMessage());
         subjects.stream()
                 .filter(subject -> subject.association == association)
                 .forEach(subject -> subject.failure = cause);

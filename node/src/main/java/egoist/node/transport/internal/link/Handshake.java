@@ -50,8 +50,6 @@ public final class Handshake {
     private static final int MAX_REFUSAL = 200;
     private static final int LINGER_MILLIS = 1000;
     private static final int CHALLENGE_BYTES = 32;
-    /** How the refusal of an expired member begins. */
-    private static final String EXPIRED = "the certificate of ";
 
     private final LinkContext context;
     private final SSLSocket socket;
@@ -100,6 +98,9 @@ public final class Handshake {
         private String name = "";
         private transient @Nullable GlobalId id;
 
+        /** Whether the other end has refused this node after TLS has shown that this node trusts its authority. */
+        private boolean sameAuthority;
+
         Refused(Reject.Reason reason, String text, boolean byOther) {
             super(text);
             this.reason = reason;
@@ -138,7 +139,7 @@ public final class Handshake {
             String why = switch (reason) {
                 case OVERLAY -> "it belongs to another overlay";
                 case ADMISSION ->
-                    String.valueOf(getMessage()).startsWith(EXPIRED)
+                    sameAuthority
                             ? String.valueOf(getMessage())
                             : "another overlay key or authority (" + getMessage() + ")";
                 case DUPLICATE_ID -> "another node runs with this node's key";
@@ -213,7 +214,7 @@ public final class Handshake {
 
     private IOException refuseExpired(X509Certificate expired, InputStream in, OutputStream out) throws IOException {
         Optional<X509Certificate> successor = successors.apply(expired);
-        String text = EXPIRED + Identity.nameIn(expired) + " expired at "
+        String text = "the certificate of " + Identity.nameIn(expired) + " expired at "
                 + expired.getNotAfter().toInstant()
                 + (successor.isPresent() ? ", and it was sent the valid one that the authority has on record" : "");
         Refused refused = new Refused(Reject.Reason.ADMISSION, text, false);
@@ -404,7 +405,10 @@ public final class Handshake {
             }
             Reject.Reason reason = envelope.getReject().getReason();
             boolean known = reason != Reject.Reason.UNRECOGNIZED;
-            throw new Refused(known ? reason : Reject.Reason.REASON_UNSPECIFIED, text(envelope.getReject()), true);
+            Refused refused =
+                    new Refused(known ? reason : Reject.Reason.REASON_UNSPECIFIED, text(envelope.getReject()), true);
+            refused.sameAuthority = context.settings().credentials().admission() == Credentials.Admission.CERTIFICATE;
+            throw refused;
         }
         return envelope;
     }
