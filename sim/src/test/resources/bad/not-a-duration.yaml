@@ -2,7 +2,7 @@ mode: protocol
 peers: 20
 k: 3
 policies: [k-random]
-duration: 1 h
+duration: 1 month
 warmup: soon
 sample: -5s
-protocol: {ping: 35sec}
+protocol: {ping: 35mss}

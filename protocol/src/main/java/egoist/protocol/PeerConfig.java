@@ -1,5 +1,6 @@
 package egoist.protocol;
 
+import egoist.protocol.error.internal.ConflictException;
 import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.parameter.Parameter;
@@ -499,7 +500,7 @@ public record PeerConfig(
                 protocol.flag("smoothing-reset"),
                 protocol.flag("steady-costs"));
         if (probing.periodMicros > 0 && probing.timeoutMicros > probing.periodMicros) {
-            throw new RefusalException("'ping-timeout' must not be longer than 'ping'");
+            throw new ConflictException("'ping-timeout' must not be longer than 'ping'", "ping-timeout", "ping");
         }
         Partnership partnership = new Partnership(
                 protocol.micros("keep-alive"),
@@ -558,8 +559,11 @@ public record PeerConfig(
         boolean periodic = announcing.when == Announce.PERIODIC;
         long repeat = periodic ? announcing.periodMicros : announcing.refreshMicros;
         if (announcing.expiryMicros < 3 * repeat) {
-            throw new RefusalException("'expiry' must be at least three times '"
-                    + (periodic ? "announce-period" : "refresh") + "', or live peers are forgotten");
+            String period = periodic ? "announce-period" : "refresh";
+            throw new ConflictException(
+                    "'expiry' must be at least three times '" + period + "', or live peers are forgotten",
+                    "expiry",
+                    period);
         }
         return announcing;
     }

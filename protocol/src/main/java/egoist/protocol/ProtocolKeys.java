@@ -109,8 +109,7 @@ final class ProtocolKeys {
                         "announce-burst", 3, 1, 1000, "maximum number of announcements on change without a pause"),
                 Parameter.duration(
                         "refresh", "300s", "1s", "1d", "time after which unchanged links are announced again"),
-                Parameter.number(
-                        "announce-change", 0.1, 0, 10, "share by which a link cost must change to be announced"),
+                Parameter.share("announce-change", 0.1, 10, "share by which a link cost must change to be announced"),
                 Parameter.duration(
                         "flood-pacing",
                         "0s",

@@ -45,7 +45,8 @@ import picocli.CommandLine.Spec;
         footer = {
             "  egoist node ca renew --name laptop",
             "  egoist node ca renew --ca ca --name n1 --out n1",
-            "  egoist node ca renew --ca new-ca --name n1 --out n1   (while a new authority replaces the old one)"
+            "While a new authority replaces the old one:",
+            "  egoist node ca renew --ca new-ca --name n1 --out n1"
         })
 @SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class CaRenewCommand implements Callable<Integer> {

@@ -3,9 +3,12 @@ package egoist.node.cli;
 import egoist.cli.CompletionCommand;
 import egoist.cli.ExplainCommand;
 import egoist.cli.ManCommand;
+import egoist.cli.Mistakes;
 import egoist.cli.Program;
 import egoist.cli.Version;
+import egoist.cli.internal.CommandOverview;
 import egoist.node.client.internal.NodeExitCodes;
+import egoist.node.config.NodeFormat;
 import egoist.protocol.annotation.Internal;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -80,14 +83,60 @@ public final class NodeCommand implements Runnable {
     private static final String INTRODUCTION = """
         egoist node runs a node of an overlay, or queries a running node.
 
-          egoist node dev                   runs a trial overlay of five nodes on this machine
-          egoist node invite                founds an overlay, and prints a token for other machines
-          egoist node join                  joins an overlay with that token
-          egoist node service install       starts the node of this folder now and at every boot
-          egoist node status                shows the state of the node on this machine
+          egoist node dev              runs a trial overlay of five nodes here
+          egoist node invite           founds an overlay, and prints a token for others
+          egoist node join             joins an overlay with that token
+          egoist node service install  starts this folder's node now and at every boot
+          egoist node status           shows the state of the node on this machine
 
         Try:   egoist node dev
         Help:  egoist node --help, egoist node start --help\
+        """;
+
+    private static final String OVERVIEW = """
+        Set up an overlay:
+          dev           Run a trial overlay on this machine.
+          invite        Found an overlay, or print a token for another machine.
+          join          Join an overlay with a token.
+          remove        End a member's access everywhere.
+          ca            Create an authority and certificates by hand.
+
+        Run this machine's node:
+          start         Run the node in a terminal or in the background.
+          service       Install or remove the service that starts the node at boot.
+          bootstrap     Run a node that only gives the member list to joining nodes.
+          reload        Apply a changed configuration.
+          leave         Leave the overlay and stop.
+          config        Check, show or list the settings.
+          identity      Show the node's id, name and certificate.
+
+        Reach services of other members:
+          connect       Connect standard input and output to a service.
+          streams       List streams and UDP flows, and their routes.
+          test          Measure the routes to a member.
+
+        Exchange messages with other members:
+          publish       Publish standard input on a topic.
+          subscribe     Print the messages on a topic.
+
+        Watch the overlay:
+          status        Show the state of the node.
+          members       List the members, their addresses and their versions.
+          neighbors     List the node's links.
+          rtt           Show the round-trip time between two members.
+          path          Show the best path between two members.
+          routes        List the best path to each member.
+          graph         Print all links, also for Graphviz.
+          events        Print or follow recent events.
+          measurements  Save the members' round-trip times for the simulator.
+
+        Find a fault:
+          doctor        Check whether the node can work on this machine.
+          why           Explain the path to a member.
+          lsdb          Print the link-state database.
+          decode        Print captured frames as text.
+          explain       Explain an error code.
+          help          Show the help of a command.
         """;
 
     @Spec
@@ -125,7 +174,8 @@ public final class NodeCommand implements Runnable {
         if (arguments.length > 2 && arguments[0].equals("publish")) {
             commandLine.setExpandAtFiles(readsOptionFiles(commandLine, arguments));
         }
-        CommandOverview.install(commandLine);
+        CommandOverview.install(commandLine, OVERVIEW);
+        commandLine.setParameterExceptionHandler(new Mistakes(NodeFormat::format));
         Optional.ofNullable(commandLine.getSubcommands().get("help"))
                 .map(help -> help.getCommandSpec().usageMessage())
                 .ifPresent(usage -> usage.footerHeading("%nExamples:%n").footer("  egoist node help start"));

@@ -4,7 +4,6 @@ import egoist.config.Checked;
 import egoist.config.ConfigCodes;
 import egoist.config.ConfigReader;
 import egoist.config.GivenSetting;
-import egoist.config.Problem;
 import egoist.config.Section;
 import egoist.config.Selection;
 import egoist.config.Setting;
@@ -132,8 +131,7 @@ public final class NodeConfigReader {
         try {
             recipe.config();
         } catch (IllegalArgumentException e) {
-            Problem problem = root.problem(ConfigCodes.NOT_TOGETHER, "protocol", String.valueOf(e.getMessage()));
-            return Checked.failed(List.of(problem));
+            return Checked.failed(List.of(root.section("protocol").refused(e)));
         }
         MessageSettings messages;
         try {

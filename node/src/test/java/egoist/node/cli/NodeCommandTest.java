@@ -116,6 +116,7 @@ class NodeCommandTest {
         assertTrue(help.contains("Examples:") && help.contains("egoist node " + String.join(" ", command)), help);
         assertTrue(help.contains("Exit codes:") && help.contains("the node does not answer"), help);
         assertEquals(-1, help.indexOf(0x1b), "colours where there is no terminal");
+        assertTrue(help.lines().allMatch(line -> line.length() <= 80), help);
     }
 
     @Test
@@ -134,12 +135,17 @@ class NodeCommandTest {
     @Test
     void withoutArgumentsItPrintsAnIntroduction() {
         assertEquals(0, run());
+        assertTrue(out.toString().lines().allMatch(line -> line.length() <= 80), out.toString());
         assertTrue(out.toString().lines().count() <= 12 && out.toString().contains("egoist node dev"), out.toString());
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         strat                     | there is no command 'strat'             | start
+        stop                      | there is no command 'stop'              | leave
+        peers                     | there is no command 'peers'             | members
+        dev --peers 3             | there is no option '--peers'            | --nodes
+        start --seed a:1          | there is no option '--seed'             | --overlay.bootstrap
         members --format jsno     | --format: 'jsno' is not one of table, json | json
         members --stat failed     | there is no option '--stat'             | --state
         """)

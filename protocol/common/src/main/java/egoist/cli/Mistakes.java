@@ -1,5 +1,6 @@
 package egoist.cli;
 
+import egoist.config.Format;
 import egoist.config.Nearest;
 import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
@@ -7,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.Model.ArgSpec;
@@ -21,13 +24,24 @@ import picocli.CommandLine.UnmatchedArgumentException;
  */
 @Internal
 public final class Mistakes implements IParameterExceptionHandler {
+    private final @Nullable Supplier<Format> format;
+
+    public Mistakes() {
+        this(null);
+    }
+
+    /** @param format supplies the keys of {@code --set}, which users mistake for options; null if there are none */
+    public Mistakes(@Nullable Supplier<Format> format) {
+        this.format = format;
+    }
+
     @Override
     public int handleParseException(ParameterException error, String[] arguments) {
         CommandLine command = error.getCommandLine();
         String name = command.getCommandSpec().qualifiedName();
         PrintWriter err = command.getErr();
         err.println(name + ": " + message(error));
-        suggestion(error).ifPresent(near -> err.println("  did you mean '" + near + "'?"));
+        suggestion(error, List.of(arguments)).ifPresent(near -> err.println("  did you mean '" + near + "'?"));
         err.println("  '" + name + " --help' lists what is allowed");
         err.flush();
         return CommandLine.ExitCode.USAGE;
@@ -54,14 +68,33 @@ public final class Mistakes implements IParameterExceptionHandler {
                 : name(error.getArgSpec()) + ": '" + error.getValue() + "' is not one of " + String.join(", ", allowed);
     }
 
-    private static Optional<String> suggestion(ParameterException error) {
+    private Optional<String> suggestion(ParameterException error, List<String> arguments) {
         if (error instanceof UnmatchedArgumentException unmatched) {
             String word = unmatched.getUnmatched().get(0);
-            return word.startsWith("-")
-                    ? near(word.replaceFirst("=.*", ""), options(error))
-                    : near(word, commands(error));
+            return word.startsWith("-") ? option(word, options(error), arguments) : near(word, commands(error));
         }
         return error.getValue() == null ? Optional.empty() : near(error.getValue(), allowed(error));
+    }
+
+    /** Returns what to write for an unknown option: the setting of that name, or else the nearest option. */
+    private Optional<String> option(String word, List<String> options, List<String> arguments) {
+        String[] parts = word.split("=", 2);
+        String name = parts[0].replaceFirst("^-+", "");
+        String key = format != null && options.contains("--set")
+                ? format.get().keyFor(name).orElse(null)
+                : null;
+        if (key == null) {
+            List<String> names = options.stream()
+                    .filter(option -> option.startsWith("--"))
+                    .map(option -> option.substring(2))
+                    .toList();
+            return Nearest.of(name, names).map(near -> "--" + near).or(() -> near(parts[0], options));
+        }
+        int next = arguments.indexOf(word) + 1;
+        boolean valueFollows =
+                next > 0 && next < arguments.size() && !arguments.get(next).startsWith("-");
+        String value = parts.length > 1 ? parts[1] : valueFollows ? arguments.get(next) : "VALUE";
+        return Optional.of(options.contains("--" + key) ? "--" + key : "--set " + key + "=" + value);
     }
 
     /** Returns the valid name nearest to a mistyped one. The singular and plural of a word count as near. */

@@ -1,5 +1,6 @@
 package egoist.cli;
 
+import egoist.cli.internal.Terminal;
 import egoist.protocol.annotation.Internal;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,16 +12,19 @@ import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /**
- * Prints each example of a help text on one line, so that it can be copied. By default, picocli breaks lines at dots and
- * colons.
+ * Fits the examples of a help text to its width so that they can still be copied. A long command continues after a
+ * backslash, whereas picocli would break it at dots and colons.
  *
  * @hidden
  */
 @Internal
 public final class WholeExamples {
+    private static final String CONTINUED = " \\";
+    private static final String INDENT = "    ";
+
     private WholeExamples() {}
 
-    /** Makes a command and all its subcommands print the examples in their help without line breaks. */
+    /** Makes a command and all its subcommands print their examples in this way. */
     public static void in(CommandLine commandLine) {
         Map<String, IHelpSectionRenderer> sections = new HashMap<>(commandLine.getHelpSectionMap());
         sections.put(UsageMessageSpec.SECTION_KEY_FOOTER, WholeExamples::footer);
@@ -29,7 +33,22 @@ public final class WholeExamples {
 
     private static String footer(Help help) {
         return Stream.of(help.commandSpec().usageMessage().footer())
-                .map(line -> help.colorScheme().text(String.format(line)) + System.lineSeparator())
+                .flatMap(line -> fitted(
+                        String.format(line), help.commandSpec().usageMessage().width()))
+                .map(line -> help.colorScheme().text(line) + System.lineSeparator())
                 .collect(Collectors.joining());
+    }
+
+    /** Wraps prose at any space, and an indented example only before an option. */
+    private static Stream<String> fitted(String line, int width) {
+        if (!line.startsWith(" ")) {
+            return Stream.of(Terminal.fitted(line, width, 0).split("\n", -1));
+        }
+        int option = line.lastIndexOf(" --", width - CONTINUED.length());
+        if (line.length() <= width || option <= INDENT.length()) {
+            return Stream.of(line);
+        }
+        return Stream.concat(
+                Stream.of(line.substring(0, option) + CONTINUED), fitted(INDENT + line.substring(option + 1), width));
     }
 }

@@ -2,7 +2,9 @@ package egoist.config;
 
 import egoist.protocol.annotation.Internal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -25,11 +27,24 @@ public record Format(String noun, String title, Shape.Block root, String startin
         return SchemaWriter.schema(this);
     }
 
-    /** Returns the blocks in which a key of this name is allowed, to suggest where a misplaced key belongs. */
-    List<String> homesOf(String key) {
-        List<String> homes = new ArrayList<>();
-        collect(root, KeyPath.ROOT, key, homes);
-        return homes;
+    /** Returns the dotted key that a word most likely stands for, such as {@code network.loss} for {@code loss}. */
+    public Optional<String> keyFor(String word) {
+        String name = word.substring(word.lastIndexOf('.') + 1);
+        return keysFor(name).stream()
+                .filter(key -> name.equals(word) || key.toString().equals(word))
+                .min(Comparator.comparingInt(key -> key.parts().size()))
+                .map(KeyPath::toString);
+    }
+
+    /** Returns the keys that have a name, and then those for which it is a synonym. */
+    List<KeyPath> keysFor(String name) {
+        List<KeyPath> keys = new ArrayList<>();
+        for (String meaning : Nearest.meanings(name)) {
+            List<KeyPath> named = new ArrayList<>();
+            collect(root, KeyPath.ROOT, meaning, named);
+            keys.addAll(named);
+        }
+        return keys;
     }
 
     /** Returns whether a key is allowed in a block or its nested blocks, which is then the likelier place for it. */
@@ -39,10 +54,10 @@ public record Format(String noun, String title, Shape.Block root, String startin
                         || (key.shape() instanceof Shape.Block inner && hasKey(inner, wanted)));
     }
 
-    private static void collect(Shape.Block block, KeyPath path, String wanted, List<String> homes) {
+    private static void collect(Shape.Block block, KeyPath path, String wanted, List<KeyPath> homes) {
         for (Key key : block.keys()) {
             if (key.name().equals(wanted)) {
-                homes.add(path.isRoot() ? "at the top level" : "under '" + path + "'");
+                homes.add(path.child(wanted));
             }
             if (key.shape() instanceof Shape.Block inner) {
                 collect(inner, path.child(key.name()), wanted, homes);

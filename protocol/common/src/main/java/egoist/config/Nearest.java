@@ -1,8 +1,11 @@
 package egoist.config;
 
 import egoist.protocol.annotation.Internal;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.commons.text.similarity.DamerauLevenshteinDistance;
 
@@ -15,16 +18,46 @@ import org.apache.commons.text.similarity.DamerauLevenshteinDistance;
 public final class Nearest {
     private static final int LONGEST = 100;
 
+    /** What a word may stand for, because tables, filters or other tools use it so. The likelier meaning comes first. */
+    private static final Map<String, List<String>> SYNONYMS = Map.ofEntries(
+            Map.entry("n", List.of("peers", "nodes")),
+            Map.entry("nodes", List.of("peers", "n", "members")),
+            Map.entry("peers", List.of("n", "nodes", "members")),
+            Map.entry("members", List.of("peers", "n")),
+            Map.entry("policy", List.of("policies")),
+            Map.entry("policies", List.of("policy")),
+            Map.entry("wiring", List.of("policies", "policy")),
+            Map.entry("degree", List.of("k")),
+            Map.entry("links", List.of("k", "neighbors")),
+            Map.entry("neighbors", List.of("k")),
+            Map.entry("neighbours", List.of("neighbors", "k")),
+            Map.entry("class", List.of("classes")),
+            Map.entry("rule", List.of("forwarding")),
+            Map.entry("time", List.of("duration")),
+            Map.entry("time-s", List.of("duration")),
+            Map.entry("seed", List.of("seeds", "bootstrap")),
+            Map.entry("seeds", List.of("seed", "bootstrap")),
+            Map.entry("port", List.of("listen")),
+            Map.entry("stop", List.of("leave")),
+            Map.entry("run", List.of("start")),
+            Map.entry("start", List.of("run")));
+
     private Nearest() {}
 
     /**
-     * Returns the name with the least edit distance from {@code wrong}, if that distance is 1 or at most a third of
+     * Returns the name for which {@code wrong} is a synonym, if any.
+     * Otherwise returns the name with the least edit distance from {@code wrong}, if that distance is 1 or at most a third of
      * its length. Swapping two adjacent characters counts as one edit. Case is ignored, and {@code _} equals
      * {@code -}.
      */
     public static Optional<String> of(String wrong, Collection<String> names) {
         if (wrong.isEmpty() || wrong.length() > LONGEST) {
             return Optional.empty();
+        }
+        Optional<String> synonym =
+                meanings(wrong).stream().filter(names::contains).findFirst();
+        if (synonym.isPresent()) {
+            return synonym;
         }
         DamerauLevenshteinDistance distance = new DamerauLevenshteinDistance(Math.max(1, wrong.length() / 3));
         String best = null;
@@ -53,6 +86,13 @@ public final class Nearest {
     public static String choices(String wrong, Collection<String> names) {
         return question(wrong, names).map(question -> question + " ").orElse("") + "there are "
                 + String.join(", ", names);
+    }
+
+    /** Returns a word in its usual spelling, followed by the names that it may stand for. */
+    static List<String> meanings(String word) {
+        List<String> meanings = new ArrayList<>(List.of(plain(word)));
+        meanings.addAll(SYNONYMS.getOrDefault(plain(word), List.of()));
+        return meanings;
     }
 
     private static String plain(String name) {

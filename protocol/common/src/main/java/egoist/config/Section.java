@@ -4,6 +4,7 @@ import egoist.config.YamlValue.YamlList;
 import egoist.config.YamlValue.YamlMap;
 import egoist.config.YamlValue.YamlScalar;
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.error.internal.ConflictException;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.Registry;
@@ -80,6 +81,28 @@ public final class Section {
     /** Creates an error about the value of a key. */
     public Problem problem(Code code, String key, String message, String... help) {
         return Problem.of(code, origin(key), path.child(key), message, help);
+    }
+
+    /** Creates an error about keys that contradict each other. It points at the first that was given, and shows the others' defaults. */
+    public Problem conflict(Code code, List<String> keys, String message, String... advice) {
+        List<String> help = new ArrayList<>();
+        for (String key : keys) {
+            if (value(key) instanceof YamlScalar scalar && scalar.origin().isDefault()) {
+                help.add("'" + path.child(key) + "' is " + scalar.text() + " by default");
+            }
+        }
+        help.addAll(List.of(advice));
+        return keys.stream()
+                .filter(key -> !origin(key).isDefault())
+                .findFirst()
+                .map(key -> new Problem(code, origin(key), path.child(key).toString(), message, help))
+                .orElseGet(() -> new Problem(code, origin(), path.toString(), message, help));
+    }
+
+    /** Creates the error for an exception with which the values of this block were refused. */
+    public Problem refused(IllegalArgumentException refusal) {
+        List<String> keys = refusal instanceof ConflictException conflict ? conflict.keys() : List.of();
+        return conflict(ConfigCodes.NOT_TOGETHER, keys, String.valueOf(refusal.getMessage()));
     }
 
     /** Creates an error about this block as a whole. */

@@ -169,7 +169,9 @@ final class Violations {
         Shape inner = shape.single();
         if (inner instanceof Shape.Block block) {
             block.keys().forEach(known -> allowed.add(known.name()));
-            format.homesOf(key).forEach(home -> more.add("'" + shortened(key) + "' belongs " + home));
+            if (Nearest.meanings(key).stream().noneMatch(allowed::contains)) {
+                format.keysFor(key).forEach(other -> more.add(home(other)));
+            }
         } else if (inner instanceof Shape.Selected selected) {
             Optional<? extends Registry.Entry<?>> entry = selected.entry(value);
             entry.ifPresent(named -> selected.keys(named).forEach(known -> allowed.add(known.name())));
@@ -188,6 +190,12 @@ final class Violations {
                 shortened(place.toString()),
                 message,
                 help(key, allowed, more, "allowed here: "));
+    }
+
+    private static String home(KeyPath key) {
+        KeyPath block = key.parent();
+        return "'" + key.parts().get(block.parts().size()) + "' belongs "
+                + (block.isRoot() ? "at the top level" : "under '" + block + "'");
     }
 
     Problem missingKey(YamlMap map, KeyPath path, String key, Shape shape) {

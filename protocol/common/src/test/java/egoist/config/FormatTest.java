@@ -64,6 +64,8 @@ class FormatTest {
         String listing = KeyListing.markdown(Dishes.FORMAT);
         Stream.of("`name`", "`guests`", "`sauce`", "`dips`", "`oven`", "`oven.rack`", "`plain`", "`pepper`", "`bought`")
                 .forEach(row -> assertTrue(listing.contains("\n| " + row + " | "), row + "\n" + listing));
-        assertTrue(listing.contains("\n| `heat` | a number from 0 to 1 | `0.5` | how hot |\n"), listing);
+        assertTrue(
+                listing.contains("\n| `heat` | a number from 0 to 1, or a percentage like 25% | `0.5` | how hot |\n"),
+                listing);
     }
 }

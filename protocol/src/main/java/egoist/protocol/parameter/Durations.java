@@ -4,10 +4,11 @@ import egoist.protocol.error.internal.RefusalException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Converts between durations as text, such as {@code 35s} or {@code 1.5m}, and microseconds. */
+/** Converts between durations as text, such as {@code 35s}, {@code 1.5m} or {@code 20 min}, and microseconds. */
 public final class Durations {
     /** The regular expression for a duration. The JSON Schema uses it too. */
-    public static final String PATTERN = "^[0-9]{1,12}(\\.[0-9]{1,6})?(us|ms|s|m|h|d)$";
+    public static final String PATTERN =
+            "^[0-9]{1,12}(\\.[0-9]{1,6})? ?(us|ms|s|m|h|d|(sec|second|min|minute|hr|hour|day)s?)$";
 
     private static final Pattern COMPILED = Pattern.compile(PATTERN);
 
@@ -25,8 +26,9 @@ public final class Durations {
                     + "' is not a duration: write a number and a unit, like 500us, 20ms, 35s, 10m, 2h or 1d");
         }
         String unit = matcher.group(2);
+        boolean isWord = matcher.group(3) != null;
         double number = Double.parseDouble(text.substring(0, text.length() - unit.length()));
-        return Math.round(number * unitMicros(unit));
+        return Math.round(number * unitMicros(isWord ? unit.substring(0, 1) : unit));
     }
 
     private static long unitMicros(String unit) {

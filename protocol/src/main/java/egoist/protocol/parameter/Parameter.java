@@ -51,13 +51,20 @@ public record Parameter(
         return new Parameter(name, Kind.INTEGER, value, min, max, List.of(), description);
     }
 
+    /** Declares a number. If its range lies within 0 to 1, it may also be written as a percentage. */
     public static Parameter number(String name, @Nullable Double value, double min, double max, String description) {
-        return new Parameter(name, Kind.NUMBER, value, min, max, List.of(), description);
+        List<String> allowed = min >= 0 && max <= 1 ? List.of(PERCENT) : List.of();
+        return new Parameter(name, Kind.NUMBER, value, min, max, allowed, description);
     }
 
     /** Declares a number from 0 to 1 that may also be written as a percentage. */
     public static Parameter share(String name, @Nullable Double value, String description) {
-        return new Parameter(name, Kind.NUMBER, value, 0, 1, List.of(PERCENT), description);
+        return share(name, value, 1, description);
+    }
+
+    /** Declares a number from 0 to {@code max}, such as a relative change, that may also be written as a percentage. */
+    public static Parameter share(String name, @Nullable Double value, double max, String description) {
+        return new Parameter(name, Kind.NUMBER, value, 0, max, List.of(PERCENT), description);
     }
 
     public static Parameter duration(String name, @Nullable String value, String min, String max, String description) {

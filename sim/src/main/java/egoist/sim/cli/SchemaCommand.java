@@ -13,7 +13,8 @@ import picocli.CommandLine.Spec;
         footerHeading = "%nExample:%n",
         footer = {
             "  egoist sim schema > scenario.schema.json",
-            "  and on the first line of a scenario: # yaml-language-server: $schema=scenario.schema.json"
+            "Then begin a scenario with:",
+            "  # yaml-language-server: $schema=scenario.schema.json"
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:printed", "1:a bug in Egoist"})

@@ -4,11 +4,15 @@ import egoist.cli.CompletionCommand;
 import egoist.cli.ExitCodes;
 import egoist.cli.ExplainCommand;
 import egoist.cli.ManCommand;
+import egoist.cli.Mistakes;
 import egoist.cli.Program;
 import egoist.cli.Version;
+import egoist.cli.internal.CommandOverview;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.run.Engine;
 import egoist.sim.scenario.ScenarioCodes;
+import egoist.sim.scenario.ScenarioFormat;
+import egoist.sim.scenario.ScenarioRegistries;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -67,14 +71,49 @@ import picocli.CommandLine.Spec;
         })
 public final class SimCli implements Runnable {
     private static final String INTRODUCTION = """
-        egoist sim compares wiring policies on the same simulated networks, with paired statistics.
+        egoist sim compares wiring policies on the same simulated networks.
 
-          egoist sim run FILE        runs a scenario; prints a table, writes results and a report
+          egoist sim run FILE        runs a scenario, and writes results and a report
           egoist sim list policies   lists the policies; also metrics, models, scenarios
           egoist sim init FILE       writes a commented scenario to start from
 
         Try:   egoist sim run scenarios/quickstart.yaml --set peers=30 --set k=2,4
         Help:  egoist sim --help, egoist sim run --help\
+        """;
+
+    private static final String OVERVIEW = """
+        Prepare a study:
+          init      Write a scenario or a policy to start from.
+          list      List policies, metrics, models, faults, rules or scenarios.
+          data      Show how a data file is read, or download a public data set.
+          validate  Check a scenario and its data without running it.
+          config    Show the effective settings of a scenario.
+
+        Run it:
+          run       Run a scenario, and compare its policies.
+          merge     Combine the shards of a run.
+          verify    Repeat a run, and check that its results are the same.
+
+        Read the results:
+          compare   Test the differences within a run, or between two runs.
+          report    Write report.html again, also for another question.
+          plot      Write figures and a LaTeX table.
+          trace     Explain one peer's links, decisions and costs.
+
+        Write your own policy:
+          allow     Allow the programs in a folder to run.
+          check     Test a policy or forwarding rule on random problems.
+          debug     Stop in one decision of a policy.
+
+        Study a real overlay:
+          record    Turn a running overlay into results and a scenario.
+          measure   Run your own measures on a recording.
+          replay    Replay a node's journal, and compare the outputs.
+
+        Look something up:
+          explain   Explain an error code.
+          schema    Print the JSON Schema of scenarios, for editors.
+          help      Show the help of a command.
         """;
 
     @Spec
@@ -121,6 +160,8 @@ public final class SimCli implements Runnable {
                 "egoist " + Version.text() + " (commit " + Version.commit() + ", Java "
                         + Runtime.version().feature() + ")",
                 arguments);
+        CommandOverview.install(commandLine, OVERVIEW);
+        commandLine.setParameterExceptionHandler(new Mistakes(() -> ScenarioFormat.of(ScenarioRegistries.standard())));
         Optional.ofNullable(commandLine.getSubcommands().get("help"))
                 .map(help -> help.getCommandSpec().usageMessage())
                 .ifPresent(usage -> usage.exitCodeListHeading("%nExit codes:%n")

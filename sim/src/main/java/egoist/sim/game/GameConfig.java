@@ -1,7 +1,7 @@
 package egoist.sim.game;
 
 import egoist.protocol.annotation.Internal;
-import egoist.protocol.error.internal.RefusalException;
+import egoist.protocol.error.internal.ConflictException;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.policy.WiringPolicies;
@@ -236,10 +236,13 @@ public record GameConfig(
                 parameters.integer("exact-up-to"),
                 parameters.integer("sources"));
         if (config.measureEpochs > config.epochs) {
-            throw new RefusalException("'measure-epochs' is larger than 'epochs'");
+            throw new ConflictException("'measure-epochs' is larger than 'epochs'", "measure-epochs", "epochs");
         }
         if (config.warmupEpochs >= config.epochs && config.epochs > 1) {
-            throw new RefusalException("'warmup-epochs' must be less than 'epochs', or no rewirings are counted");
+            throw new ConflictException(
+                    "'warmup-epochs' must be less than 'epochs', or no rewirings are counted",
+                    "warmup-epochs",
+                    "epochs");
         }
         return config;
     }

@@ -5,23 +5,30 @@ import de.siegmar.fastcsv.reader.NamedCsvRecord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The immutable built-in table of about 240 cities, read from the resource {@code cities.csv}. */
 final class Cities {
+    private static final Pattern IGNORED = Pattern.compile("[^\\p{L}\\p{N}]");
+
     static final Cities WORLD = load();
 
     private final List<City> all;
     private final Map<String, City> byName = new HashMap<>();
+    private final Map<String, City> byKey = new HashMap<>();
 
     private Cities(List<City> all) {
         this.all = List.copyOf(all);
         all.forEach(city -> byName.put(city.name(), city));
+        all.forEach(city -> byKey.put(key(city.name()), city));
     }
 
     List<City> all() {
@@ -30,6 +37,19 @@ final class Cities {
 
     Optional<City> find(String name) {
         return Optional.ofNullable(byName.get(name));
+    }
+
+    /** Finds a city whatever the case, spaces and accents of its name. */
+    Optional<City> findInAnySpelling(String name) {
+        return Optional.ofNullable(byKey.get(key(name)));
+    }
+
+    /** Reduces a name to its plain letters and digits. Unicode does not decompose the stroke in Tromsø. */
+    static String key(String name) {
+        return IGNORED.matcher(Normalizer.normalize(name, Normalizer.Form.NFKD))
+                .replaceAll("")
+                .toLowerCase(Locale.ROOT)
+                .replace('ø', 'o');
     }
 
     private static Cities load() {

@@ -28,17 +28,16 @@ import java.util.List;
 final class HeavyTailedJitter implements JitterModel {
     static final List<Parameter> PARAMETERS = List.of(
             Parameter.duration("hold", "1h", "1s", "365d", "how long a pair keeps one deviation from its base delay"),
-            Parameter.number("median", 0.0015, 0, 10, "median deviation relative to the base delay (0.01 = 1 %)"),
-            Parameter.number("p90", 0.045, 0, 10, "90th percentile of the deviation"),
-            Parameter.number("p99", 0.45, 0, 10, "99th percentile of the deviation"),
+            Parameter.share("median", 0.0015, 10, "median deviation relative to the base delay (0.01 = 1 %)"),
+            Parameter.share("p90", 0.045, 10, "90th percentile of the deviation"),
+            Parameter.share("p99", 0.45, 10, "99th percentile of the deviation"),
             Parameter.number("shift-rate", 0.5, 0, 10_000, "route shifts of a pair per day"),
-            Parameter.number(
-                    "shift-size", 0.3, 0, 10, "median delay added by a route shift, relative to the base delay"),
+            Parameter.share("shift-size", 0.3, 10, "median delay added by a route shift, relative to the base delay"),
             Parameter.duration("shift-duration", "20m", "1s", "365d", "how long a route shift lasts"),
-            Parameter.number(
-                    "message-median", 0.003, 0, 10, "median jitter of a single message, relative to the link's delay"),
-            Parameter.number("message-p90", 0.02, 0, 10, "90th percentile of the jitter of a single message"),
-            Parameter.number("message-p99", 0.2, 0, 10, "99th percentile of the jitter of a single message"));
+            Parameter.share(
+                    "message-median", 0.003, 10, "median jitter of a single message, relative to the link's delay"),
+            Parameter.share("message-p90", 0.02, 10, "90th percentile of the jitter of a single message"),
+            Parameter.share("message-p99", 0.2, 10, "99th percentile of the jitter of a single message"));
 
     /**
      * The largest deviation that may shorten a delay. Paths seek out the shortest of all links, so a heavy tail in this

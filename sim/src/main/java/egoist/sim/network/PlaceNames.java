@@ -21,6 +21,9 @@ final class PlaceNames {
         }
         return node.name().isEmpty()
                 ? Place.UNKNOWN
-                : Cities.WORLD.find(node.name()).map(City::place).orElse(Place.named(node.name()));
+                : Cities.WORLD
+                        .findInAnySpelling(node.name())
+                        .map(city -> new Place(node.name(), city.latitudeDegrees(), city.longitudeDegrees()))
+                        .orElse(Place.named(node.name()));
     }
 }

@@ -1,11 +1,12 @@
 package egoist.sim.network;
 
+import static egoist.sim.network.Cities.key;
+
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.NamedCsvRecord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.text.Normalizer;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -18,7 +19,7 @@ import java.util.regex.Pattern;
  * the places of the named data sets and the regions of cloud providers.
  */
 final class Regions {
-    private static final Pattern IGNORED = Pattern.compile("[^\\p{L}\\p{N}]");
+
     private static final Pattern PROVIDER = Pattern.compile("^(aws|azure|gcp):");
 
     /** Matches a code such as eu-west-1 or europe-west1-b at the end of a name: its area, direction and number. */
@@ -37,12 +38,6 @@ final class Regions {
             return BY_KEY.getOrDefault(key(code.group(1) + code.group(2) + code.group(3)), area);
         }
         return BY_KEY.getOrDefault(key(plain), "");
-    }
-
-    private static String key(String name) {
-        return IGNORED.matcher(Normalizer.normalize(name, Normalizer.Form.NFKD))
-                .replaceAll("")
-                .toLowerCase(Locale.ROOT);
     }
 
     private static Map<String, String> load() {

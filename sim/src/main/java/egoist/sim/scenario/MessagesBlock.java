@@ -176,7 +176,7 @@ final class MessagesBlock {
                     ScenarioCodes.NOTHING_MEASURED,
                     "no message would be measured: the deadline of " + Durations.text(load.deadlineMicros())
                             + " fills the " + Durations.text(Math.max(0, measuredMicros))
-                            + " that remain after the warm-up and 'messages.from'",
+                            + " that remain after 'warmup' and 'messages.from'",
                     "lengthen 'duration', or shorten 'messages.deadline'"));
         }
         if (load.repair() && load.bytes() > MessageLoad.MAX_REPAIRED_KBYTES * 1_000) {

@@ -27,13 +27,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Checks the rules that involve several settings of a scenario. */
 final class ScenarioChecks {
     private static final int MAX_LABEL_LENGTH = 60;
-    private static final Pattern QUOTED = Pattern.compile("'([a-z-]+)'");
 
     private final ScenarioRegistries registries;
 
@@ -185,17 +182,16 @@ final class ScenarioChecks {
         long duration = top.micros("duration");
         long measured = duration - top.micros("warmup");
         if (measured <= 0) {
-            String key = scenario.origin("warmup").isDefault() ? "duration" : "warmup";
-            problems.add(scenario.problem(
+            problems.add(scenario.conflict(
                     ScenarioCodes.NOTHING_MEASURED,
-                    key,
+                    List.of("warmup", "duration"),
                     "the warm-up of " + Durations.text(top.micros("warmup")) + " fills the whole duration of "
-                            + Durations.text(duration)));
+                            + Durations.text(duration),
+                    "set 'warmup' to less than " + Durations.text(duration) + ", or lengthen 'duration'"));
         } else if (top.micros("sample") > measured) {
-            String key = scenario.origin("sample").isDefault() ? "duration" : "sample";
-            problems.add(scenario.problem(
+            problems.add(scenario.conflict(
                     ScenarioCodes.NOTHING_MEASURED,
-                    key,
+                    List.of("sample", "duration", "warmup"),
                     "a sample every " + Durations.text(top.micros("sample")) + " never happens in the "
                             + Durations.text(measured) + " after the warm-up",
                     "set 'sample' to at most " + Durations.text(measured) + ", or lengthen 'duration'"));
@@ -215,7 +211,8 @@ final class ScenarioChecks {
                         ScenarioCodes.IDLE_FAULT,
                         scenario.origin("faults", i, "from"),
                         KeyPath.ROOT.child("faults").child(i).child("from"),
-                        "a fault that starts at " + from + " never happens in a run of " + Durations.text(duration)));
+                        "a fault that starts at " + from + " never happens in a run of " + Durations.text(duration),
+                        "start it earlier, or lengthen 'duration'"));
             }
         }
     }
@@ -292,7 +289,6 @@ final class ScenarioChecks {
 
     /**
      * Validates a block of settings by passing it to {@code owner}, which throws an exception if the block is invalid.
-     * The error is located at the first key that the exception's message quotes and that the user has set explicitly.
      */
     private static void block(Section scenario, String key, Consumer<Parameters> owner, List<Problem> problems) {
         if (!scenario.sound(key)) {
@@ -302,17 +298,7 @@ final class ScenarioChecks {
         try {
             owner.accept(block.parameters());
         } catch (IllegalArgumentException e) {
-            String message = String.valueOf(e.getMessage());
-            String blamed = null;
-            Matcher quoted = QUOTED.matcher(message);
-            while (blamed == null && quoted.find()) {
-                String name = quoted.group(1);
-                blamed = block.sound(name) && !block.origin(name).isDefault() ? name : null;
-            }
-            problems.add(
-                    blamed == null
-                            ? scenario.problem(ConfigCodes.NOT_TOGETHER, key, message)
-                            : block.problem(ConfigCodes.NOT_TOGETHER, blamed, message));
+            problems.add(block.refused(e));
         }
     }
 }

@@ -63,15 +63,19 @@ class HabitsTest {
         int codes = help.indexOf("\nExit codes:\n");
         int examples = help.indexOf("\nExample");
         assertTrue(codes > 0 && examples > codes, help);
-        assertTrue(help.substring(0, examples).lines().allMatch(line -> line.length() <= TERMINAL_WIDTH), help);
-        List<String> lines = help.substring(examples)
+        assertTrue(help.lines().allMatch(line -> line.length() <= TERMINAL_WIDTH), help);
+        String asInAShell = help.substring(examples).replace("\\\n    ", "");
+        List<String> lines = asInAShell
                 .lines()
                 .map(String::strip)
                 .filter(line -> line.startsWith("egoist "))
                 .toList();
         assertFalse(lines.isEmpty(), help);
         for (String example : command(command).getCommandSpec().usageMessage().footer()) {
-            assertTrue(help.contains("\n" + example + "\n"), "can be copied as a whole: " + example);
+            boolean prose = !example.startsWith(" ");
+            assertTrue(
+                    prose ? help.replace('\n', ' ').contains(example) : asInAShell.contains("\n" + example + "\n"),
+                    "can be copied as a whole: " + example);
         }
         for (String line : lines) {
             for (String each : line.split("&&")) {
@@ -85,10 +89,34 @@ class HabitsTest {
     }
 
     @Test
+    void theOverviewHasOneLineForEveryCommand() {
+        List<String> listed = egoist("--help")
+                .out()
+                .lines()
+                .filter(line -> line.matches("  [a-z]+ +[A-Z].*\\."))
+                .map(line -> line.strip().split(" ", 2)[0])
+                .sorted()
+                .toList();
+        assertEquals(
+                SimCli.commandLine().getHelp().subcommands().keySet().stream()
+                        .sorted()
+                        .toList(),
+                listed);
+    }
+
+    @Test
+    void theHelpOfTheLauncherFitsATerminal() throws Exception {
+        String usage = Files.readString(Path.of("../egoist")).split("TEXT", 3)[1];
+        assertTrue(
+                usage.contains("quickstart") && usage.lines().allMatch(line -> line.length() <= TERMINAL_WIDTH), usage);
+    }
+
+    @Test
     void withoutArgumentsItPrintsAnIntroduction() {
         Run outcome = egoist();
         assertEquals(0, outcome.code());
         assertTrue(outcome.out().lines().count() <= 12, outcome.out());
+        assertTrue(outcome.out().lines().allMatch(line -> line.length() <= TERMINAL_WIDTH), outcome.out());
         assertTrue(outcome.out().contains("egoist sim run FILE"), outcome.out());
         assertTrue(outcome.out().contains("Try:"), outcome.out());
     }
@@ -104,6 +132,11 @@ class HabitsTest {
         run x.yaml --sed 5                        | there is no option '--sed'                           | --set
         run x.yaml --onli=k=2                     | there is no option '--onli=k=2'                      | --only
         run                                       | Missing required parameter: 'FILE'                   |
+        run x.yaml --peers 30                     | there is no option '--peers'                         | --set peers=30
+        run x.yaml -k 3                           | there is no option '-k'                              | --set k=3
+        run x.yaml --nodes=30                     | there is no option '--nodes=30'                      | --set peers=30
+        run x.yaml --policy k-random              | there is no option '--policy'                        | --set policies=k-random
+        validate x.yaml --loss 1%                 | there is no option '--loss'                          | --set network.loss=1%
         config shwo                               | there is no command 'shwo'                           | show
         run x.yaml -j two                         | 'two' is not an int                                  |
         """)

@@ -74,7 +74,7 @@ class EverySettingTest {
      *
      * @param selection the override that chooses the model or policy to which the key belongs
      */
-    private record Leaf(String path, String id, List<String> selection, Parameter parameter) {}
+    record Leaf(String path, String id, List<String> selection, Parameter parameter) {}
 
     /** A line of {@code every-setting.txt}. */
     private record Hint(String keys, List<String> values, List<String> context, boolean needed) {}
@@ -136,7 +136,7 @@ class EverySettingTest {
                         .collect(Collectors.joining(",")));
     }
 
-    private static List<Leaf> leaves() {
+    static List<Leaf> leaves() {
         List<Leaf> leaves = new ArrayList<>();
         for (Key key : ScenarioFormat.of(ScenarioRegistries.standard()).root().keys()) {
             collect(key.name(), key.name(), key.shape(), leaves);

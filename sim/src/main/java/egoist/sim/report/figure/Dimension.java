@@ -23,7 +23,7 @@ public record Dimension(String name, List<String> values) {
     static final String DEGREE = "k";
 
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]+(\\.[0-9]+)?([eE][+-]?[0-9]+)?");
-    private static final Pattern DURATION = Pattern.compile("[0-9]+(\\.[0-9]+)?(us|ms|s|m|h|d)");
+    private static final Pattern DURATION = Pattern.compile(Durations.PATTERN);
 
     /**
      * Matches a file path and captures the name without folder and extension, which is all that a chart label needs.
