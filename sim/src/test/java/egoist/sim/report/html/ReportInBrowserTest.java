@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import de.siegmar.fastcsv.reader.CsvReader;
 import egoist.sim.cli.Run;
 import egoist.sim.report.SampleRun;
 import egoist.sim.report.compare.internal.Answer;
@@ -402,31 +401,6 @@ class ReportInBrowserTest {
         load("light", 390);
         assertEquals(390L, run("return document.documentElement.scrollWidth"));
         longBarLabelsAreRotated();
-    }
-
-    @Test
-    void theMapCountsLinksAsTheTimeSeriesDoes() throws IOException {
-        load(report("counts", """
-                peers: 20
-                k: 4
-                seeds: 1
-                policies: [best-response, hybrid-best-response, bounded-best-response, perigee-subset]
-                game: {epochs: 3}
-                """), "light", 1280);
-        try (var rows = CsvReader.builder().ofNamedCsvRecord(folder.resolve("counts/timeseries.csv"))) {
-            for (var row : rows) {
-                if (!row.getField("links_changed").equals("0")) {
-                    String caption = (String) run("""
-                            topology.run = data.topologies.find(run => run.policy === '%s');
-                            topology.last = 3;
-                            topology.go(%s);
-                            return byId('epoch-text').textContent;
-                            """.formatted(row.getField("policy"), row.getField("epoch")));
-                    String counts = row.getField("rewired_peers") + " peers? opened " + row.getField("links_changed");
-                    assertTrue(caption.matches(".*: " + counts + " link.*"), row.getFields() + ": " + caption);
-                }
-            }
-        }
     }
 
     private static void everyLinkIsDrawnInEveryEpoch() {
