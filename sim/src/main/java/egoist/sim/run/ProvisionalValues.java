@@ -7,8 +7,10 @@ import egoist.sim.experiment.Replication;
 import egoist.sim.measure.Measured;
 import egoist.sim.report.internal.NumberStyle;
 import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.Outcome;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.Question;
+import egoist.sim.result.internal.RecordNames;
 import egoist.text.internal.TextWidth;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -89,8 +91,11 @@ final class ProvisionalValues {
 
     /** A seed without a value leaves the mean without one, because the other seeds alone would flatter the policy. */
     private static Optional<String> mean(List<Replication> runs, String outcome) {
+        boolean countsEvents = outcome.endsWith(RecordNames.COUNT)
+                && runs.stream().anyMatch(run -> value(run, outcome).isPresent());
+        double absent = countsEvents || Outcomes.describe(outcome).absence() == Outcome.Absence.ZERO ? 0 : Double.NaN;
         double sum = runs.stream()
-                .mapToDouble(run -> value(run, outcome).orElse(Double.NaN))
+                .mapToDouble(run -> value(run, outcome).orElse(absent))
                 .sum();
         return runs.isEmpty()
                 ? Optional.empty()

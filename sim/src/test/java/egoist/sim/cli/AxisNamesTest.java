@@ -27,7 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class AxisNamesTest {
     private static final String STUDY =
-            "{peers: 8, k: 2, seeds: 2, policies: [k-random], history: true, applications: propagation, groups: {few: {share: 0.5}}, compare: {by: propagation-p90-ms}, sweep: {%s: {key: seed, values: [1, 2]}}}";
+            "{peers: 8, k: 2, seeds: 2, policies: [k-random], history: true, applications: propagation,"
+                    + " groups: {few: {share: 0.5}}, compare: {by: propagation-p90-ms}, sweep: {%s: {key: seed, values: [1, 2]}}}";
 
     @TempDir
     private Path folder;
