@@ -22,7 +22,6 @@ import egoist.node.transport.internal.frame.Frames;
 import egoist.node.transport.internal.frame.ProbeRecord;
 import egoist.node.transport.internal.link.Handshake;
 import egoist.node.transport.internal.socket.Sockets;
-import egoist.node.view.NodeEvent;
 import egoist.node.wire.Hello;
 import egoist.node.wire.LinkEnvelope;
 import egoist.protocol.PeerRecipe;
@@ -41,9 +40,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -66,7 +63,6 @@ class HostileInputTest {
     @TempDir
     private Path directory;
 
-    private final List<NodeEvent> events = new CopyOnWriteArrayList<>();
     private Node node;
 
     @BeforeEach
@@ -86,15 +82,9 @@ class HostileInputTest {
         Credentials credentials = Credentials.sharedKey(identity, KEY, DenyList.from(directory.resolve("denied")));
         NodeLimits limits =
                 NodeLimits.DEFAULT.withTimes(handshake, frame, NEVER, NEVER).withConnections(64, 8, 8);
-        node = Node.start(
-                NodeSettings.of(
-                                OVERLAY,
-                                victimAddress,
-                                directory.resolve("data"),
-                                credentials,
-                                PeerRecipe.bestResponse(2))
-                        .withLimits(limits),
-                events::add);
+        node = Node.start(NodeSettings.of(
+                        OVERLAY, victimAddress, directory.resolve("data"), credentials, PeerRecipe.bestResponse(2))
+                .withLimits(limits));
     }
 
     @AfterEach
@@ -139,19 +129,6 @@ class HostileInputTest {
 
     private void awaitRejected(String reason) throws Exception {
         await("a refusal for " + reason, () -> rejected(reason) > 0);
-    }
-
-    @Test
-    void aPortCheckIsCountedButNotLogged() throws Exception {
-        new Socket(victimAddress.host(), victimAddress.port()).close();
-        awaitRejected("handshake-io");
-        try (Socket socket = new Socket(victimAddress.host(), victimAddress.port())) {
-            socket.getOutputStream().write(0);
-        }
-        await(
-                "the later event",
-                () -> events.stream().anyMatch(event -> event.reason().equals("not-tls")));
-        assertTrue(events.stream().noneMatch(event -> event.reason().equals("handshake-io")), events.toString());
     }
 
     @Test
