@@ -13,17 +13,21 @@ import egoist.sim.report.compare.internal.BriefNotes;
 import egoist.sim.report.internal.GroupTable;
 import egoist.sim.report.internal.ModeTables;
 import egoist.sim.report.internal.Paragraphs;
+import egoist.sim.report.internal.ResultNotes;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.internal.GroupSummary;
 import egoist.sim.result.internal.Note;
 import egoist.sim.result.internal.NoteTexts;
 import egoist.sim.result.internal.Outcomes;
+import egoist.sim.result.internal.Question;
 import egoist.sim.run.RunFolder;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import picocli.CommandLine.Option;
 
 /** The option that decides whether a run prints more than its table and its answer. */
@@ -75,13 +79,16 @@ final class DetailsArgument {
             out.print(table.map(each -> each.closing(columns)).orElseGet(() -> BriefNotes.of(stored, columns)));
         } else if (format == ResultTable.Format.TABLE) {
             List<String> notes = new ArrayList<>(policyNotes);
+            if (answer.isEmpty() || !answer.get().question().among().equals(Question.POLICY)) {
+                notes.addAll(new NoteTexts(ResultNotes.unequalTerms(rows, policy -> false)));
+            }
             notes.removeAll(new NoteTexts(stored));
             if (asked.isPresent()) {
                 out.print(table.orElseThrow().print(false, true, true, columns) + "\n");
             } else {
                 notes.addAll(0, limits.stream().map(note -> "note: " + note).toList());
             }
-            out.print(ResultTable.of(rows, format, notes, ranked, columns)
+            out.print(ResultTable.detailed(rows, notes, ranked, columns)
                     + furtherTables(run, reference, folder, columns));
             answer.filter(each -> asked.isEmpty())
                     .ifPresent(each -> out.print(Paragraphs.fitted(new AnswerSummary(each).sentences(), columns)));
@@ -93,10 +100,19 @@ final class DetailsArgument {
             } else if (asked.isPresent()) {
                 out.print(table.orElseThrow().print(true, true, true, columns) + "\n");
             }
-            out.print(
-                    format == ResultTable.Format.JSON && asked.isPresent()
-                            ? ResultTable.json(rows, table.orElseThrow().json())
-                            : ResultTable.of(rows, format, asked.isPresent() ? List.of() : limits, ranked));
+            if (format == ResultTable.Format.JSON && asked.isPresent()) {
+                out.print(ResultTable.json(rows, table.orElseThrow().json()));
+            } else if (format == ResultTable.Format.JSON && selected.isPresent() && !limits.isEmpty()) {
+                out.print(ResultTable.json(
+                        rows,
+                        new TreeMap<>(Map.of(
+                                "notes",
+                                limits,
+                                AnswerNotes.FIELD,
+                                selected.get().data()))));
+            } else {
+                out.print(ResultTable.of(rows, format, asked.isPresent() ? List.of() : limits, ranked));
+            }
             out.print(ModeTables.of(run.modes(), format, columns));
             if (format == ResultTable.Format.MARKDOWN && asked.isEmpty()) {
                 table.ifPresent(each -> out.print("\n" + each.markdownAnswer()));

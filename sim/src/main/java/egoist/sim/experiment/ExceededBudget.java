@@ -36,7 +36,7 @@ final class ExceededBudget {
             return Optional.empty();
         }
         return Optional.of(NoteKind.EXCEEDED_LIMIT
-                .note(policy.label() + " sent over 5 % more than 'budget-kbps: " + budget
+                .note(Note.POLICY + " sent over 5 % more than 'budget-kbps: " + budget
                         + "', because "
                         + (Talk.isUsedBy(policy.made())
                                 ? "the rounds, letters and links of a talking policy"

@@ -32,7 +32,7 @@ final class ExceededLimits {
             int limit = policy.mostLinks(policy.degree(group.degree(run.cell().degree()), wirings.length, peer));
             if (limit != TwoWayLinks.ANY_LINKS && run.overlay().degree(peer) > limit) {
                 return List.of(NoteKind.EXCEEDED_LIMIT
-                        .note("some peers of " + run.cell().label()
+                        .note("some peers of " + Note.POLICY
                                 + " ended with more links than their limit; among equal"
                                 + " peers, the ring, a link that both ends opened and a greater k can exceed it")
                         .onPolicies(List.of(run.cell().label())));

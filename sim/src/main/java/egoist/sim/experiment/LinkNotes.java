@@ -57,7 +57,7 @@ final class LinkNotes {
         }
         return Optional.of(NoteKind.LOST_LINKS
                 .note(
-                        policy.label() + " loses ",
+                        Note.POLICY + " loses ",
                         (int) Math.round(100.0 * lost / chosen),
                         " % of its links, because two peers that choose each other get only one")
                 .onPolicies(List.of(policy.label()))
@@ -78,14 +78,14 @@ final class LinkNotes {
         if (earlier <= MIN_EARLIER_SHARE * chosen || 2 * earlier - chosen < MIN_DEVIATIONS * Math.sqrt(chosen)) {
             return Optional.empty();
         }
-        String label = run.cell().label();
+
         return Optional.of(NoteKind.JOIN_ORDER
                 .note(
                         "",
                         (int) Math.round(100 * earlier / chosen),
-                        " % of the links of " + label
+                        " % of the links of " + Note.POLICY
                                 + " lead to peers that joined earlier, because a newcomer finds only those")
-                .onPolicies(List.of(label))
+                .onPolicies(List.of(run.cell().label()))
                 .advising(
                         suitsGames(scenario)
                                 ? Remedy.set(Mode.KEY, "game").followedBy(" to let all choose among all")

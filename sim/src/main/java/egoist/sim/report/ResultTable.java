@@ -9,6 +9,7 @@ import egoist.sim.report.internal.ResultNotes;
 import egoist.sim.report.internal.Table;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.Note;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -62,18 +63,24 @@ public final class ResultTable {
     public static String of(
             List<Summary.Row> rows, Format format, List<String> notes, List<Answer.Setting> answered, int columns) {
         return switch (format) {
-            case TABLE ->
-                TerminalTable.of(
-                        rows,
-                        Stream.concat(ResultNotes.of(rows).stream(), notes.stream())
-                                .distinct()
-                                .toList(),
-                        Answer.verdicts(rows, answered),
-                        columns);
+            case TABLE -> {
+                Stream<String> unequal =
+                        ResultNotes.unequalTerms(rows, policy -> false).stream().map(Note::text);
+                yield detailed(rows, Stream.concat(unequal, notes.stream()).toList(), answered, columns);
+            }
             case CSV -> ResultFiles.summary(axes(rows), rows);
             case JSON -> json(rows, notes.isEmpty() ? Map.of() : Map.of("notes", notes));
             case MARKDOWN -> markdown(rows, Answer.verdicts(rows, answered)) + AnswerTable.belowMarkdown(notes);
         };
+    }
+
+    /** Formats the rows with their legend, beside an answer whose notes say whether the policies have equal links. */
+    public static String detailed(
+            List<Summary.Row> rows, List<String> notes, List<Answer.Setting> answered, int columns) {
+        List<String> all = Stream.concat(ResultNotes.of(rows).stream(), notes.stream())
+                .distinct()
+                .toList();
+        return TerminalTable.of(rows, all, Answer.verdicts(rows, answered), columns);
     }
 
     /** Formats the rows for a pipe, without notes. */

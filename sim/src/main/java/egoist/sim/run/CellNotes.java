@@ -29,7 +29,8 @@ final class CellNotes {
     private final Map<Group, Set<Note>> notes = new HashMap<>();
 
     void add(Cell cell, List<String> ofCell) {
-        for (Note note : NoteTexts.notesOf(ofCell)) {
+        for (Note stored : NoteTexts.notesOf(ofCell)) {
+            Note note = stored.scope().policies().isEmpty() ? stored : stored.onPolicies(List.of(cell.label()));
             boolean onlyText = note.equals(NoteKind.OTHER.note(note.text()));
             Group group = new Group(
                     cell.point(), cell.label(), onlyText ? List.of(NUMBER.split(note.text(), -1)) : List.of());

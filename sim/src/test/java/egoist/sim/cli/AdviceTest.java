@@ -127,7 +127,7 @@ class AdviceTest {
                 "SMALL_PENALTY|k: 2; penalty: 1; policies: [{policy: k-closest, ring: false}, k-regular]",
                 "LATE_JOINS|peers: 8; mode: protocol; join-over: 3m; warmup: 1m; duration: 2m",
                 "LATE_JOINS|peers: 8; mode: protocol; speed-up: 2; join-over: 3m; warmup: 0s; duration: 4m",
-                "SLOW_DECISION|peers: 5; mode: protocol; protocol.epoch: 10s; decision: 10s; warmup: 1m; duration: 2m; policies: [Cyclon.java]",
+                "SLOW_DECISION|peers: 5; mode: protocol; protocol.epoch: 10s; decision: 10s; warmup: 1m; duration: 2m; policies: [{policy: Cyclon.java, as: cyclon}]",
                 "RELAY_LIMIT|policies: [one-relay]; applications: [propagation]; compare.by: propagation-reached; compare.more-is-better: true",
                 "UNLISTED_MESH|peers: 101; game.epochs: 1; policies: [full-mesh]");
     }

@@ -43,10 +43,11 @@ public final class ResultNotes {
 
     private ResultNotes() {}
 
+    /** Explains the penalties and the games in a table. */
     public static List<String> of(List<Summary.Row> rows) {
         List<String> notes = new ArrayList<>();
         addPenalty(rows, notes);
-        unequalTerms(rows, policy -> false).forEach(note -> notes.add(note.text()));
+
         addSettling(rows, notes);
         return notes;
     }

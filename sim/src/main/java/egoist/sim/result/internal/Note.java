@@ -21,6 +21,9 @@ import java.util.stream.Collectors;
  * @param detail further sentences, which the short form leaves out
  */
 public record Note(NoteKind kind, Statement statement, Remedy remedy, String detail, Scope scope) {
+    /** Stands for the note's policies in its statement. The note of a cell needs it, because a stored cell is reused under other labels. */
+    public static final String POLICY = "\uFFFC";
+
     /**
      * What the run has established.
      *
@@ -53,12 +56,17 @@ public record Note(NoteKind kind, Statement statement, Remedy remedy, String det
 
     /** Returns the short form: the statement and the remedy. */
     public String summary() {
-        return statement.before + numbers() + statement.after + (remedy.text().isEmpty() ? "" : "; " + remedy.text());
+        return named(statement.before + numbers() + statement.after)
+                + (remedy.text().isEmpty() ? "" : "; " + remedy.text());
     }
 
     /** Returns the whole note. */
     public String text() {
         return summary() + (detail.isEmpty() ? "" : ". " + detail);
+    }
+
+    private String named(String words) {
+        return words.replace(POLICY, String.join(", ", scope.policies));
     }
 
     /** Lists values of k, and gives other numbers as a range. */
@@ -130,8 +138,12 @@ public record Note(NoteKind kind, Statement statement, Remedy remedy, String det
     public static List<Note> merged(Collection<Note> notes) {
         Map<List<Object>, List<Note>> alike = new LinkedHashMap<>();
         for (Note note : notes) {
-            List<Object> key =
-                    List.of(note.kind, note.statement.before, note.statement.after, note.remedy, note.scope.axis);
+            List<Object> key = List.of(
+                    note.kind,
+                    note.named(note.statement.before),
+                    note.named(note.statement.after),
+                    note.remedy,
+                    note.scope.axis);
             alike.computeIfAbsent(key, absent -> new ArrayList<>()).add(note);
         }
         return alike.values().stream().map(Note::asOne).toList();

@@ -3,7 +3,6 @@ package egoist.sim.report.compare.internal;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.FolderModes;
-import egoist.sim.report.results.internal.SeedValues;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Note;
 import egoist.sim.result.internal.NoteKind;
@@ -31,9 +30,6 @@ public final class AnswerNotes {
 
     /** A cost still describes the paths if the penalty changes it by at most this share. */
     private static final double SLIGHT_PENALTY = 0.01;
-
-    /** A seed has not got worse if it ends within this share of its mean. */
-    private static final double NOISE = 0.01;
 
     private final Answer answer;
     private final Map<Treatment, Answer.Setting> settings = new HashMap<>();
@@ -180,11 +176,6 @@ public final class AnswerNotes {
     /** The mean over the seeds may improve while some seeds get worse, so no seed may end worse than its own mean. */
     private boolean improves(Answer.Entry entry) {
         int sign = Outcomes.moreIsBetter(answer.outcome(), entry.treatment().metric()) ? 1 : -1;
-        SeedValues gains = entry.trend()
-                .measured()
-                .late()
-                .with(entry.candidate().values(), (late, mean) -> sign * (late - mean) / Math.abs(mean));
-        return sign * entry.trend().change() >= 0
-                && gains.bySeed().values().stream().allMatch(gain -> gain > -NOISE);
+        return sign * entry.trend().change() >= 0 && entry.trend().measured().shiftsOnly(sign);
     }
 }

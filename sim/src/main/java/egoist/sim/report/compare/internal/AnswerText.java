@@ -3,6 +3,7 @@ package egoist.sim.report.compare.internal;
 import egoist.sim.application.Applications;
 import egoist.sim.messages.internal.MessageLoad;
 import egoist.sim.report.Numbers;
+import egoist.sim.report.internal.NumberStyle;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
@@ -285,15 +286,15 @@ public record AnswerText(Answer answer) {
     }
 
     private String late(Answer.Entry entry) {
-        return (Margin.rounded(entry.trend().measured().late().average(), 3) + " " + unit(entry)).strip();
+        return (NumberStyle.rounded(entry.trend().measured().late().average(), 3) + " " + unit(entry)).strip();
     }
 
     private static String missing(Answer.Entry entry) {
-        return Margin.rounded(entry.candidate().paths().missingPercent(), 2) + " %";
+        return NumberStyle.rounded(entry.candidate().paths().missingPercent(), 2) + " %";
     }
 
     private String pathCost(Answer.Entry entry) {
-        return (Margin.rounded(entry.candidate().paths().cost(), 3) + " " + unit(entry)).strip();
+        return (NumberStyle.rounded(entry.candidate().paths().cost(), 3) + " " + unit(entry)).strip();
     }
 
     private static String delivered(Answer.Entry entry) {
@@ -366,7 +367,7 @@ public record AnswerText(Answer answer) {
     String amount(Answer.Entry entry) {
         String unit = unit(entry);
         return ((entry.candidate().cutOff() ? "over " : "")
-                        + Margin.rounded(entry.mean().mean(), unit.isEmpty() ? 4 : 3) + " " + unit)
+                        + NumberStyle.rounded(entry.mean().mean(), unit.isEmpty() ? 4 : 3) + " " + unit)
                 .strip();
     }
 

@@ -42,9 +42,4 @@ public record Margin(double difference, double halfWidth, double percent) {
                 Math.min(NumberStyle.decimals(halfWidth, 1), NumberStyle.decimals(gap, 3)));
         return (new NumberStyle(decimals).text(gap, halfWidth) + " " + (unit.equals("%") ? "points" : unit)).strip();
     }
-
-    /** Rounds to a number of significant digits, but keeps all digits before the point. */
-    static String rounded(double value, int digits) {
-        return NumberStyle.rounded(value, digits);
-    }
 }

@@ -14,6 +14,7 @@ import egoist.sim.report.results.internal.SeedValues;
 import egoist.sim.report.results.internal.Series;
 import egoist.sim.report.results.internal.Trend;
 import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.NoteKind;
 import egoist.sim.result.internal.OwnOutcome;
 import egoist.sim.result.internal.Question;
 import java.util.ArrayList;
@@ -23,6 +24,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The sentence follows from the table, for random tables with ties, missing values, missing paths and noisy rivals. */
 class SentenceTest {
@@ -143,6 +146,38 @@ class SentenceTest {
                         entry.candidate().paths().missingPercent() > 0,
                         notes.stream().anyMatch(note -> note.contains("no path") && note.contains(entry.name())),
                         where));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0.04, 0.04, 0, false",
+        "0.04, 0.5, 0, true",
+        "3, 3, 0, true",
+        "0.04, 0.04, 0.1, false",
+        "0.04, 0.04, 20, true"
+    })
+    void missingPathsMatterIfTheyAreManyOrUnequalOrDominateTheCost(
+            double first, double second, double penalty, boolean matters) {
+        List<Candidate> candidates = new ArrayList<>();
+        for (double missing : new double[] {first, second}) {
+            double cost = 50 + 50 * candidates.size();
+            SeedValues values = SeedValues.of(List.of(0, 1, 2), Integer::intValue, seed -> cost + penalty + seed - 1);
+            candidates.add(new Candidate(
+                    new Treatment("p" + cost, 2, 9, "delay"),
+                    values,
+                    Set.of(),
+                    Map.of(Beside.NO_PATH, values.map(value -> missing)),
+                    Missing.UNKNOWN,
+                    false,
+                    "",
+                    Map.of(),
+                    new Candidate.Paths(cost, missing, Trend.NONE),
+                    MessageAdvice.UNKNOWN));
+        }
+        AnswerNotes notes = new AnswerNotes(answer(candidates, ResultColumn.COST));
+
+        assertEquals(matters, notes.brief().stream().anyMatch(note -> note.kind() == NoteKind.NO_PATH));
+        assertTrue(notes.all().get(0).matches("some pairs have no path with [^,]*; set .*"), notes.all()::toString);
     }
 
     @Test
