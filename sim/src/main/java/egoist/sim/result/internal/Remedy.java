@@ -6,7 +6,7 @@ import java.util.TreeMap;
 /**
  * What a user can do about a {@link Note}, or why nothing can be done.
  *
- * @param settings the keys and values that the text advises, as {@code --set} takes them
+ * @param settings the keys and values that the text advises, as {@code --set} takes them. A parameter of the note's policies has its bare name
  */
 public record Remedy(String text, Map<String, String> settings) {
     public static final Remedy NONE = inWords("");

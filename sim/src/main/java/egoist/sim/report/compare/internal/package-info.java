@@ -7,6 +7,7 @@
  *   <li>{@code Judge} gives the verdict on a pair. {@code Ranking} applies it along a {@code ComparedAxis}, {@code Changes}
  *       against a reference, and {@code Assertions} to assertions.
  *   <li>{@code Lead} finds each leader's {@code Margin}s and {@code Doubt}s, which {@code Answer} holds with the ranking.
+ *   <li>{@code AnswerNotes} merges the notes of {@code ShownLimits} and {@code ValueNotes}, and selects those that matter.
  *   <li>{@code AnswerText}, {@code AnswerSummary}, {@code AnswerTable}, {@code TradeOff} and {@code ReachCurves} only present an answer.
  * </ol>
  *
