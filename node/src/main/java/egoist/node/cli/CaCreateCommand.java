@@ -2,6 +2,7 @@ package egoist.node.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.node.FileTrouble;
 import egoist.node.files.internal.FileChanges;
 import egoist.node.fleet.internal.KeyFiles;
@@ -123,7 +124,8 @@ public final class CaCreateCommand implements Callable<Integer> {
                 .getNotAfter()
                 .toInstant()
                 .isBefore(issued.getNotAfter().toInstant())) {
-            err.println(
+            Terminal.say(
+                    err,
                     "note: the authority expires at " + authority.expiry(issued) + ", and this certificate with it");
         }
     }

@@ -2,6 +2,7 @@ package egoist.node.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.config.Nearest;
 import egoist.node.FileTrouble;
 import egoist.node.config.Secrets;
@@ -113,9 +114,9 @@ public final class CaRenewCommand implements Callable<Integer> {
                 }
                 changes.keep();
                 if (demotes) {
-                    spec.commandLine()
-                            .getErr()
-                            .println("note: " + name + " was a permanent member. With --days it is now"
+                    Terminal.say(
+                            spec.commandLine().getErr(),
+                            "note: " + name + " was a permanent member. With --days it is now"
                                     + " a guest, whose certificate is not renewed automatically");
                 }
             }

@@ -2,6 +2,7 @@ package egoist.node.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.node.Endpoint;
 import egoist.node.FileTrouble;
 import egoist.node.client.internal.ApiAccess;
@@ -166,9 +167,9 @@ final class ClientOptions {
         }
         LocalNode guessed = LocalNode.inspect(from, environment.get("EGOIST_DATA_DIR"));
         if (from != null && NodePresence.apiAddress(guessed.dataDirectory()).isEmpty()) {
-            command.commandLine()
-                    .getErr()
-                    .println("note: " + from + " cannot be used ('egoist node config check' shows why), so this"
+            Terminal.say(
+                    command.commandLine().getErr(),
+                    "note: " + from + " cannot be used ('egoist node config check' shows why), so this"
                             + " command may miss its API address");
         }
         return guessed;

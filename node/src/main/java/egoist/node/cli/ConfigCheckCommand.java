@@ -2,6 +2,7 @@ package egoist.node.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.config.Checked;
 import egoist.config.ConfigCodes;
 import egoist.config.Problem;
@@ -63,7 +64,7 @@ public final class ConfigCheckCommand implements Callable<Integer> {
                 + config.recipe().degree());
         out.println("announces: " + AddressNotes.text(reached));
         new AccessTable(config.streams(), config.topics()).print(out);
-        notes(config, reached).forEach(note -> out.println("note: " + note));
+        notes(config, reached).forEach(note -> Terminal.say(out, "note: " + note));
         return ExitCodes.OK;
     }
 

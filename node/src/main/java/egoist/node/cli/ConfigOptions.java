@@ -1,6 +1,7 @@
 package egoist.node.cli;
 
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.config.Checked;
 import egoist.config.GivenSetting;
 import egoist.node.config.NodeConfig;
@@ -175,9 +176,9 @@ final class ConfigOptions implements ConfigSource {
             return ConfigSource.valid(whole);
         }
         NodeConfig config = ConfigSource.valid(reader.readEssential(from, given()));
-        command.commandLine()
-                .getErr()
-                .println("note: " + from
+        Terminal.say(
+                command.commandLine().getErr(),
+                "note: " + from
                         + " has errors in settings that this command does not need; 'egoist node config check"
                         + ConfigSource.configOption(from) + "' shows them");
         return config;

@@ -2,6 +2,7 @@ package egoist.node.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.node.Endpoint;
 import egoist.node.FileTrouble;
 import egoist.node.cli.internal.SecretInput;
@@ -192,9 +193,10 @@ final class InviteCommand implements Callable<Integer> {
             if (folder == null || folder.certificates().size() == 1) {
                 setup.useLinksBothWays();
             } else if (!setup.isGiven("policy")) {
-                err().println(
-                                "note: this overlay has members already, so the node gets one-way links. If their node.yaml"
-                                        + " sets policy and k, copy those to this one");
+                Terminal.say(
+                        err(),
+                        "note: this overlay has members already, so the node gets one-way links. If their node.yaml"
+                                + " sets policy and k, copy those to this one");
             }
             NodeConfig config = setup.write();
             List<Endpoint> addresses = addresses(config, AddressNotes.announced(config), null);
@@ -305,8 +307,9 @@ final class InviteCommand implements Callable<Integer> {
         boolean hasNode = configured || SecurityNotes.isChosen(config);
         RunningNode running = hasNode ? RunningNode.of(config, RunningNode.TIMEOUT) : null;
         if (running == null && config.bootstraps().isEmpty()) {
-            err().println(
-                            "note: no node with this configuration answers here; start it before the other machine joins");
+            Terminal.say(
+                    err(),
+                    "note: no node with this configuration answers here; start it before the other machine joins");
         }
         List<Endpoint> own = running != null && config.advertised().isEmpty()
                 ? running.addresses()
@@ -353,9 +356,12 @@ final class InviteCommand implements Callable<Integer> {
             Invitation invitation = new Invitation(overlay, addresses, secret, DegreeNotes.isBothWays(config.recipe()));
             err().println("the token leads to " + AddressNotes.text(addresses));
             if (addresses.stream().allMatch(one -> AddressNotes.isLocal(one.host()))) {
-                err().println("note: that is not a public address; to invite a machine from another network, run"
-                        + " 'egoist node invite --advertise PUBLIC_ADDRESS" + (guest == null ? "" : " --for " + guest)
-                        + "'");
+                Terminal.say(
+                        err(),
+                        "note: that is not a public address; to invite a machine from another network, run"
+                                + " 'egoist node invite --advertise PUBLIC_ADDRESS"
+                                + (guest == null ? "" : " --for " + guest)
+                                + "'");
             }
             return invitation.token();
         } catch (IllegalArgumentException e) {

@@ -2,6 +2,7 @@ package egoist.node.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.config.Setting;
 import egoist.node.Endpoint;
 import egoist.node.FileTrouble;
@@ -148,7 +149,8 @@ final class JoinCommand implements Callable<Integer> {
             }
             NodeConfig config = setup.write();
             if (fresh && !setup.isGiven("advertise") && !config.advertised().isEmpty()) {
-                err.println(
+                Terminal.say(
+                        err,
                         "note: the setting advertise is unchanged; if this machine is a copy, give it its own address");
             }
 
@@ -174,9 +176,11 @@ final class JoinCommand implements Callable<Integer> {
     private static void noteEarlierStore(NodeConfig config, PrintWriter err) {
         Path store = config.dataDirectory().resolve(Database.NAME);
         if (Files.exists(store)) {
-            err.println("note: " + store
-                    + " belongs to the earlier member, so the node sets it aside. Its sessions and retained"
-                    + " messages end, and so do the durable messages that members have not fetched");
+            Terminal.say(
+                    err,
+                    "note: " + store
+                            + " belongs to the earlier member, so the node sets it aside. Its sessions and retained"
+                            + " messages end, and so do the durable messages that members have not fetched");
         }
     }
 
@@ -210,8 +214,10 @@ final class JoinCommand implements Callable<Integer> {
                             ? ", because its name changes; '--identity keep' renames a machine instead"
                             : ""));
         } else if (identity == null && setup.previousName().isEmpty() && Files.exists(key)) {
-            err.println("note: this machine keeps the identity in " + key
-                    + "; if it is a copy of another machine, join with '--identity new'");
+            Terminal.say(
+                    err,
+                    "note: this machine keeps the identity in " + key
+                            + "; if it is a copy of another machine, join with '--identity new'");
         }
     }
 
@@ -280,7 +286,7 @@ final class JoinCommand implements Callable<Integer> {
                 NodeStop.stop(config, false);
                 throw new UserError(ExitCodes.ERROR, claim.refusal());
             }
-            claim.note(returns).ifPresent(note -> err.println("note: " + note));
+            claim.note(returns).ifPresent(note -> Terminal.say(err, "note: " + note));
         }
         return "joined overlay " + config.overlay() + " as " + config.name() + ", one of "
                 + status.path("members").asInt() + " members";

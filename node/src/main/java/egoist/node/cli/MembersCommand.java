@@ -1,6 +1,7 @@
 package egoist.node.cli;
 
 import egoist.cli.Columns;
+import egoist.cli.internal.Terminal;
 import egoist.node.client.internal.ApiClient;
 import egoist.node.client.internal.Texts;
 import egoist.protocol.annotation.Internal;
@@ -108,7 +109,7 @@ public final class MembersCommand extends Reading {
                     expiry(member));
         }
         columns.print(out);
-        document.path("certificateWarnings").forEach(warning -> out.println("warning: " + warning.asString()));
+        document.path("certificateWarnings").forEach(warning -> Terminal.say(out, "warning: " + warning.asString()));
     }
 
     private static String expiry(JsonNode member) {

@@ -2,6 +2,7 @@ package egoist.node.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.node.FileTrouble;
 import egoist.node.NodeSettings;
 import egoist.node.client.internal.NodePresence;
@@ -94,7 +95,7 @@ final class RunOptions {
             PrintWriter out = spec.commandLine().getOut();
             out.println("the node runs in the background (process " + node.pid() + ") and logs to " + log);
             out.println(stopAdvice(options, config, node.pid()) + " stops it");
-            RunningNode.problems(config).forEach(problem -> out.println("warning: " + problem));
+            RunningNode.problems(config).forEach(problem -> Terminal.say(out, "warning: " + problem));
             out.flush();
         } catch (IOException e) {
             throw new UserError(ExitCodes.ERROR, FileTrouble.text(e));

@@ -3,6 +3,7 @@ package egoist.node.cli;
 import egoist.cli.ExitCodes;
 import egoist.cli.Signals;
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.node.FileTrouble;
 import egoist.node.client.internal.LocalNode;
 import egoist.node.client.internal.NodePresence;
@@ -69,7 +70,7 @@ final class ServiceInstallCommand implements Callable<Integer> {
                 // The terminal may be connected through the node that is replaced, and then hangs up halfway.
                 Runnable restore = Signals.onHangUp(() -> {});
                 try {
-                    installation.run().forEach(out::println);
+                    installation.run(Terminal.columns(out)).forEach(out::println);
                 } finally {
                     restore.run();
                 }
@@ -90,9 +91,9 @@ final class ServiceInstallCommand implements Callable<Integer> {
         NodeFormat.settings().stream()
                 .map(NodeFormat.Setting::variable)
                 .filter(options.environment()::containsKey)
-                .forEach(variable -> spec.commandLine()
-                        .getErr()
-                        .println("note: the service does not get $" + variable + "; put it into " + options.file()));
+                .forEach(variable -> Terminal.say(
+                        spec.commandLine().getErr(),
+                        "note: the service does not get $" + variable + "; put it into " + options.file()));
         Map<String, String> inherited = new HashMap<>(options.environment());
         inherited.keySet().removeIf(name -> !name.equals("HOME") && !ServiceInstallation.INHERITED.contains(name));
         NodeConfigReader reader = new NodeConfigReader(inherited);

@@ -12,10 +12,10 @@ import org.junit.jupiter.api.Test;
 
 class TerminalTest {
     @Test
-    void onlyNotesWrapAndSettingsStayWhole() {
+    void onlyProseWrapsAndSettingsStayWhole() {
         StringWriter screen = new StringWriter();
         Terminal terminal = new Terminal(screen, 30);
-        terminal.println("note: it's too short; set 'a: 80' in /a/path/that/is/longer/than/the/line now");
+        Terminal.say(terminal, "note: it's too short; set 'a: 80' in /a/path/that/is/longer/than/the/line now");
         terminal.println("{\"note\": \"data stay on one line, however long\"}");
         assertEquals(
                 List.of(

@@ -2,6 +2,7 @@ package egoist.sim.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.config.InvalidProgramException;
 import egoist.config.Program;
 import egoist.program.internal.ScriptProgram;
@@ -63,7 +64,7 @@ final class CheckCommand implements Callable<Integer> {
         try {
             Program program = OwnPrograms.all().open(file, rule ? ForwardingRule.class : WiringPolicy.class);
             out.println(file.getFileName() + ": " + program.entry().description());
-            ScriptProgram.warnings(Stream.of(program.facts())).forEach(line -> out.println("warning: " + line));
+            ScriptProgram.warnings(Stream.of(program.facts())).forEach(line -> Terminal.say(out, "warning: " + line));
             if (rule) {
                 double rate = RuleTrial.run((ForwardingRule) program.entry().create(Map.of()));
                 out.println(

@@ -159,7 +159,8 @@ final class CompareCommand implements Callable<Integer> {
                 && (failOn == Outcome.WORSE ? answer.hasWorse() : answer.hasBetter())) {
             if (second == null && !spec.commandLine().getParseResult().hasMatchedOption("--fail-on")) {
                 PrintWriter err = spec.commandLine().getErr();
-                err.println(
+                Terminal.say(
+                        err,
                         "note: the exit code is 3, because a value is worse than the one named by --against, or cannot win");
                 err.flush();
             }
@@ -213,17 +214,20 @@ final class CompareCommand implements Callable<Integer> {
         err.print(forPeople ? "" : table.notes(false, Terminal.columns(err)));
         int alone = answer.changes().onlyA().size() + answer.changes().onlyB().size();
         if (after != null && alone > 0 && (ranking || format == ResultTable.Format.CSV)) {
-            err.println("note: " + alone + " rows were not tested, because only one of the runs has their values");
+            Terminal.say(
+                    err, "note: " + alone + " rows were not tested, because only one of the runs has their values");
         }
         if (differences
                 && answer.entries()
                         .anyMatch(entry -> !entry.treatment().widerIsBetter()
                                 && entry.candidate().mean(Beside.NO_PATH) > 0)) {
-            err.println(
+            Terminal.say(
+                    err,
                     "note: the cost includes a penalty for pairs without a path; --figure path-cost and --figure unreachable-share compare the two parts separately");
         }
         if (differences && answer.question().by().equals(ResultColumn.BITS.name())) {
-            err.println(
+            Terminal.say(
+                    err,
                     "note: every policy runs inside Egoist's protocol, so its traffic includes link state and pings that other systems do not send");
         }
         err.flush();

@@ -109,7 +109,7 @@ final class DataCommand implements Callable<Integer> {
             if (holds != null || (settings.isEmpty() && OtherTable.of(data) == OtherTable.SESSIONS && out == null)) {
                 FileSummary summary = records(holds == null ? Holds.sessions : holds);
                 Terminal.say(print, summary.line());
-                summary.understood().warnings().forEach(warning -> print.println("warning: " + warning));
+                summary.understood().warnings().forEach(warning -> Terminal.say(print, "warning: " + warning));
                 print.flush();
                 return ExitCodes.OK;
             }
@@ -123,7 +123,7 @@ final class DataCommand implements Callable<Integer> {
             throw new UserError("--set: " + e.getMessage(), e);
         }
         Terminal.say(print, new FileSummary(file, network.understood()).line());
-        network.understood().warnings().forEach(warning -> print.println("warning: " + warning));
+        network.understood().warnings().forEach(warning -> Terminal.say(print, "warning: " + warning));
         odd(network, print);
         if (out != null) {
             write(network, quantity, out).forEach(written -> print.println("wrote " + written));

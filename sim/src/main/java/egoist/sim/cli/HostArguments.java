@@ -1,6 +1,7 @@
 package egoist.sim.cli;
 
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.config.Checked;
 import egoist.config.Source;
 import egoist.protocol.parameter.Durations;
@@ -73,10 +74,12 @@ final class HostArguments {
 
     /** Warns of a list or a key file that can work, but is probably a mistake. */
     void warn(List<Host> hosts, PrintWriter err) {
-        Host.loopbackAdvice(hosts).ifPresent(advice -> err.println("warning: " + advice));
+        Host.loopbackAdvice(hosts).ifPresent(advice -> Terminal.say(err, "warning: " + advice));
         if (keyFile != null && isReadableByOthers(keyFile)) {
-            err.println("warning: other users may read the key, and join the run with it; run: chmod 600 "
-                    + ScenarioArguments.quoted(keyFile.toString()));
+            Terminal.say(
+                    err,
+                    "warning: other users may read the key, and join the run with it; run: chmod 600 "
+                            + ScenarioArguments.quoted(keyFile.toString()));
         }
         err.flush();
     }

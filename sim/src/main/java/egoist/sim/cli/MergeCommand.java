@@ -2,6 +2,7 @@ package egoist.sim.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.config.Checked;
 import egoist.sim.dataset.DataSets;
 import egoist.sim.experiment.Cell;
@@ -123,7 +124,7 @@ final class MergeCommand implements Callable<Integer> {
             return ExitCodes.USAGE;
         }
         if (!quiet) {
-            recorded.notes().forEach(note -> err.println("note: " + note));
+            recorded.notes().forEach(note -> Terminal.say(err, "note: " + note));
         }
         return merge(whole, sweep, byIndex, programs, recorded);
     }
@@ -249,7 +250,7 @@ final class MergeCommand implements Callable<Integer> {
             }
         }
         try (RunFolder folder = RunFolder.open(out, whole, sweep, keys)) {
-            folder.lockWarning().ifPresent(line -> err.println("warning: " + line));
+            folder.lockWarning().ifPresent(line -> Terminal.say(err, "warning: " + line));
             folder.keep(programs);
             folder.takenFrom(first);
             if (delays.isPresent()) {

@@ -1,6 +1,7 @@
 package egoist.sim.cli;
 
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.ComparedAxis;
 import egoist.sim.report.compare.internal.Ranking;
@@ -92,7 +93,7 @@ final class QuestionArguments {
         return given()
                 ? Optional.of(answer(folder, asked -> Answer.of(folder, asked, Ranking.LEVEL, 0), false))
                 : Answer.stored(folder, note -> {
-                    err.println("note: " + note);
+                    Terminal.say(err, "note: " + note);
                     err.flush();
                 });
     }

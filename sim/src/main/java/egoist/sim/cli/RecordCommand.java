@@ -2,6 +2,7 @@ package egoist.sim.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.protocol.parameter.Durations;
 import egoist.sim.recording.internal.MemberApi;
 import egoist.sim.recording.internal.Recorder;
@@ -175,7 +176,7 @@ final class RecordCommand implements Callable<Integer> {
             RecordingFiles files = RecordingFiles.write(recorder.recording(), out, end == Recorder.End.COMPLETE);
             spec.commandLine().getOut().print(ResultTable.of(files.rows(), output.format()));
             spec.commandLine().getOut().flush();
-            files.notes().forEach(note -> spec.commandLine().getErr().println("note: " + note));
+            files.notes().forEach(note -> Terminal.say(spec.commandLine().getErr(), "note: " + note));
             spec.commandLine().getErr().flush();
             nextSteps(files).forEach(messages::info);
             return switch (end) {

@@ -179,10 +179,10 @@ final class RunCommand implements Callable<Integer> {
         if (sweep == null) {
             return ExitCodes.USAGE;
         }
-        own.notes().forEach(line -> spec.commandLine().getErr().println("note: " + line));
+        own.notes().forEach(line -> Terminal.say(spec.commandLine().getErr(), "note: " + line));
         if (dryRun || sweep.question().isEmpty()) {
             ScriptProgram.warnings(own.opened().stream().map(KeptProgram::facts))
-                    .forEach(line -> spec.commandLine().getErr().println("warning: " + line));
+                    .forEach(line -> Terminal.say(spec.commandLine().getErr(), "warning: " + line));
         }
         Path directory = out == null
                 ? FolderNames.defaultFolder(Path.of("results"), sweep.base().name())
@@ -322,7 +322,7 @@ final class RunCommand implements Callable<Integer> {
                 engine,
                 given == null ? heapBytes : given.heapBytes());
         HistorySize.warning(job.grid, before.left())
-                .ifPresent(line -> spec.commandLine().getErr().println("warning: " + line));
+                .ifPresent(line -> Terminal.say(spec.commandLine().getErr(), "warning: " + line));
         spec.commandLine().getErr().flush();
         if (dryRun) {
             int columns = Terminal.columns(spec.commandLine().getOut());

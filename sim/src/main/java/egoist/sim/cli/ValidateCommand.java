@@ -2,6 +2,7 @@ package egoist.sim.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.program.internal.ScriptProgram;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
@@ -66,14 +67,15 @@ final class ValidateCommand implements Callable<Integer> {
         DryRun estimate = estimate(read, grid, cells);
         estimate.check();
         spec.commandLine().getOut().println("ok: " + read.base().name() + ", " + estimate.brief());
-        RunMessages.data(read).forEach(line -> spec.commandLine().getOut().println(line));
-        RunMessages.speedNotes(read).forEach(spec.commandLine().getOut()::println);
-        RunMessages.notes(read).forEach(line -> spec.commandLine().getOut().println(line));
-        own.notes().forEach(line -> spec.commandLine().getOut().println("note: " + line));
+        RunMessages.data(read).forEach(line -> Terminal.say(spec.commandLine().getOut(), line));
+        RunMessages.speedNotes(read)
+                .forEach(line -> Terminal.say(spec.commandLine().getOut(), line));
+        RunMessages.notes(read).forEach(line -> Terminal.say(spec.commandLine().getOut(), line));
+        own.notes().forEach(line -> Terminal.say(spec.commandLine().getOut(), "note: " + line));
         Stream.concat(
                         read.notes().stream().filter(ValidateCommand::isWarning).map(Note::text),
                         ScriptProgram.warnings(own.opened().stream().map(KeptProgram::facts)))
-                .forEach(line -> spec.commandLine().getOut().println("warning: " + line));
+                .forEach(line -> Terminal.say(spec.commandLine().getOut(), "warning: " + line));
         return ExitCodes.OK;
     }
 

@@ -168,7 +168,7 @@ public final class Progress implements AutoCloseable {
 
     /** Prints a warning on a separate line, even in quiet mode. */
     synchronized void warn(String sentence) {
-        status.printAbove("warning: " + sentence);
+        status.sayAbove("warning: " + sentence);
     }
 
     /** Updates the display if that is due. */

@@ -1,6 +1,7 @@
 package egoist.sim.run;
 
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
@@ -148,8 +149,11 @@ public final class SweepRun {
             folder.store().forget(key);
         }
         if (!outdated.isEmpty() && !quiet) {
-            err.println("note: the node's code has changed, so "
-                    + (outdated.size() == 1 ? "1 live cell runs" : outdated.size() + " live cells run") + " again");
+            Terminal.say(
+                    err,
+                    "note: the node's code has changed, so "
+                            + (outdated.size() == 1 ? "1 live cell runs" : outdated.size() + " live cells run")
+                            + " again");
             err.flush();
         }
         List<Cell> toRun = cells.stream()

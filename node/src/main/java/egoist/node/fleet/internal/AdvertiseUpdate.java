@@ -1,6 +1,7 @@
 package egoist.node.fleet.internal;
 
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.node.Endpoint;
 import egoist.node.FileTrouble;
 import egoist.node.NodeSettings;
@@ -31,7 +32,7 @@ public final class AdvertiseUpdate {
     public static void apply(
             List<Endpoint> given, Path file, NodeConfig stored, @Nullable RunningNode running, PrintWriter err) {
         if (stored.hidden() == NodeSettings.Hidden.TRUE) {
-            err.println("note: members do not dial this node, because it has 'hidden: true'");
+            Terminal.say(err, "note: members do not dial this node, because it has 'hidden: true'");
         }
         if (stored.advertised().containsAll(given)) {
             return;
@@ -41,8 +42,10 @@ public final class AdvertiseUpdate {
             write(file, value);
         } catch (IOException | UserError e) {
             String why = e instanceof IOException io ? FileTrouble.text(io) : e.getMessage();
-            err.println("note: the node does not announce " + AddressNotes.text(given) + " (" + why
-                    + "): set 'advertise: " + value + "' in " + file + " and run 'egoist node reload'");
+            Terminal.say(
+                    err,
+                    "note: the node does not announce " + AddressNotes.text(given) + " (" + why + "): set 'advertise: "
+                            + value + "' in " + file + " and run 'egoist node reload'");
             return;
         }
         err.println("set 'advertise: " + value + "' in " + file);
@@ -55,7 +58,7 @@ public final class AdvertiseUpdate {
                     .forEach(line -> err.println("reloaded: " + line.asString()));
         } catch (IOException | UserError e) {
             String why = e instanceof IOException io ? FileTrouble.text(io) : e.getMessage();
-            err.println("note: the node announces it after 'egoist node reload' (" + why + ")");
+            Terminal.say(err, "note: the node announces it after 'egoist node reload' (" + why + ")");
         }
     }
 

@@ -1,5 +1,6 @@
 package egoist.node.fleet.internal;
 
+import egoist.cli.internal.Terminal;
 import egoist.node.files.internal.FileChanges;
 import egoist.node.topic.internal.store.Database;
 import java.io.IOException;
@@ -46,7 +47,7 @@ final class EarlierData {
         if (Files.exists(store)) { // a service of an earlier version ignores the SetupLock
             Path kept = directory.resolve("messages-failed-" + System.currentTimeMillis() + ".db");
             move(store, kept);
-            err.println("note: what the node has stored during the attempt is in " + kept);
+            Terminal.say(err, "note: what the node has stored during the attempt is in " + kept);
         }
         move(earlier, store);
     }

@@ -1,5 +1,6 @@
 package egoist.node.fleet.internal;
 
+import egoist.cli.internal.Terminal;
 import egoist.node.config.NodeConfig;
 import egoist.node.doctor.internal.DegreeNotes;
 import java.io.PrintWriter;
@@ -29,7 +30,7 @@ final class LinkSetup {
         }
         if (degree.filter(k -> k.matches("[0-9]") && Integer.parseInt(k) < MIN_DEGREE)
                 .isPresent()) {
-            err.println("note: this node uses its links one way, because k is less than " + MIN_DEGREE);
+            Terminal.say(err, "note: this node uses its links one way, because k is less than " + MIN_DEGREE);
             return;
         }
         text.setYaml("policy", DegreeNotes.BOTH_WAYS_POLICY);
@@ -45,7 +46,7 @@ final class LinkSetup {
             if (!isGiven.test("k") && text.get("k").equals(Optional.of(DegreeNotes.BOTH_WAYS_DEGREE))) {
                 text.remove("k");
             }
-            err.println("note: this node now uses its links one way, as the new overlay does");
+            Terminal.say(err, "note: this node now uses its links one way, as the new overlay does");
         }
     }
 

@@ -1,6 +1,7 @@
 package egoist.node.fleet.internal;
 
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.config.Checked;
 import egoist.node.client.internal.LocalNode;
 import egoist.node.client.internal.RunningNode;
@@ -86,8 +87,10 @@ public final class LocalAuthority {
     /** Warns, while one authority replaces another, that a revocation may not outlast the replacement. */
     public void noteOtherAuthorities(PrintWriter out) {
         if (trusted.size() > 1) {
-            out.println("note: this overlay trusts several authorities. A revocation list ends with the trust in its"
-                    + " authority, so run this command with the one that stays (--ca)");
+            Terminal.say(
+                    out,
+                    "note: this overlay trusts several authorities. A revocation list ends with the trust in its"
+                            + " authority, so run this command with the one that stays (--ca)");
         }
     }
 
@@ -181,8 +184,10 @@ public final class LocalAuthority {
             if (!successor) {
                 throw untrusted(directory, trustStore);
             }
-            err.println("note: nodes refuse this authority until its ca.crt is in their truststore; it is not in "
-                    + trustStore);
+            Terminal.say(
+                    err,
+                    "note: nodes refuse this authority until its ca.crt is in their truststore; it is not in "
+                            + trustStore);
         }
         return open(authority, directory, config, trusted);
     }
@@ -199,7 +204,8 @@ public final class LocalAuthority {
         }
         Checked<NodeConfig> read = LocalNode.essential(file, NodeConfigReader.withoutPrograms(Map.of()));
         if (!read.ok()) {
-            err.println("note: " + file + " cannot be used, so what only its node knows about removals is left out");
+            Terminal.say(
+                    err, "note: " + file + " cannot be used, so what only its node knows about removals is left out");
         }
         return read.value();
     }
@@ -265,8 +271,10 @@ public final class LocalAuthority {
     public void noteNoRenewal(PrintWriter out) {
         Path trustStore = config.security().authority();
         if (trustStore != null && !RenewalIssuer.isPresent(trustStore.resolveSibling("ca"))) {
-            out.println("note: this node renews certificates only while ca.p12 and ca.password are in "
-                    + trustStore.resolveSibling("ca") + ", which may be a link to " + directory);
+            Terminal.say(
+                    out,
+                    "note: this node renews certificates only while ca.p12 and ca.password are in "
+                            + trustStore.resolveSibling("ca") + ", which may be a link to " + directory);
         }
     }
 }

@@ -3,6 +3,7 @@ package egoist.node.fleet.internal;
 import egoist.cli.ExitCodes;
 import egoist.cli.Signals;
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.config.GivenSetting;
 import egoist.config.Setting;
 import egoist.node.FileTrouble;
@@ -86,7 +87,7 @@ public final class NodeSetup implements AutoCloseable {
         this.changes = new FileChanges(err::println);
         this.files = new SetupFiles(changes);
         this.secrets = new SecretSetup(file, text, files, existed);
-        options.warnings().forEach(warning -> err.println("note: " + warning));
+        options.warnings().forEach(warning -> Terminal.say(err, "note: " + warning));
         NodeConfig given = options.config(null);
         String data = implicitDataDirectory();
         List<GivenSetting> fixed =
@@ -290,10 +291,10 @@ public final class NodeSetup implements AutoCloseable {
             boolean expected = finding.what().equals(Examination.BOOTSTRAP)
                     && config.bootstraps().isEmpty();
             if (finding.verdict() == Examination.Verdict.NOTE && !expected) {
-                err.println("note: " + finding.what() + ": " + finding.text());
+                Terminal.say(err, "note: " + finding.what() + ": " + finding.text());
             }
         }
-        StreamNotes.of(config).forEach(note -> err.println("note: " + note));
+        StreamNotes.of(config).forEach(note -> Terminal.say(err, "note: " + note));
         return config;
     }
 
@@ -337,7 +338,7 @@ public final class NodeSetup implements AutoCloseable {
         NodeConfig config = started;
         (node != null && config != null ? node.keep(config) : List.of(howToStart())).forEach(err::println);
         if (config != null) {
-            RunningNode.problems(config).forEach(problem -> err.println("warning: " + problem));
+            RunningNode.problems(config).forEach(problem -> Terminal.say(err, "warning: " + problem));
         }
     }
 

@@ -1,6 +1,7 @@
 package egoist.node.fleet.internal;
 
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.node.FileTrouble;
 import egoist.node.client.internal.Confirmations;
 import egoist.node.client.internal.RunningNode;
@@ -58,8 +59,10 @@ public record Replacement(
         if (given != null || !folder.isGuest(name)) {
             return given;
         }
-        err.println("note: " + name + " is a guest, and stays one for a year. --days sets another term; for a permanent"
-                + " member, first run 'egoist node remove " + name + "'");
+        Terminal.say(
+                err,
+                "note: " + name + " is a guest, and stays one for a year. --days sets another term; for a permanent"
+                        + " member, first run 'egoist node remove " + name + "'");
         return CertificateAuthority.DEFAULT_VALIDITY;
     }
 
@@ -80,7 +83,8 @@ public record Replacement(
             changes.keep();
             confirm(err);
         } catch (IOException | UserError e) {
-            err.println(
+            Terminal.say(
+                    err,
                     "warning: the token is valid, but members may still admit those whom the authority has revoked ("
                             + (e instanceof IOException io ? FileTrouble.text(io) : e.getMessage())
                             + "); 'egoist node remove --check' sends the revocation list again");
@@ -108,8 +112,10 @@ public record Replacement(
             result.print(err, running == null ? "" : local.config().name(), revoked);
         }
         if (!local.isMember(list) && result.confirmed().isEmpty()) {
-            err.println("note: no member has confirmed that earlier certificates for " + identity.name()
-                    + " are revoked; 'egoist node remove --check' sends the revocation list again");
+            Terminal.say(
+                    err,
+                    "note: no member has confirmed that earlier certificates for " + identity.name()
+                            + " are revoked; 'egoist node remove --check' sends the revocation list again");
         }
         err.flush();
     }

@@ -2,6 +2,7 @@ package egoist.node.service.internal;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.node.FileTrouble;
 import egoist.node.client.internal.NodePresence;
 import egoist.node.client.internal.NodeStop;
@@ -114,8 +115,8 @@ public final class ServiceInstallation {
         REPLACING
     }
 
-    /** Installs and starts the service, and returns a report for the user. */
-    public List<String> run() throws IOException, InterruptedException {
+    /** Installs and starts the service, and returns a report for a terminal of the given width. */
+    public List<String> run(int columns) throws IOException, InterruptedException {
         String name = service.name();
         byte[] text = text().getBytes(StandardCharsets.UTF_8);
         system.prepare();
@@ -131,7 +132,8 @@ public final class ServiceInstallation {
             boolean changed = jar != null && files.write(files.program(name), Files.readAllBytes(jar));
             changed |= files.write(system.file(name), text);
             if (!archiveCommand.isEmpty() && !makeArchive()) {
-                report.add("note: no class archive could be made, so the service starts more slowly");
+                report.add(Terminal.fitted(
+                        "note: no class archive could be made, so the service starts more slowly", columns, 2));
             }
             progress = Progress.ENABLING;
             system.enable(name);
@@ -150,7 +152,7 @@ public final class ServiceInstallation {
                     e instanceof UserError error ? error.exitCode() : ExitCodes.ERROR, String.join("\n", trouble));
         }
         report.addAll(system.advice(name));
-        RunningNode.problems(config).forEach(problem -> report.add("warning: " + problem));
+        RunningNode.problems(config).forEach(problem -> report.add(Terminal.fitted("warning: " + problem, columns, 2)));
         return report;
     }
 

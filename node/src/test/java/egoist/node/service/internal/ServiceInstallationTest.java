@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
 import egoist.node.config.internal.ConfigSource;
@@ -86,7 +87,7 @@ class ServiceInstallationTest {
                 List.of(jar));
         log = NodeLog.beside(file);
         calls.clear();
-        return new ServiceInstallation(system, account, launch, file, config, false).run();
+        return new ServiceInstallation(system, account, launch, file, config, false).run(Terminal.NONE);
     }
 
     private List<String> install(Path file) throws Exception {

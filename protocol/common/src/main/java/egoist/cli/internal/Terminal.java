@@ -9,14 +9,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Standard output or standard error on a terminal. It wraps notes and warnings by itself. Other lines may be data or
- * commands to copy, and are wrapped only on request.
+ * Standard output or standard error on a terminal. Lines may be data or commands to copy, so only {@link #say} wraps them.
  */
 public final class Terminal extends PrintWriter {
     /** The width of a pipe or a file. */
     public static final int NONE = 0;
-
-    private static final Pattern NOTE = Pattern.compile(" *(note|warning): ");
 
     /** Text that should stay on one line: a setting or a command in quotes, or a word with its interval and unit. */
     private static final Pattern PHRASE = Pattern.compile("(\\(?'[^']+'(?!\\w)\\S*|\\S+)( (\\+-|%|ms\\b|= )\\S*)*");
@@ -31,11 +28,6 @@ public final class Terminal extends PrintWriter {
     /** Returns the width of a writer's terminal, or {@link #NONE}. */
     public static int columns(PrintWriter out) {
         return out instanceof Terminal terminal ? terminal.columns : NONE;
-    }
-
-    @Override
-    public void println(String line) {
-        super.println(NOTE.matcher(String.valueOf(line)).lookingAt() ? fitted(line, columns, 2) : line);
     }
 
     /** Prints a line of prose, which is wrapped only in a terminal. */

@@ -1,6 +1,7 @@
 package egoist.sim.run.internal;
 
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.realtime.internal.Journals;
 import egoist.sim.report.results.ResultFolder;
@@ -57,7 +58,9 @@ public final class RunSnapshot implements AutoCloseable {
             }
             return snapshot.runs().isEmpty() ? run : snapshot;
         } catch (UserError e) {
-            err.println("note: only the rows that the unfinished run has written are shown, because " + e.getMessage());
+            Terminal.say(
+                    err,
+                    "note: only the rows that the unfinished run has written are shown, because " + e.getMessage());
             err.flush();
             return run;
         }
@@ -79,8 +82,10 @@ public final class RunSnapshot implements AutoCloseable {
                 .filter(name -> !Files.exists(run.directory().resolve(name)))
                 .toList();
         if (!missing.isEmpty() && run.manifest().has("build")) {
-            err.println("note: " + run.directory() + " lacks " + String.join(", ", missing)
-                    + ", so some results may be left out; restore the folder, or repeat its run");
+            Terminal.say(
+                    err,
+                    "note: " + run.directory() + " lacks " + String.join(", ", missing)
+                            + ", so some results may be left out; restore the folder, or repeat its run");
             err.flush();
         }
     }
