@@ -126,13 +126,15 @@ class LoneProcessTest {
         assertEquals(OTHERS + 2L, node.alive(), node::tail);
     }
 
-    /** A decision takes about a millisecond, so one preemption multiplies a mean. Short epochs yield enough for a median. */
+    /** A decision takes under a millisecond, so one preemption multiplies a mean. Short epochs yield enough for a median. */
     private void compareDecisions(QuickStart currentJava, QuickStart releasedJava) throws Exception {
         int number = OTHERS + 1 + 2 * JOINS;
         try (NodeProcess current = new NodeProcess(number, NET, DEGREE, directory, currentJava);
                 NodeProcess released = new NodeProcess(number + 1, NET, DEGREE, directory, releasedJava)) {
-            secondsToReady(released.with("protocol.epoch", "1s"));
-            secondsToReady(current.with("protocol.epoch", "1s"));
+            // Both start together, so that neither has more time to compile its search.
+            released.with("protocol.epoch", "1s").start();
+            current.with("protocol.epoch", "1s").start();
+            Await.until("two ready nodes", () -> current.ready() && released.ready(), current::tail);
             double[] now = new double[DECISIONS];
             double[] before = new double[DECISIONS];
             for (int i = 0; i < DECISIONS; i++) {
@@ -141,7 +143,7 @@ class LoneProcessTest {
             }
             Arrays.sort(now);
             Arrays.sort(before);
-            note("decision p50 s", now[DECISIONS / 2], before[DECISIONS / 2], 3);
+            note("decision p50 s", now[DECISIONS / 2], before[DECISIONS / 2], 5);
         }
     }
 
