@@ -54,6 +54,9 @@
                 <param>egoist.protocol.policy.search.internal.CandidateScan</param>
                 <param>egoist.protocol.policy.search.internal.CandidateSearch</param>
                 <param>egoist.protocol.policy.search.internal.WalkBatch</param>
+                <param>egoist.protocol.policy.search.internal.ForestWalk</param>
+                <param>egoist.protocol.policy.search.internal.TargetGroups</param>
+                <param>egoist.protocol.policy.search.internal.GroupRows</param>
                 <param>egoist.protocol.policy.search.internal.DetourGraph</param>
                 <param>egoist.protocol.policy.search.internal.FirstHops</param>
                 <param>egoist.protocol.policy.search.internal.LinkLabels</param>
@@ -71,6 +74,7 @@
                 <param>egoist.protocol.policy.search.internal.SwapEngineTest</param>
                 <param>egoist.protocol.policy.search.internal.RowSearchTest</param>
                 <param>egoist.protocol.policy.search.internal.WalkBatchTest</param>
+                <param>egoist.protocol.policy.search.internal.TargetGroupsTest</param>
               </targetTests>
               <jvmArgs>
                 <jvmArg>-Degoist.engine.seeds=${mutation.seeds}</jvmArg>

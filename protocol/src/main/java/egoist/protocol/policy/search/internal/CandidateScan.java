@@ -21,6 +21,15 @@ final class CandidateScan {
     /** The number of walks that reach all peers which take as long as one {@link WalkBatch}, however few candidates it has. */
     private final int batchCost;
 
+    /** The number of walks that reach all peers that it takes to repay forming {@link TargetGroups}. */
+    private final int groupCost;
+
+    /** The mean size of groups from which their walks are faster than batches. */
+    private final int minGroupSize;
+
+    /** The number of peers from which groups save time. */
+    private final int minGroupedPeers;
+
     private final SwapBounds bounds = new SwapBounds();
     private final PastWalks past = new PastWalks();
     private final HubBounds hubBounds = new HubBounds();
@@ -35,6 +44,9 @@ final class CandidateScan {
 
     /** Whether enough candidates await a walk in this round to repay the preparation of hubs and batches. */
     private boolean crowded;
+
+    /** Whether this round may still group its targets. The rows of hubs need each target by itself. */
+    private boolean mayGroup;
 
     private boolean batchStarted;
     private long minLoss;
@@ -68,6 +80,9 @@ final class CandidateScan {
         this.best = best;
         this.manyWalks = manyWalks;
         this.batchCost = 2 * manyWalks / 5; // 40, unless a test forces every shortcut with 0
+        this.groupCost = manyWalks / 5; // 20
+        this.minGroupSize = 3 * manyWalks / 100; // 3
+        this.minGroupedPeers = 8 * manyWalks; // 800
     }
 
     /**
@@ -120,6 +135,7 @@ final class CandidateScan {
             search.buildForest(least);
         }
         hubBounds.startRound();
+        mayGroup = crowded && graph.peers >= minGroupedPeers && !hubBounds.isUseful();
         batchStarted = false;
         minLoss = lengths.minLoss(links);
         walks = 0;
@@ -160,6 +176,11 @@ final class CandidateScan {
                 && WalkBatch.supports(graph);
     }
 
+    /** Returns whether groups save time for so many more candidates, judging by this round's walks so far. */
+    private boolean groupsPay(int count) {
+        return walks >= groupCost && count * walked >= (long) groupCost * walks * graph.peers;
+    }
+
     /** Examines the deferred candidates in batches of similar leads, largest first. */
     private void examineDeferred(int waiting) {
         Arrays.sort(deferred, 0, waiting);
@@ -197,6 +218,10 @@ final class CandidateScan {
 
     /** Evaluates a candidate exactly, and keeps the result as a bound for later rounds. */
     private void walk(int candidate) {
+        if (mayGroup && groupsPay(candidateCount - candidate)) {
+            search.groupTargets(lengths, least, minGroupSize);
+            mayGroup = false;
+        }
         int peer = candidates[candidate];
         long lead = search.find(peer, graph.direct[peer]);
         walks++;

@@ -90,6 +90,13 @@ final class CandidateSearch {
         }
     }
 
+    /** Contracts the forest into {@link TargetGroups}, after which an entry of {@link #found} may stand for many targets. */
+    void groupTargets(TargetLengths now, int[] least, int minSize) {
+        if (forestBuilt) {
+            forest.groupTargets(now, least, minSize);
+        }
+    }
+
     /** Returns whether a path was too long for the int arithmetic used here. */
     boolean overflowed() {
         return overflowed;

@@ -8,11 +8,25 @@ import java.util.Arrays;
  * shorter than the path to beat, does not change, and about nine in ten peers are reached along such links. The walk
  * can therefore assign one lead to a whole subtree in a sequential scan. It takes subtrees from a bucket queue,
  * largest lead first, so that few are scanned twice.
+ *
+ * <p>After {@link #groupTargets}, the walk runs on {@link TargetGroups}, and a position is the number of a group.
+ * It then stops at the groups for which {@link GroupRows} knows how it continues.
  */
 final class ForestWalk {
     private static final int BUCKET_BITS = 6;
 
     private final PathForest forest = new PathForest();
+    private final TargetGroups groups = new TargetGroups();
+    private final GroupRows rows = new GroupRows();
+    private ResidualGraph graph = new ResidualGraph();
+    private boolean grouped;
+
+    // The arrays of the forest, or those of its groups.
+    private long[] paths = {};
+    private int[] ends = {};
+    private int[] firstLink = {};
+    private long[] links = {};
+
     /**
      * For each preorder position in the forest, the largest lead found, that is, the amount by which the candidate's
      * path beats the current one. A position's lead is at least that of its parent. All entries are zero between
@@ -46,11 +60,29 @@ final class ForestWalk {
      * Arranges the deciding peer's current paths as the forest that later searches from candidates use. The arguments
      * are those of {@link PathForest#read}.
      */
-    void start(ResidualGraph graph, int[] cutoff, int[] least) {
+    void start(ResidualGraph residual, int[] cutoff, int[] least) {
+        graph = residual;
         forest.read(graph, cutoff, least);
+        grouped = false;
+        paths = forest.paths;
+        ends = forest.end;
+        firstLink = forest.firstLink;
+        links = forest.links;
         if (leads.length <= graph.peers) {
             leads = new int[graph.peers + 1];
             reached = new int[graph.peers + 1];
+        }
+    }
+
+    /** Lets the walks until the next {@link #start} visit groups of targets, if {@link TargetGroups#read} forms them. */
+    void groupTargets(TargetLengths lengths, int[] least, int minSize) {
+        grouped = groups.read(graph, forest, lengths, least, minSize);
+        if (grouped) {
+            paths = groups.paths;
+            ends = groups.end;
+            firstLink = groups.firstLink;
+            links = groups.links;
+            rows.start(groups.count);
         }
     }
 
@@ -59,23 +91,99 @@ final class ForestWalk {
      * {@code start} beats the current path to it by {@code startLead}.
      */
     void walk(int start, int startLead, FoundPaths found) {
-        bucketShift = Math.max(0, Integer.SIZE - BUCKET_BITS - Integer.numberOfLeadingZeros(startLead));
+        if (grouped) {
+            fillRows();
+        }
+        begin(startLead);
+        int position = forest.positionOf[start];
+        if (grouped && groups.head[groups.groupAt[position]] != position) {
+            walkFromMember(position, startLead, found);
+        } else {
+            enqueue(grouped ? groups.groupAt[position] : position, startLead);
+            drain();
+            list(found);
+        }
+    }
+
+    private void begin(int lead) {
+        bucketShift = Math.max(0, Integer.SIZE - BUCKET_BITS - Integer.numberOfLeadingZeros(lead));
         count = 0;
-        queue[1] = ((long) startLead << 32) | forest.positionOf[start];
-        tail = 2;
+        tail = 1;
+    }
+
+    private void fillRows() {
+        for (int group = rows.takeWanted(); group != GroupRows.NONE; group = rows.takeWanted()) {
+            begin(groups.maxLead[group]);
+            enqueue(group, groups.maxLead[group]);
+            drain();
+            rows.keep(group, leads, reached, count);
+            Arrays.fill(leads, 0, groups.count, 0);
+        }
+    }
+
+    /**
+     * Walks from a position of the forest that is not the head of its group. The members in its subtree have the full
+     * lead, so they form a group of their own during this walk.
+     */
+    private void walkFromMember(int root, int lead, FoundPaths found) {
+        int group = groups.groupAt[root];
+        int members = 0;
+        for (int position = root; position < forest.end[root]; ) {
+            if (groups.groupAt[position] == group) {
+                for (int link = forest.firstLink[position]; link < forest.firstLink[position + 1]; link++) {
+                    enqueue(groups.groupAt[(int) forest.links[link]], lead - (int) (forest.links[link] >> 32));
+                }
+                members++;
+                position++;
+            } else {
+                enqueue(groups.groupAt[position], lead);
+                position = forest.end[position];
+            }
+        }
+        drain();
+        long whole = paths[group];
+        paths[group] = FoundPaths.enlarged(whole, -members, graph.idBits);
+        list(found);
+        paths[group] = whole;
+        found.paths[found.count++] =
+                FoundPaths.enlarged(forest.paths[root], members - 1, graph.idBits) - ((long) lead << 32);
+        found.lead += (long) members * lead;
+    }
+
+    /** Queues a subtree if the lead is positive. */
+    private void enqueue(int root, int lead) {
+        reserve(1);
+        queue[tail] = ((long) lead << 32) | root;
+        tail += -lead >>> 31;
+    }
+
+    private void reserve(int more) {
+        if (tail + more > queue.length) {
+            queue = Arrays.copyOf(queue, 2 * (tail + more));
+            previous = Arrays.copyOf(previous, queue.length);
+        }
+    }
+
+    private void drain() {
         long buckets = bucket(1);
         while (buckets != 0) {
             int bucket = Long.SIZE - 1 - Long.numberOfLeadingZeros(buckets);
             int bucketed = tail;
             for (int at = lastInBucket[bucket]; at > 0; at = previous[at]) {
-                if ((int) (queue[at] >> 32) > leads[(int) queue[at]]) {
-                    scanSubtree((int) queue[at], (int) (queue[at] >> 32));
+                int root = (int) queue[at];
+                int lead = (int) (queue[at] >> 32);
+                if (lead <= leads[root]) {
+                    continue;
+                }
+                if (grouped && rows.request(root)) {
+                    count = rows.raise(root, lead, leads, reached, count);
+                } else {
+                    scanSubtree(root, lead);
                 }
             }
             lastInBucket[bucket] = 0;
             buckets = (buckets ^ (1L << bucket)) | bucket(bucketed);
         }
-        list(found);
     }
 
     /**
@@ -101,7 +209,7 @@ final class ForestWalk {
         int[] known = leads;
         int[] positions = reached;
         int found = count;
-        int end = forest.end[root];
+        int end = ends[root];
         int position = root;
         while (position < end) {
             int from = position;
@@ -110,8 +218,8 @@ final class ForestWalk {
                 positions[found] = position;
                 found += (before - 1) >>> 31;
             }
-            follow(forest.firstLink[from], forest.firstLink[position], lead);
-            position = position < end ? forest.end[position] : end;
+            follow(firstLink[from], firstLink[position], lead);
+            position = position < end ? ends[position] : end;
         }
         count = found;
     }
@@ -121,11 +229,7 @@ final class ForestWalk {
      * the link increases the candidate's advantage over the current path.
      */
     private void follow(int from, int to, int lead) {
-        if (tail + to - from > queue.length) {
-            queue = Arrays.copyOf(queue, 2 * (tail + to - from));
-            previous = Arrays.copyOf(previous, queue.length);
-        }
-        long[] links = forest.links;
+        reserve(to - from);
         long[] waiting = queue;
         int[] known = leads;
         int end = tail;
@@ -144,8 +248,8 @@ final class ForestWalk {
             int position = reached[i];
             long lead = leads[position];
             leads[position] = 0;
-            found.paths[i] = forest.paths[position] - (lead << 32);
-            sum += lead;
+            found.paths[i] = paths[position] - (lead << 32);
+            sum += grouped ? lead * FoundPaths.size(paths[position], graph.idBits) : lead;
         }
         found.count = count;
         found.lead = sum;

@@ -76,6 +76,11 @@ final class HubBounds {
         useful = graph.additive && ofHubs > 0 && !batchesAreFaster;
     }
 
+    /** Returns whether this decision's overlay has hubs that are worth searching from. */
+    boolean isUseful() {
+        return useful;
+    }
+
     /** Forgets the searches from hubs, which every swap invalidates. */
     void startRound() {
         if (useful) {

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The bound is valid because the paths through a candidate do not depend on the deciding peer's other links. The
  * earlier walk found every path through the candidate that was shorter than the second-best path to the same target at
  * that time. For any other target, the path through the candidate is therefore at least as long as that second-best
- * path was. Assuming that it is exactly as long can only overstate the cost reduction.
+ * path was. Assuming that it is exactly as long can only overstate the cost reduction. So can treating the
+ * members of an earlier round's {@link TargetGroups} like their head, because none of them can gain more than it does.
  */
 final class PastWalks {
     /** Maximum number of cached paths; they take 8 MB. */

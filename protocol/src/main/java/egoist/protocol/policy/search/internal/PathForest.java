@@ -33,7 +33,7 @@ final class PathForest {
     long[] links = {};
 
     /** The parent of each peer. Roots have the virtual parent {@code graph.peers}. */
-    private int[] parent = {};
+    int[] parent = {};
 
     private int[] children = {};
     private int[] size = {};

@@ -22,6 +22,8 @@ final class ResidualGraph {
     static final int LONGEST_ADDITIVE = INFINITY_ADDITIVE / 2;
 
     int peers;
+    /** The number of bits that hold any peer's id. */
+    int idBits;
     /** An upper bound on the number of links of a peer. */
     int maxDegree;
 
@@ -66,6 +68,7 @@ final class ResidualGraph {
     void read(WiringProblem problem) {
         overlay = problem.overlay();
         peers = overlay.peers();
+        idBits = Integer.SIZE - Integer.numberOfLeadingZeros(peers);
         maxDegree = overlay.maxRoom();
         degrees = overlay.degrees();
         targets = overlay.targets();

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *       cost. {@link SwapBounds} and {@link PastWalks} avoid re-evaluating nearly all candidates.
  * </ol>
  *
- * <p>The workspace takes O(n + links) memory plus up to 8 MB for cached paths, and keeps no results between decisions.
+ * <p>The workspace takes O(n + links) memory plus up to 32 MB for cached paths, and keeps no results between decisions.
  * Random restarts on up to 2,000 peers use a matrix ({@link RowSearch}), because they start far from an optimum and
  * share one residual graph. If a length does not fit the 32-bit labels, the decision is repeated with
  * {@link PlainSwapSearch}. This class is not thread-safe.

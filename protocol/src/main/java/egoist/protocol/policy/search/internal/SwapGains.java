@@ -59,7 +59,7 @@ final class SwapGains {
     /**
      * Increases the candidate's gains for those of the given paths that are shorter than the lengths assumed so far.
      *
-     * @param paths each entry has the length in the upper 32 bits and the target in the lower; no target occurs twice
+     * @param paths entries as in {@link FoundPaths#paths}; no target occurs twice
      * @param counted for each target, the candidate's path length that the gains assume so far
      */
     void addShorter(long[] paths, int from, int to, int[] counted) {
@@ -69,15 +69,16 @@ final class SwapGains {
         int[] weights = graph.weights;
         long[] recovered = recoveredSum;
         int infinity = graph.infinity;
+        int idBits = graph.idBits;
         long gained = 0;
         for (int i = from; i < to; i++) {
-            int target = (int) paths[i];
+            int target = FoundPaths.target(paths[i], idBits);
             int length = (int) (paths[i] >> 32);
             int before = Math.min(second[target], counted[target]);
             if (before == infinity) {
                 addReached(target, length);
             } else {
-                long weight = weights[target];
+                long weight = (long) weights[target] * FoundPaths.size(paths[i], idBits);
                 int lead = Math.max(0, before - length);
                 int gain = Math.max(0, Math.min(lead, nearest[target] - length));
                 gained += weight * gain;
@@ -108,19 +109,17 @@ final class SwapGains {
     /** A faster form of {@link #addShorter} for {@linkplain #isPlain plain} paths. */
     void addBelow(long[] paths, int from, int to, long[] limits) {
         int[] slotOf = lengths.slotOf;
+        int idBits = graph.idBits;
         long gained = 0;
-        for (int i = from; i < to; ) {
-            // Consecutive targets mostly have the same slot, whose sum then stays in a register.
-            int slot = slotOf[(int) paths[i]];
-            long recovered = 0;
-            for (; i < to && slotOf[(int) paths[i]] == slot; i++) {
-                long limit = limits[(int) paths[i]];
-                long length = paths[i] >> 32;
-                long gain = positivePart((int) limit - length);
-                gained += gain;
-                recovered += positivePart((limit >> 32) - length) - gain;
-            }
-            recoveredSum[slot] += recovered;
+        long[] recovered = recoveredSum;
+        for (int i = from; i < to; i++) {
+            int target = FoundPaths.target(paths[i], idBits);
+            long size = FoundPaths.size(paths[i], idBits);
+            long limit = limits[target];
+            long length = paths[i] >> 32;
+            long gain = positivePart((int) limit - length);
+            gained += size * gain;
+            recovered[slotOf[target]] += size * (positivePart((limit >> 32) - length) - gain);
         }
         sum += gained;
     }

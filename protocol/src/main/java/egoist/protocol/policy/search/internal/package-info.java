@@ -8,8 +8,8 @@
  * <ul>
  *   <li>The state of a decision: {@code ResidualGraph}, {@code LinkSlots}, {@code LinkLabels}, {@code TargetLengths}
  *       and {@code BestSwap}.
- *   <li>Evaluating a candidate: {@code CandidateSearch}, {@code ForestWalk}, {@code PathForest}, {@code FoundPaths}
- *       and {@code SwapGains}.
+ *   <li>Evaluating a candidate: {@code CandidateSearch}, {@code ForestWalk}, {@code PathForest}, {@code TargetGroups},
+ *       {@code GroupRows}, {@code FoundPaths} and {@code SwapGains}.
  *   <li>Ruling out candidates: {@code FirstHops} and {@code CandidateScan}, the latter with {@code SwapBounds},
  *       {@code PastWalks}, {@code HubBounds}, {@code HubRows}, {@code WalkBatch} and {@code DetourGraph}.
  *   <li>Adding missing links: {@code LinkGrowth}.
