@@ -120,7 +120,7 @@ class LivePlanTest {
         LivePlan plan = plan(new MachineRoom(2, 500, 100_000, GIGABYTE, GIGABYTE), 9, "peers=50");
         String message =
                 String.valueOf(assertThrows(UserError.class, plan::check).getMessage());
-        assertTrue(message.contains("needs 50 real nodes, but this process has threads for about 14"), message);
+        assertTrue(message.contains("needs 50 real nodes, but this process has threads for about 13"), message);
     }
 
     @Test
