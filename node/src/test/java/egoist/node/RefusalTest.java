@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A refused node reports which node refused it and why, and backs off. Other nodes stay ready. */
 @Timeout(600)
+@Tag("slow")
 class RefusalTest {
     private static final Duration LONG = Await.DEADLINE;
 

@@ -18,9 +18,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The page of limits names every counter of refused input, and no counter that does not exist. */
+@Tag("slow")
 class SecurityPageTest {
     private static final Path LIMITS = Path.of("docs/reference/limits.md");
     private static final Path SOURCES = Path.of("src/main/java");

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests port ranges, Unix sockets and fallbacks between running nodes. */
 @Timeout(600)
+@Tag("slow")
 class ServiceKindsTest {
     private static StreamOverlay streams;
 

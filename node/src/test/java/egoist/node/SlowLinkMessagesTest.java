@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * their round trips show how long those wait.
  */
 @Timeout(600)
+@Tag("slow")
 class SlowLinkMessagesTest {
     @TempDir
     private Path directory;

@@ -6,9 +6,11 @@ import egoist.protocol.message.Message;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Bounds each kind of control traffic among peers that stay for three minutes, and return after one. */
+@Tag("slow")
 class ControlTrafficTest {
     private static final int PEERS = 30;
     private static final int SOURCES = 10;

@@ -9,6 +9,7 @@ import egoist.protocol.message.Pong;
 import egoist.protocol.policy.KClosest;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Peers on a busy machine, where replies are occasionally some milliseconds late although the links have not changed.
  */
+@Tag("slow")
 class NoisyPingsTest {
     private static final int PEERS = 20;
     private static final int DEGREE = 3;

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that repeated requests do not recompute the snapshot or its paths. */
+@Tag("slow")
 class LastPictureTest {
     private static final int NODES = 50;
 

@@ -10,12 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The notes of every cell stand beside every form of the answer. */
+@Tag("slow")
 class CellNotesTest {
     private static final String FIRST = "{policy: bounded-best-response, budget-kbps: 0.6, as: one}";
     private static final String SECOND = "{policy: close-random, budget-kbps: 0.6, as: two}";

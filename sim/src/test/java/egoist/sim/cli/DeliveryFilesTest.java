@@ -18,10 +18,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The files of {@code messages.deliveries}. */
+@Tag("slow")
 class DeliveryFilesTest {
     private static final String SCENARIO = """
         mode: protocol

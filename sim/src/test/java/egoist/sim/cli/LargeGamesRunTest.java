@@ -11,9 +11,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class LargeGamesRunTest {
     private static final Path SMALL = Path.of("src/test/resources/small-games");
     private static final String SCENARIO = SMALL.resolve("scenario.yaml").toString();

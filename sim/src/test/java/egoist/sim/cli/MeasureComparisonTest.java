@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code compare --measure}, which compares runs by a row of {@code measures.csv}. */
+@Tag("slow")
 class MeasureComparisonTest {
     @TempDir
     private Path folder;

@@ -12,12 +12,14 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Recomputes the columns of the result files from the links in {@code wirings.csv} with textbook formulas. */
+@Tag("slow")
 class RecomputedResultsTest {
     private static final int PEERS = 9;
     private static final int SEEDS = 4;

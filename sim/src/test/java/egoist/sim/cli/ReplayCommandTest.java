@@ -31,6 +31,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.parallel.Resources;
  * identically, an altered line is reported, and files that are not journals are rejected.
  */
 @ResourceLock(Resources.SYSTEM_PROPERTIES)
+@Tag("slow")
 class ReplayCommandTest {
     @TempDir
     private Path directory;

@@ -19,10 +19,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A run finishes its seeds one after another, so it can compare its policies before it ends. */
+@Tag("slow")
 class UnfinishedRunTest {
     private static final String SCENARIO =
             "{peers: 20, k: 2, seeds: 6, policies: [best-response, k-random], compare: {by: cost}}";

@@ -10,10 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Random matrices written in random dialects are read back unchanged. */
+@Tag("slow")
 class RandomMatricesTest {
     private static final String[] MISSING = {"", "nan", "NaN", "NA", "n/a", "-", "*", "null", "-1"};
     private static final String[] NAMES = {

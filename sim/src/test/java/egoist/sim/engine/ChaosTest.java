@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * -Degoist.chaos.seed=17}. A thousand seeds of up to 200 peers: {@code ./mvnw -Pexperiments -pl sim -am verify}, or
  * fewer with {@code -Degoist.chaos.seeds=100}.
  */
+@Tag("slow")
 class ChaosTest {
     private static final int PINNED_SEEDS = Effort.cases(8, 25);
     private static final long MANY_SEEDS = 1000;

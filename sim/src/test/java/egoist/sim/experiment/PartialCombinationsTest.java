@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Scenarios that combine partial views with other features at random keep the peers' limits, and give the same result
  * when they are stopped and resumed on more threads.
  */
+@Tag("slow")
 class PartialCombinationsTest {
     @TempDir
     private Path folder;

@@ -8,11 +8,13 @@ import egoist.sim.random.SeedStreams;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Paths exploit the rarest pairs, so generated networks must be believable for paths too, and at every size. */
+@Tag("slow")
 class OverlayGainTest {
     private static final int[] SIZES = {50, 500, Effort.cases(1_000, 3_000)};
     private static final int SOURCES = 8;

@@ -13,11 +13,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares the table of supported settings with the manual and with what the reader does. */
+@Tag("slow")
 class ModeSupportTest {
     private static final ScenarioReader READER = new ScenarioReader();
 

@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients that break the protocol or a limit are closed, and the others carry on. */
+@Tag("slow")
 class MqttLimitsTest extends OneServer {
     @Test
     void refusesAConnectWithItsReturnCode() throws Exception {

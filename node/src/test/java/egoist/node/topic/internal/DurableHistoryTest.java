@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * crash can come between any two. A crash is a power cut: every commit is synced, and all else is lost. The histories also
  * have outages, failing disks, wrong and jumping clocks, wills and a removal. {@code -Degoist.history.seed=N} repeats one.
  */
+@Tag("slow")
 class DurableHistoryTest {
     private static final String ALL = "+/# from all";
     private static final int STEPS = 400;

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import egoist.node.stream.rule.TopicRules;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Where a member begins in the log of a source. */
+@Tag("slow")
 class RuleStartTest extends StoreFixture {
     @Test
     void aWiderRuleKeepsItsStartAndGetsNothingEarlier() {

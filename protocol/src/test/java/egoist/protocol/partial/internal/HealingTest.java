@@ -14,12 +14,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An overlay of peers with partial views reconnects after any fault. */
+@Tag("slow")
 class HealingTest {
     private static final List<String> POLICIES = List.of(
             "bounded-best-response",

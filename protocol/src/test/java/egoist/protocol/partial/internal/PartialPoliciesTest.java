@@ -23,12 +23,14 @@ import egoist.protocol.policy.internal.ForwardingPolicy;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The policies on peers with partial views. */
+@Tag("slow")
 class PartialPoliciesTest {
     @ParameterizedTest
     @CsvSource({

@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code upkeep: none} sends and refuses. {@link TalkingContractTest} has the rules that it shares with other drivers. */
+@Tag("slow")
 class UpkeepTest {
     private static final String ALONE = "protocol: {view: partial, upkeep: none, epoch: 10s}\n";
 
