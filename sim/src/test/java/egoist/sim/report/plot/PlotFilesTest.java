@@ -92,7 +92,7 @@ class PlotFilesTest {
         assertEquals(0.5, cost.series().get(0).x()[0]);
         assertEquals(0, egoist("plot", results.toString(), "--format=svg"));
         String change = Files.readString(results.resolve("plots/change.delay.n6.k2.svg"));
-        assertTrue(change.contains("er than that of k-random"), change);
+        assertTrue(change.contains("% more than with k-random"), change);
         assertTrue(change.matches("(?s).*>(better|worse|unclear)<.*"), "a bar has a verdict that the legend explains");
     }
 
