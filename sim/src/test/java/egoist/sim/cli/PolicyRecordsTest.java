@@ -195,6 +195,22 @@ class PolicyRecordsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "protocol, 10, time, false, true", "protocol, 10, link_ages, false, true", "protocol, 10, keys, true, true",
+        "protocol, 10, keys, false, false", "protocol, 1, time, true, false", "game, 10, time, true, false"
+    })
+    void aSpeedUpIsNotedIfAPolicyCanTimeTheNetwork(String mode, int factor, String input, boolean talks, boolean noted)
+            throws IOException {
+        runs.write(
+                "p.py",
+                "reads = ['" + input + "']\ndef choose(problem): return problem.candidates[:problem.k]\n"
+                        + (talks ? "def receive(problem, sender, value, peers): return problem.current" : ""));
+        String text = PolicyRuns.text(runs.run(Kind.GAME, "p.py", "peers=6", "mode=" + mode, "speed-up=" + factor)
+                .expect(0));
+        assertEquals(noted, text.contains("times as long"), text);
+    }
+
     @Test
     void aRecordIsRankedInEitherDirectionAndCharted() throws IOException {
         writePlain("problem.record('hops', level * problem.self)");

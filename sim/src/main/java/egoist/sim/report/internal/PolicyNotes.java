@@ -1,5 +1,6 @@
 package egoist.sim.report.internal;
 
+import egoist.config.Shape;
 import egoist.protocol.parameter.Durations;
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.TwoWayLinks;
@@ -26,6 +27,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Writes notes for the user about a scenario's policies: where the policies do not compete on equal terms, and where a
@@ -193,6 +195,7 @@ public final class PolicyNotes {
             int degree = policy.made().degree(k, peers, 1);
             addInputs(scenario, policy, degree, notes);
             addSkippedRounds(scenario, policy, notes);
+            addFastClock(scenario, policy, degree, notes);
             int limit = policy.made().mostLinks(degree);
             if (!scenario.simulated()
                     && policy.made().mostInLinks(degree) < InLinkLimit.inGame(policy.made(), degree)) {
@@ -266,6 +269,23 @@ public final class PolicyNotes {
                         .advising(Remedy.set("decision", Durations.text(epoch / 10))
                                 .followedBy(", well within an epoch")));
             }
+        }
+    }
+
+    /** A policy does not declare its timers, so any that talks may have some. In a game, letters take no time. */
+    private static void addFastClock(
+            Scenario scenario, Scenario.Chosen<WiringPolicy> policy, int degree, List<Note> notes) {
+        if (!scenario.simulated() || !scenario.speedUp().shortens()) {
+            return;
+        }
+        boolean readsClock = Stream.of(Reads.Input.TIME, Reads.Input.LINK_AGES, Reads.Input.KNOWN_FOR)
+                .anyMatch(DeclaredPolicy.declaration(policy.made(), degree)::has);
+        if (readsClock || Talk.isUsedBy(policy.made())) {
+            notes.add(NoteKind.FAST_CLOCK
+                    .note("the speed-up makes the network's delays look "
+                            + Shape.number(scenario.speedUp().factor()) + " times as long to "
+                            + (readsClock ? "the clock and " : "") + "any timers of " + policy.label())
+                    .advising("remove 'speed-up' if the policy measures delays or has timeouts"));
         }
     }
 

@@ -46,6 +46,8 @@ public enum NoteKind {
     NO_ROOM,
     JOIN_ORDER,
     SLOW_DECISION,
+    /** A speed-up makes the network look slower to a policy. */
+    FAST_CLOCK,
     RELAY_LIMIT,
     EXCEEDED_LIMIT,
     /** A policy lacks an input, or gets one that it has not asked for. */
