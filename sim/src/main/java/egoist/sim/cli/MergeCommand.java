@@ -294,7 +294,7 @@ final class MergeCommand implements Callable<Integer> {
             details.print(
                     folder,
                     reference,
-                    whole.policyNotes(sweep),
+                    folder.policyNotes(),
                     output.format(),
                     spec.commandLine().getOut(),
                     messages);

@@ -167,7 +167,7 @@ public final class OwnPrograms {
 
     /** Returns whether a policy only stands for a program that was not started, so that its properties are unknown. */
     public static boolean isUnstarted(WiringPolicy policy) {
-        return ForwardingPolicy.unwrap(policy) instanceof Unstarted;
+        return Unstarted.isInside(policy);
     }
 
     /** Returns the programs opened so far. */

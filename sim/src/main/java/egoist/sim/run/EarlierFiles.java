@@ -3,14 +3,21 @@ package egoist.sim.run;
 import egoist.sim.program.KeptProgram;
 import egoist.sim.report.html.HtmlReport;
 import egoist.sim.report.results.InvalidResultsException;
+import egoist.sim.report.results.ResultFolder;
 import egoist.sim.run.internal.HostFiles;
+import egoist.sim.run.internal.RecordedRun;
+import egoist.sim.store.CellKeys;
+import egoist.sim.store.CellStore;
 import egoist.sim.store.Hash;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Clears a folder of the files that describe its earlier results, and that the next run might not overwrite. Finished cells stay, and so do the
@@ -21,6 +28,9 @@ import java.util.List;
 record EarlierFiles(Path directory, String plotted) {
 
     private static final String PLOTS = "plots";
+
+    /** The maximum number of checkpoint files that a message lists. */
+    private static final int MAX_LISTED = 3;
 
     /** Removes the report, the scripts' logs and the files of hosts. The earlier manifest must still be there. */
     static EarlierFiles remove(Path directory, RunSpec next) throws IOException {
@@ -60,5 +70,46 @@ record EarlierFiles(Path directory, String plotted) {
                 Files.move(file, target, StandardCopyOption.REPLACE_EXISTING);
             }
         }
+    }
+
+    /** Describes the cells and checkpoints that another build has left; empty if there are none. */
+    static String ofAnotherBuild(Path directory, CellKeys keys) throws IOException {
+        Path cells = directory.resolve(CellStore.FOLDER);
+        JsonNode manifest;
+        try {
+            manifest = new ResultFolder(directory).manifest();
+        } catch (InvalidResultsException e) {
+            return ""; // A damaged manifest will be overwritten.
+        }
+        if (manifest.path("build").asString("").equals(keys.build()) || !Files.isDirectory(cells)) {
+            return "";
+        }
+        int finished = names(cells, "*.gz").size();
+        List<String> begun = names(cells, "*.checkpoint");
+        return finished + begun.size() == 0
+                ? ""
+                : RecordedRun.otherBuild(manifest) + " keeps its work in " + cells + " (finished cells: " + finished
+                        + ", checkpoints: "
+                        + begun.size() + some(begun)
+                        + "); this build runs every cell again and keeps those files, so that the other can"
+                        + " still resume";
+    }
+
+    private static List<String> names(Path folder, String pattern) throws IOException {
+        List<String> names = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, pattern)) {
+            for (Path file : files) {
+                if (Files.isRegularFile(file)) {
+                    names.add(String.valueOf(file.getFileName()));
+                }
+            }
+        }
+        names.sort(null);
+        return names;
+    }
+
+    private static String some(List<String> names) {
+        String first = names.stream().limit(MAX_LISTED).map(name -> ", " + name).collect(Collectors.joining());
+        return names.size() > MAX_LISTED ? first + ", ..." : first;
     }
 }

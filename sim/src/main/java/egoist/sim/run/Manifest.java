@@ -57,6 +57,9 @@ import tools.jackson.databind.json.JsonMapper;
 public final class Manifest {
     public static final String FILE = "manifest.json";
 
+    /** The field that says how many of the first limits follow from the scenario alone. */
+    private static final String SCENARIO_LIMITS = "scenario_limits";
+
     private final Path directory;
     private final ManifestPaths paths;
     private final RunSpec spec;
@@ -70,6 +73,8 @@ public final class Manifest {
     private List<OwnOutcome> measures = List.of();
     private String engine = "";
     private boolean recorded;
+    private int scenarioLimits;
+    private List<String> policyNotes;
     private String version = Version.text();
     private String commit = Version.commit();
 
@@ -85,6 +90,8 @@ public final class Manifest {
                 .forEach(scenario -> PolicyNotes.relayLimits(scenario).forEach(this::limit));
         spec.selected(sweep).forEach(each -> PolicyNotes.unequalTerms(each).forEach(this::limit));
         spec.selected(sweep).forEach(each -> PolicyNotes.warnings(each).forEach(this::limit));
+        scenarioLimits = limits.size();
+        policyNotes = spec.policyNotes(sweep);
         keys.data().forEach((file, digest) -> digests.put(paths.record(Path.of(file)), digest));
     }
 
@@ -153,6 +160,28 @@ public final class Manifest {
         }
         version = other.path("egoist").asString("");
         commit = other.path("commit").asString("");
+        takeScenarioNotes(other);
+    }
+
+    /** Takes the notes on the scenario from a run that has started the user's programs, and so knew their properties. */
+    void takeScenarioNotes(JsonNode other) {
+        if (other.has(SCENARIO_LIMITS)) {
+            List<Note> later = limits.stream().skip(scenarioLimits).toList();
+            limits.clear();
+            StoredNotes.in(other, List.of()).stream()
+                    .limit(Math.max(0, other.path(SCENARIO_LIMITS).asInt(0)))
+                    .forEach(limits::add);
+            scenarioLimits = limits.size();
+            limits.addAll(later);
+            policyNotes = other.path("policy_notes")
+                    .valueStream()
+                    .map(note -> note.asString(""))
+                    .toList();
+        }
+    }
+
+    List<String> policyNotes() {
+        return policyNotes;
     }
 
     /** Returns the notes, without duplicates. */
@@ -237,7 +266,8 @@ public final class Manifest {
                                 "point",
                                 Map.of("values", one.point().values()))))
                         .toList());
-        document.put("policy_notes", recorded ? List.of() : spec.policyNotes(sweep));
+        document.put("policy_notes", recorded ? List.of() : List.copyOf(policyNotes));
+        document.put(SCENARIO_LIMITS, scenarioLimits);
         if (sweep.scenarios().values().stream().anyMatch(PolicyNotes::weighted)) {
             document.put("weighted_peers", true);
         }

@@ -29,7 +29,6 @@ import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.Question;
 import egoist.sim.result.internal.Remedy;
 import egoist.sim.run.internal.LiveNotes;
-import egoist.sim.run.internal.RecordedRun;
 import egoist.sim.scenario.Sweep;
 import egoist.sim.scenario.internal.RecordingPolicies;
 import egoist.sim.store.CellKeys;
@@ -41,7 +40,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -57,9 +55,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /**
  * The result folder of one run. It is opened before the first cell, and its store always has every finished cell.
@@ -68,8 +64,6 @@ import tools.jackson.databind.JsonNode;
  */
 @Internal
 public final class RunFolder implements AutoCloseable {
-    /** The maximum number of checkpoint files that a message lists. */
-    private static final int MAX_LISTED = 3;
 
     private static final Set<String> OURS = Set.of(CellStore.FOLDER, Manifest.FILE + ".tmp");
 
@@ -162,6 +156,7 @@ public final class RunFolder implements AutoCloseable {
             grid.cells().forEach(cell -> seeds.put(Grid.Setting.of(cell), Math.max(spec.mostSeeds(), cell.seed() + 1)));
         }
         Manifest manifest = new Manifest(directory, spec, sweep, keys);
+        manifest.takeScenarioNotes(run.manifest());
         manifest.programs(ProgramCopies.of(run.directory()));
         manifest.write("running", 0, 0);
         try (RunFolder folder = new RunFolder(directory, sweep, keys, manifest, CellStore.existing(run.directory()))) {
@@ -215,43 +210,7 @@ public final class RunFolder implements AutoCloseable {
 
     /** Describes the cells and checkpoints that another build of Egoist left in a folder; empty if there are none. */
     public static String keptByAnotherBuild(Path directory, CellKeys keys) throws IOException {
-        Path cells = directory.resolve(CellStore.FOLDER);
-        JsonNode manifest;
-        try {
-            manifest = new ResultFolder(directory).manifest();
-        } catch (InvalidResultsException e) {
-            return ""; // A damaged manifest will be overwritten.
-        }
-        if (manifest.path("build").asString("").equals(keys.build()) || !Files.isDirectory(cells)) {
-            return "";
-        }
-        int finished = names(cells, "*.gz").size();
-        List<String> begun = names(cells, "*.checkpoint");
-        return finished + begun.size() == 0
-                ? ""
-                : RecordedRun.otherBuild(manifest) + " keeps its work in " + cells + " (finished cells: " + finished
-                        + ", checkpoints: "
-                        + begun.size() + some(begun)
-                        + "); this build runs every cell again and keeps those files, so that the other can"
-                        + " still resume";
-    }
-
-    private static List<String> names(Path folder, String pattern) throws IOException {
-        List<String> names = new ArrayList<>();
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, pattern)) {
-            for (Path file : files) {
-                if (Files.isRegularFile(file)) {
-                    names.add(String.valueOf(file.getFileName()));
-                }
-            }
-        }
-        names.sort(null);
-        return names;
-    }
-
-    private static String some(List<String> names) {
-        String first = names.stream().limit(MAX_LISTED).map(name -> ", " + name).collect(Collectors.joining());
-        return names.size() > MAX_LISTED ? first + ", ..." : first;
+        return EarlierFiles.ofAnotherBuild(directory, keys);
     }
 
     /** Returns the cause of an I/O failure as a phrase for an error message. */
@@ -279,6 +238,11 @@ public final class RunFolder implements AutoCloseable {
     /** Returns the notes for readers of the results. */
     public List<String> notes() {
         return manifest.notes();
+    }
+
+    /** Returns the notes on the run's policies. */
+    public List<String> policyNotes() {
+        return manifest.policyNotes();
     }
 
     /** Copies the user's programs into the folder. */
