@@ -39,7 +39,8 @@ SHORTENED = {
     "--for 30m": "--for 5s",
     "mode=game,protocol,live": "mode=game,protocol,live --set policies=spread.py --set seeds=1 --set duration=2m --set warmup=1m",
     "--set seeds=30": "--set seeds=3",
-    "study.yaml --set mode=protocol,live": "study.yaml --set mode=protocol,live --set peers=40 --set seeds=1 --set speed-up=10 --out live",
+    "study.yaml --set mode=protocol,live": "study.yaml --set mode=protocol,live --set peers=40 --set seeds=1 --set speed-up=10"
+    " --set warmup=8m --set duration=10m --out live",
 }
 
 # Stands in for ssh: succeeds if the service behind the port greets it.
