@@ -23,8 +23,8 @@ class StoredPiecesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "results-pieces, time until 90 % have a message is 199 ms",
-        "results-classes, time until 90 % have a message is 138 ms"
+        "results-pieces, 'shortest time until 90 % have a message, 199 ms'",
+        "results-classes, 'shortest time until 90 % have a message, 138 ms'"
     })
     void resultsAnswerTheirQuestion(String name, String answer) throws IOException {
         Path results = copy("1feff4f7/" + name, folder);
