@@ -3,6 +3,7 @@ package egoist.sim.cli;
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.cli.internal.Terminal;
+import egoist.protocol.parameter.Percentages;
 import egoist.sim.report.ResultTable;
 import egoist.sim.report.compare.ComparisonTable;
 import egoist.sim.report.compare.internal.Answer;
@@ -24,11 +25,13 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 
 /** {@code egoist sim compare}: tests whether results differ significantly between two runs or along an axis of one. */
 @Command(
@@ -76,6 +79,7 @@ final class CompareCommand implements Callable<Integer> {
 
     @Option(
             names = "--level",
+            converter = FractionConverter.class,
             paramLabel = "P",
             defaultValue = "0.05",
             description = "significance level: a difference counts only if its corrected p-value is below this; default"
@@ -84,9 +88,10 @@ final class CompareCommand implements Callable<Integer> {
 
     @Option(
             names = "--tolerance",
+            converter = FractionConverter.class,
             paramLabel = "SHARE",
             defaultValue = "0",
-            description = "a difference counts only if it exceeds this share of A's mean: 0.01 is one per cent; default"
+            description = "a difference counts only if it exceeds this share of A's mean, like 1%% or 0.01; default"
                     + " ${DEFAULT-VALUE}")
     private double tolerance;
 
@@ -106,6 +111,18 @@ final class CompareCommand implements Callable<Integer> {
 
     @Spec
     private CommandSpec spec;
+
+    /** Reads a number or a percentage. */
+    static final class FractionConverter implements ITypeConverter<Double> {
+        @Override
+        public Double convert(String text) {
+            try {
+                return Percentages.matches(text) ? Percentages.fraction(text) : Double.parseDouble(text);
+            } catch (NumberFormatException e) {
+                throw new TypeConversionException("'" + text + "' is not a share like 5% or 0.05");
+            }
+        }
+    }
 
     @Override
     public Integer call() {

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -146,6 +147,40 @@ class ModesInRunsTest {
                     renamed.resolve(file), Files.readString(both.resolve(file)).replace(",protocol,", ",live,"));
         }
         assertEquals(List.of("✗", "✓", "✓", "✗"), outcomes(new ResultFolder(renamed), assertions));
+    }
+
+    @Test
+    void theToleranceAndTheLevelMayBePercentages() {
+        Run plain =
+                egoist("compare", path("both"), "--against=game", "--format=json", "--tolerance=10", "--level=0.01");
+        Run percent =
+                egoist("compare", path("both"), "--against=game", "--format=json", "--tolerance=1000%", "--level=1%");
+        assertEquals(plain.out(), percent.expect(0).out());
+        assertTrue(egoist("compare", path("both"), "--tolerance=few")
+                .expect(2)
+                .err()
+                .contains("like 5% or 0.05"));
+    }
+
+    @Test
+    void theZerosThatAMeasureOmitsCountInItsMeans() throws IOException {
+        run(
+                "zeros",
+                "--set=seeds=6",
+                "--set=policies=[{policy: k-closest, ring: false}]",
+                "--set=groups={few: {share: 0.5}}");
+        double[] written = missingPaths("measures.csv", 7);
+        assertTrue(written.length > 0 && written.length < 6, "only some seeds lack paths");
+        double mean = DoubleStream.of(written).sum() / 6;
+        assertEquals(mean, missingPaths("measures-summary.csv", 7)[0], 1e-8);
+        assertEquals(mean, missingPaths("modes.csv", 5)[0], 1e-8);
+    }
+
+    private static double[] missingPaths(String file, int column) throws IOException {
+        return Files.readAllLines(folder.resolve("zeros").resolve(file)).stream()
+                .filter(line -> line.matches(".*,unreachable-to-share[,:]group-few,.*game.*"))
+                .mapToDouble(line -> Double.parseDouble(line.split(",", -1)[column]))
+                .toArray();
     }
 
     @Test
