@@ -3,10 +3,9 @@ package egoist.sim.check;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.check.internal.Doubts;
 import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.NumberStyle;
 import egoist.sim.result.internal.Question;
 import egoist.sim.sweep.Point;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
@@ -273,8 +272,8 @@ public final class Assertion {
                     double leftValue = left.value(scope);
                     double rightValue = right.value(scope);
                     if (!holds(leftValue, rightValue)) {
-                        failures.add("at " + setting.getKey() + scope + ": " + digits(leftValue) + " against "
-                                + digits(rightValue));
+                        failures.add("at " + setting.getKey() + scope + ": " + digits(leftValue, rightValue)
+                                + " against " + digits(rightValue, leftValue));
                     } else {
                         unclear += scope.isUnclear(doubts, left, right) ? 1 : 0;
                         scope.delivered(doubts).forEach(delivered);
@@ -350,13 +349,8 @@ public final class Assertion {
         };
     }
 
-    private static String digits(double value) {
-        return Double.isNaN(value) || Double.isInfinite(value)
-                ? "not a number"
-                : new BigDecimal(value)
-                        .round(new MathContext(6))
-                        .stripTrailingZeros()
-                        .toPlainString();
+    private static String digits(double value, double otherSide) {
+        return Double.isFinite(value) ? NumberStyle.apartFrom(otherSide, value, 6) : "not a number";
     }
 
     static Term both(Term one, Term other, DoubleBinaryOperator operator) {

@@ -3,9 +3,9 @@ package egoist.sim.report;
 import egoist.cli.internal.Terminal;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.messages.internal.DeliveryLog;
-import egoist.sim.report.internal.NumberStyle;
 import egoist.sim.report.internal.Table;
 import egoist.sim.report.results.Treatment;
+import egoist.sim.result.internal.NumberStyle;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,8 +63,10 @@ public final class MeasureTable {
         table.add(
                 "+-95 %",
                 row -> styles.apply(row).beside(row.value().mean(), row.value().halfWidth()));
-        table.add("ratio to BR", row -> Numbers.fixed(row.ratio().mean(), 3));
-        table.add("+-95 %", row -> Numbers.fixed(row.ratio().halfWidth(), 3));
+        table.add("ratio to BR", row -> new NumberStyle(3).text(row.ratio().mean()));
+        table.add(
+                "+-95 %",
+                row -> new NumberStyle(3).beside(row.ratio().mean(), row.ratio().halfWidth()));
         return shown.isEmpty()
                 ? ""
                 : Terminal.fitted("Further measures (BR: best response)\n", columns, 2) + table.terminal(columns);

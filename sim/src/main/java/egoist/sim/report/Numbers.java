@@ -1,6 +1,7 @@
 package egoist.sim.report;
 
 import egoist.protocol.annotation.Internal;
+import egoist.sim.result.internal.NumberStyle;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -38,10 +39,7 @@ public final class Numbers {
 
     /** Formats a number with a fixed number of decimals. NaN and infinity give {@code -}. */
     public static String fixed(double value, int decimals) {
-        if (Double.isNaN(value) || Double.isInfinite(value)) {
-            return "-";
-        }
-        return new BigDecimal(value).setScale(decimals, RoundingMode.HALF_EVEN).toPlainString();
+        return NumberStyle.fixed(value, decimals);
     }
 
     /** Formats a number of thousandths exactly: 12345 gives {@code 12.345}. */

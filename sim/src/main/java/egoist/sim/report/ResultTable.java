@@ -10,6 +10,7 @@ import egoist.sim.report.internal.Table;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NumberStyle;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -122,14 +123,18 @@ public final class ResultTable {
         table.add("k", Summary.Row::degree);
         table.add("policy", row -> row.policy() + (Verdict.in(verdicts, row) == Verdict.BEST ? " *" : ""));
         table.add("seeds", row -> row.cost().count());
-        table.add(costHeader(rows), row -> Numbers.fixed(row.cost().mean(), 2));
-        table.add("+-95 %", row -> Numbers.fixed(row.cost().halfWidth(), 2));
-        table.add("ratio to BR", row -> Numbers.fixed(row.ratio().mean(), 3));
-        table.add("+-95 %", row -> Numbers.fixed(row.ratio().halfWidth(), 3));
+        table.add(costHeader(rows), row -> new NumberStyle(2).text(row.cost().mean()));
+        table.add(
+                "+-95 %",
+                row -> new NumberStyle(2).beside(row.cost().mean(), row.cost().halfWidth()));
+        table.add("ratio to BR", row -> new NumberStyle(3).text(row.ratio().mean()));
+        table.add(
+                "+-95 %",
+                row -> new NumberStyle(3).beside(row.ratio().mean(), row.ratio().halfWidth()));
         shown(rows)
                 .forEach(column ->
                         table.add(column.heading(), row -> Table.text(row.figure(column), column.decimals())));
-        table.add("paths only", row -> Table.text(row.figure(ResultColumn.PATH_COST), 2));
+        table.add("paths only", row -> Table.styled(row.figure(ResultColumn.PATH_COST), 2));
         table.add("no path %", row -> Numbers.fixed(100 * row.value(ResultColumn.UNREACHABLE_SHARE), 3));
         table.add("links", row -> Numbers.fixed(row.value(ResultColumn.DIRECTED_LINKS), 0));
         table.add("verdict on cost", row -> Verdict.in(verdicts, row).word());

@@ -57,6 +57,8 @@ class AssertionTest {
             delimiter = '|',
             value = {
                 "cost.best-response < 0.8 * cost.k-random | not in 1 of 2: at delay, n = 50, k = 5: 60 against 56",
+                "4.5e18 < -1e-9 | 4.5e+18 against -1e-09",
+                "1.000004 < 1 | 1.000004 against 1",
                 "cost.optimal < 3 | there is no policy 'optimal'; the run has best-response, k-random, BR(0.1)",
                 "efficiency.k-random > 0 | there is no efficiency of k-random under delay",
                 "cost.k-random > 0 where k = 9 | no results to check it against",

@@ -55,7 +55,7 @@ class AnswerLimitsTest {
                 """).expect(3);
         assertSays(
                 run.out(),
-                "there is no winner: even with tree, the time until 90 % have a message is over 200 ms",
+                "There is no winner: even with tree, the time until 90 % have a message is over 200 ms",
                 "| flood | over 200 | cut off |");
         assertSays(
                 run.err(), "✗ measure(messages-p90-ms).random-regular < 300", "cut off by the deadline", "✓ measure");

@@ -49,6 +49,6 @@ public final class GroupTable {
         Interval value = row.figure(column);
 
         boolean partial = value.count() > 0 && value.count() < row.seeds();
-        return Table.text(value, decimals) + (partial ? " (" + value.count() + " of " + row.seeds() + " seeds)" : "");
+        return Table.styled(value, decimals) + (partial ? " (" + value.count() + " of " + row.seeds() + " seeds)" : "");
     }
 }

@@ -50,10 +50,10 @@ public final class ModeTables {
         table.endKeys();
         Map<String, Integer> decimals = decimals(rows);
         summary.modes()
-                .forEach(mode -> table.add(
-                        mode, row -> new NumberStyle(decimals.getOrDefault(title(row), 0)).text(row.value(mode))));
+                .forEach(mode ->
+                        table.add(mode, row -> Table.styled(row.value(mode), decimals.getOrDefault(title(row), 0))));
         String ratio = summary.numerator() + " / " + summary.denominator();
-        table.add(ratio, row -> Table.text(row.ratio(), RATIO_DECIMALS));
+        table.add(ratio, row -> Table.styled(row.ratio(), RATIO_DECIMALS));
         return switch (format) {
             case TABLE ->
                 "\n" + table.terminal(columns)

@@ -67,6 +67,7 @@ public final class ResultNotes {
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
                 .map(share -> percent(share.getValue()) + " of the links of " + share.getKey())
                 .collect(Collectors.joining(", "));
+        String byPolicy = shares.size() > 1 ? ". In the worst setting, it takes " + taken : "";
         double greatest = Collections.max(shares.values());
         boolean large = greatest > LARGE_RING_SHARE;
         shares.values().removeIf(share -> large && share <= LARGE_RING_SHARE);
@@ -81,8 +82,8 @@ public final class ResultNotes {
                         + String.join(", ", shares.keySet()))
                 .onPolicies(shares.keySet())
                 .advising(new Remedy(entry + " turns it off", large ? Map.of("ring", "false") : Map.of()))
-                .withDetail("Some peers were unreachable without it. In the worst setting, it takes " + taken + "; see "
-                        + Measured.RING_LINKS + " in measures.csv"));
+                .withDetail("Some peers were unreachable without it" + byPolicy + "; see " + Measured.RING_LINKS
+                        + " in measures.csv"));
     }
 
     private static String percent(double share) {

@@ -10,6 +10,7 @@ import egoist.sim.report.Interval;
 import egoist.sim.report.MarkdownText;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.results.Treatment;
+import egoist.sim.result.internal.NumberStyle;
 import egoist.sim.sweep.Point;
 import egoist.text.internal.TextWidth;
 import java.io.IOException;
@@ -91,7 +92,12 @@ public final class Table<T> {
         add(halfWidth, value.andThen(Interval::halfWidth));
     }
 
-    /** Formats a mean with its confidence interval, if it has one. */
+    /** Formats a mean of any size, such as a cost or a ratio, with its confidence interval. */
+    public static String styled(Interval value, int decimals) {
+        return new NumberStyle(decimals).text(value.mean(), value.halfWidth());
+    }
+
+    /** Formats a mean that may round to 0, such as a count, with its confidence interval. */
     public static String text(Interval value, int decimals) {
         String mean = Numbers.fixed(value.mean(), decimals);
         return Double.isNaN(value.halfWidth()) ? mean : mean + " +-" + Numbers.fixed(value.halfWidth(), decimals);

@@ -3,7 +3,6 @@ package egoist.sim.report.plot;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.report.Decimals;
 import egoist.sim.report.Interval;
-import egoist.sim.report.Numbers;
 import egoist.sim.report.Summary;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.AnswerNotes;
@@ -145,12 +144,14 @@ public final class LatexTable {
                 .filter(other -> other.metric().equals(row.metric()))
                 .map(figure)
                 .toList());
-        Interval interval = figure.apply(row);
+        return number(figure.apply(row), decimals);
+    }
+
+    static String number(Interval interval, int decimals) {
         if (Double.isNaN(interval.mean())) {
             return "--";
         }
-        String half =
-                Double.isNaN(interval.halfWidth()) ? "" : " \\pm " + Numbers.fixed(interval.halfWidth(), decimals);
-        return "$" + Numbers.fixed(interval.mean(), decimals) + half + "$";
+        String text = Table.styled(interval, decimals).replace("+-", "\\pm ");
+        return "$" + text.replaceAll("e\\+?(-?)0?(\\d+)", " \\\\times 10^{$1$2}") + "$";
     }
 }

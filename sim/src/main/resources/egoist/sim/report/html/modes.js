@@ -4,7 +4,7 @@
 
 /** Returns the cells of a mean and its interval. */
 function intervalCells([mean, half], decimals) {
-  return [make('td', {}, even(mean, decimals)), make('td', { class: 'half' }, half === null ? '' : '± ' + even(half, decimals))];
+  return [make('td', {}, even(mean, decimals)), make('td', { class: 'half' }, half === null ? '' : '± ' + even(half, decimals, mean))];
 }
 
 function showModes(chosen) {

@@ -112,7 +112,7 @@ function cellsOf(row, key, withInterval) {
   if (key === 'k' || key === 'seeds') return [make('td', {}, String(row[key]))];
   const decimals = data.decimals[chosen.metric][key], half = halfOf(row, key);
   return [make('td', {}, even(row[key], decimals)),
-    ...(withInterval ? [make('td', { class: 'half' }, half === null || half === undefined ? '' : '± ' + even(half, decimals))] : [])];
+    ...(withInterval ? [make('td', { class: 'half' }, half === null || half === undefined ? '' : '± ' + even(half, decimals, row[key]))] : [])];
 }
 
 function showSummary() {

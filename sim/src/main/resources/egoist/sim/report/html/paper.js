@@ -17,7 +17,7 @@ function make(tag, attributes, ...children) {
 }
 
 /** Whether a number is too small or too large to write out. The limits are those of NumberStyle.java. */
-const needsExponent = value => value !== 0 && (Math.abs(value) < 1e-6 || Math.abs(value) >= 1e12);
+const needsExponent = value => value !== 0 && (Math.abs(value) < 1e-6 || Math.abs(value) >= 1e9);
 
 /** A number with so many significant digits as people want; a dash where it does not apply. */
 function text(value, digits = 4) {
@@ -41,10 +41,11 @@ function withHalf(mean, half) {
   return mean.toLocaleString('en-US', format) + '\u00a0±\u00a0' + half.toLocaleString('en-US', format);
 }
 
-/** A number of a column, all of which have the same decimals. */
-function even(value, decimals) {
-  return value === null || value === undefined ? '–'
-    : value.toLocaleString('en-US', { minimumFractionDigits: decimals, maximumFractionDigits: decimals, useGrouping: Math.abs(value) >= 1e4 });
+/** A mean, or half its interval, with the decimals that Java chose for its column, unless these would hide the mean. */
+function even(value, decimals, mean = value) {
+  if (value === null || value === undefined) return '–';
+  if (mean && (needsExponent(mean) || Math.abs(mean) < 10 ** -decimals)) return text(value, needsExponent(mean) ? 4 : 2);
+  return value.toLocaleString('en-US', { minimumFractionDigits: decimals, maximumFractionDigits: decimals, useGrouping: Math.abs(value) >= 1e4 });
 }
 
 const policyOf = name => data.policies.find(policy => policy.name === name) || { name, color: '#808890', dash: [], width: 2, marker: '' };

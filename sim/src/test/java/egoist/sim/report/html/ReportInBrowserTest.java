@@ -255,6 +255,9 @@ class ReportInBrowserTest {
         } else {
             onlyAPolicyWithRivalsIsCalledBest();
         }
+        assertEquals(
+                List.of("-3.000e-12", "0.0042", "0.00"),
+                run("return [even(-3e-12, 9), even(0.0042, 0), even(1e-15, 2, 7)]"));
     }
 
     /** A recording, for example, has only one policy. */

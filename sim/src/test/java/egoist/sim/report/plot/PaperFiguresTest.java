@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.protocol.policy.BestResponse;
 import egoist.sim.cli.Run;
+import egoist.sim.report.Interval;
 import egoist.sim.report.SampleRun;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -93,6 +94,13 @@ class PaperFiguresTest {
         assertTrue(picture.contains(">mean delay to all peers (ms)</text>"), "axes are named");
         assertTrue(picture.contains(">ε = 5 % &amp; &lt;b&gt;_x&lt;/b&gt;</text>"), "names are never markup");
         assertTrue(picture.contains("width=\"515.5pt\""), picture.substring(0, 400));
+    }
+
+    @Test
+    void theTableKeepsTinyAndHugeNumbers() {
+        assertEquals("$-3.000 \\times 10^{-7} \\pm 0$", LatexTable.number(new Interval(3, -3e-7, 0), 2));
+        assertEquals("$5.303 \\times 10^{11}$", LatexTable.number(Interval.of(530303030329.0), 2));
+        assertEquals("$0.0042 \\pm 0.0010$", LatexTable.number(new Interval(3, 0.0042, 0.001), 0));
     }
 
     @Test

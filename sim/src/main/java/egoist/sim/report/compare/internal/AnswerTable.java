@@ -2,9 +2,9 @@ package egoist.sim.report.compare.internal;
 
 import egoist.cli.internal.Terminal;
 import egoist.sim.report.Numbers;
-import egoist.sim.report.internal.NumberStyle;
 import egoist.sim.report.internal.Paragraphs;
 import egoist.sim.report.internal.Table;
+import egoist.sim.result.internal.NumberStyle;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.Question;
 import java.util.ArrayList;
@@ -76,10 +76,10 @@ public final class AnswerTable {
         List<String> units = answer.entries().map(this::unit).distinct().toList();
         double[] means =
                 answer.entries().mapToDouble(entry -> entry.mean().mean()).toArray();
-        NumberStyle style = NumberStyle.of(units.contains("") ? 4 : 3, means);
+        NumberStyle style = NumberStyle.of(units.contains("") ? 4 : 3, means).separating(means);
         return entry -> (entry.candidate().cutOff() && entry.mean().count() > 0
                         ? "over " + style.text(entry.mean().mean())
-                        : style.text(entry.mean()))
+                        : style.text(entry.mean().mean(), entry.mean().halfWidth()))
                 + (units.size() > 1 ? " " + unit(entry) : "");
     }
 

@@ -3,12 +3,12 @@ package egoist.sim.report.compare.internal;
 import egoist.sim.application.Applications;
 import egoist.sim.messages.internal.MessageLoad;
 import egoist.sim.report.Numbers;
-import egoist.sim.report.internal.NumberStyle;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Note;
 import egoist.sim.result.internal.NoteKind;
+import egoist.sim.result.internal.NumberStyle;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.Question;
 import egoist.sim.result.internal.Remedy;
@@ -126,11 +126,13 @@ public record AnswerText(Answer answer) {
         List<Answer.Entry> entries = setting.entries();
         Answer.Entry leader = entries.get(0);
         if (!leader.competes() && (entries.size() > 1 || leader.mean().count() == 0)) {
-            return "nothing can be ranked by the " + title(setting.metric()) + "; see the verdicts.";
+            return (label(setting).isEmpty() ? "Nothing" : "nothing") + " can be ranked by the "
+                    + title(setting.metric()) + "; see the verdicts.";
         }
         String result = "the " + title(setting.metric()) + " is " + amount(leader);
         if (leader.verdict() == Verdict.CUT_OFF && entries.size() > 1) {
-            return "there is no winner: even with " + name(leader) + ", " + result + "." + caveats(setting);
+            return (label(setting).isEmpty() ? "There" : "there") + " is no winner: even with " + name(leader) + ", "
+                    + result + "." + caveats(setting);
         }
         if (entries.size() == 1 || !entries.get(1).competes()) {
             return name(leader) + (entries.size() == 1 ? ": " : " is the only one that can be ranked: ") + result + "."

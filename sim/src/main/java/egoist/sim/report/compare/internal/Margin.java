@@ -1,7 +1,7 @@
 package egoist.sim.report.compare.internal;
 
 import egoist.sim.report.Numbers;
-import egoist.sim.report.internal.NumberStyle;
+import egoist.sim.result.internal.NumberStyle;
 
 /**
  * The difference between a leader and another value. Its base is the leader, unless the other is the question's reference.

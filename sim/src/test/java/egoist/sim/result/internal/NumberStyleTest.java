@@ -1,4 +1,4 @@
-package egoist.sim.report.internal;
+package egoist.sim.result.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -46,12 +46,28 @@ class NumberStyleTest {
     }
 
     @Test
+    void closeNumbersLookDifferent() {
+        Random random = new Random(3);
+        for (int i = 0; i < 500; i++) {
+            double low = random.nextGaussian() * Math.pow(10, random.nextInt(-30, 30));
+            double high = low + Math.abs(low) * Math.pow(10, -random.nextInt(15));
+            assertTrue(Double.parseDouble(NumberStyle.apartFrom(high, low, 6))
+                    < Double.parseDouble(NumberStyle.apartFrom(low, high, 6)));
+        }
+        NumberStyle style = new NumberStyle(3);
+        assertEquals(
+                "-1.00004", style.separating(-1.00004, Double.NaN, -1.00002).text(-1.00004));
+        assertEquals(style, style.separating(7, Math.nextUp(7.0)));
+        assertEquals(style, style.separating(1.00004, 1.00002, 2));
+    }
+
+    @Test
     void anIntervalHasThePrecisionOfItsMean() {
         assertEquals("-2.35 +-0.02", NumberStyle.of(3, -2.35, -1.65).text(-2.35, 0.021));
         assertEquals("89.2 +-0.0", NumberStyle.of(3, 89.190476).text(89.190476, 1e-14));
         assertEquals("3.000e-20 +-0", NumberStyle.of(3, 3e-20).text(3e-20, 0));
         assertEquals("0 +-0.25", NumberStyle.of(3, 0).text(0, 0.251));
         assertEquals("0 +-0", NumberStyle.of(3, 0).text(-0.0, 0));
-        assertEquals("-", NumberStyle.of(3).text(Interval.NONE));
+        assertEquals("-", NumberStyle.of(3).text(Double.NaN, Double.NaN));
     }
 }
