@@ -635,6 +635,7 @@
                     <argument>${test.build}</argument>
                     <argument>${project.build.directory}/surefire-reports</argument>
                     <argument>modules: ${session.projects}</argument>
+                    <argument>${test}</argument>
                   </arguments>
                 </configuration>
               </execution>
