@@ -31,6 +31,20 @@ class CodeGuideTest {
                 GUIDE::toString);
     }
 
+    @Test
+    void listsTheTopLevelPackagesOfTheNode() throws IOException {
+        assertEquals(
+                topLevel(packages("egoist/node", "node")),
+                topLevel(listedUnder("The node's packages")),
+                GUIDE::toString);
+    }
+
+    private static Set<String> topLevel(Set<String> packages) {
+        return packages.stream()
+                .map(name -> name.replaceFirst("\\..*", ""))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
     /** Returns the names in the first column of a section's table. */
     private static Set<String> listedUnder(String heading) throws IOException {
         return Files.readAllLines(GUIDE).stream()
