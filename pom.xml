@@ -841,7 +841,6 @@
           <configuration>
             <argLine>@{test.agent} ${test.argLine}</argLine>
             <forkCount>${test.forks}</forkCount>
-            <printSummary>false</printSummary><!-- lists only the classes that fail -->
             <runOrder>alphabetical</runOrder><!-- the same on every file system, and starts the node's longest tests early -->
             <properties>
               <configurationParameters>
