@@ -5,6 +5,7 @@ import egoist.sim.report.html.HtmlReport;
 import egoist.sim.report.results.InvalidResultsException;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.run.internal.HostFiles;
+import egoist.sim.run.internal.KeptFiles;
 import egoist.sim.run.internal.RecordedRun;
 import egoist.sim.store.CellKeys;
 import egoist.sim.store.CellStore;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -67,7 +67,7 @@ record EarlierFiles(Path directory, String plotted) {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(plots, "*.{png,svg,pdf,graphml,tex,html}")) {
             for (Path file : files) {
                 Path target = Files.createDirectories(plots.resolve("earlier")).resolve(file.getFileName());
-                Files.move(file, target, StandardCopyOption.REPLACE_EXISTING);
+                KeptFiles.move(file, target);
             }
         }
     }

@@ -9,7 +9,9 @@ import egoist.sim.run.RunSpec;
 import egoist.sim.scenario.ScenarioReader;
 import egoist.sim.scenario.ScenarioRegistries;
 import egoist.sim.store.CellStore;
+import egoist.sim.store.Hash;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -27,6 +29,9 @@ public record HostFiles(Path directory) {
     private static final String SCENARIO = "simulation.yaml";
     private static final String HEADING =
             "# Simulates the run in this folder, with the measured delays between its hosts.\n";
+    private static final String EDITED = "simulation.earlier.yaml";
+    private static final String FOOTER =
+            "# If you edit this file, the next run into this folder keeps it as " + EDITED + ".\n# Digest: ";
 
     /**
      * Returns the delays of the stored cells. They are part of those cells' keys.
@@ -56,11 +61,33 @@ public record HostFiles(Path directory) {
         overrides.addAll(List.of("mode=protocol", "name=simulation", "assert=''"));
         String text =
                 new ScenarioReader(ScenarioRegistries.standard(), programs).merged(spec.file(), spec.text(), overrides);
-        return Files.writeString(directory.resolve(SCENARIO), HEADING + text);
+        clearScenario();
+        return Files.writeString(directory.resolve(SCENARIO), withDigest(HEADING + text));
+    }
+
+    private static String withDigest(String text) {
+        return text + FOOTER + Hash.of(text) + "\n";
+    }
+
+    /** Deletes the scenario if it is as a run wrote it, and otherwise renames it. */
+    private void clearScenario() throws IOException {
+        Path scenario = directory.resolve(SCENARIO);
+        if (!Files.exists(scenario)) {
+            return;
+        }
+        // Unlike readString, this accepts a file that an editor has saved in another encoding.
+        String text = new String(Files.readAllBytes(scenario), StandardCharsets.UTF_8);
+        int footer = text.lastIndexOf(FOOTER);
+        if (footer >= 0 && text.equals(withDigest(text.substring(0, footer)))) {
+            Files.delete(scenario);
+        } else {
+            KeptFiles.move(scenario, directory.resolve(EDITED));
+        }
     }
 
     /** Copies the files to the folder into which this one is merged. */
     public void copyTo(Path merged) throws IOException {
+        new HostFiles(merged).clearScenario();
         for (String name : List.of(DELAYS, SCENARIO)) {
             if (Files.exists(directory.resolve(name))) {
                 Files.copy(directory.resolve(name), merged.resolve(name), StandardCopyOption.REPLACE_EXISTING);
@@ -74,7 +101,7 @@ public record HostFiles(Path directory) {
             Files.move(directory.resolve(DELAYS), retiredDelays(), StandardCopyOption.REPLACE_EXISTING);
             Path scenario = directory.resolve(SCENARIO);
             if (Files.exists(scenario) && !(Files.exists(next.file()) && Files.isSameFile(scenario, next.file()))) {
-                Files.delete(scenario);
+                clearScenario();
             }
         }
     }

@@ -125,6 +125,7 @@ class ResultOperationsTest {
         merge();
         move();
         replace();
+        keepEdits();
     }
 
     private void resume() throws Exception {
@@ -210,6 +211,26 @@ class ResultOperationsTest {
 
         assertEquals(0, run("results"));
         assertEquals(before, tables("results"));
+    }
+
+    private void keepEdits() throws Exception {
+        Path results = folder.resolve("results");
+        Files.writeString(results.resolve("plots/earlier/mine.svg"), "first");
+        Files.writeString(results.resolve("plots/mine.svg"), "second");
+        Path scenario = results.resolve("simulation.yaml");
+        String edited = (kind == Kind.HOSTS ? Files.readString(scenario) : "") + "description: edited\n";
+        Files.writeString(scenario, edited);
+
+        Study.egoist(0, "run", path("other.yaml"), "--out", path("results"));
+        assertEquals("first", Files.readString(results.resolve("plots/earlier/mine.svg")));
+        assertEquals("second", Files.readString(results.resolve("plots/earlier/mine.2.svg")));
+        assertEquals(
+                edited, Files.readString(kind == Kind.HOSTS ? results.resolve("simulation.earlier.yaml") : scenario));
+        if (kind == Kind.HOSTS) {
+            Files.writeString(scenario, "peers: 9");
+            assertEquals(0, run("results"));
+            assertEquals("peers: 9", Files.readString(results.resolve("simulation.earlier.2.yaml")));
+        }
     }
 
     /** Runs the study on all its hosts, and returns the number of cells that were not reused. */
