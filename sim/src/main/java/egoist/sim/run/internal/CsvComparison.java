@@ -6,6 +6,9 @@ import de.siegmar.fastcsv.reader.CsvRecord;
 import egoist.program.Sha256;
 import egoist.sim.history.internal.HistoryWriter;
 import egoist.sim.report.internal.ModeTables;
+import egoist.sim.result.internal.Outcome;
+import egoist.sim.result.internal.Outcomes;
+import egoist.sim.result.internal.RecordNames;
 import egoist.sim.result.internal.ResultFile;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -21,11 +24,14 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.Spliterators;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,11 +49,32 @@ public record CsvComparison(List<String> differences, List<String> extended) {
     /** The columns that count changed links. A difference in them must not hide one in the others. */
     private static final Pattern COUNTS = Pattern.compile("rewired_.*|links_changed.*|links_ci95");
 
+    /** The columns of a summary that depend on which seeds have a value. */
+    private static final Pattern STATISTICS = Pattern.compile("seeds|pairs|(.*_)?(mean|ci95)|ratio|ratio_to_br");
+
+    /** A known reason why an earlier version wrote other values. */
+    private enum Correction {
+        LINKS("the counts of changed links", "versions up to 0.7 counted them in other ways"),
+        ZEROS("the means of counts", "versions up to 0.10 left out the seeds in which a count was 0");
+
+        private final String subject;
+        private final String reason;
+
+        Correction(String subject, String reason) {
+            this.subject = subject;
+            this.reason = reason;
+        }
+
+        String describe(Set<String> files) {
+            return subject + " differ in " + String.join(", ", files) + "; " + reason;
+        }
+    }
+
     /** Compares two results folders. */
     public static CsvComparison of(Path stored, Path repeated, boolean sameBuild) throws IOException {
         List<String> differences = new ArrayList<>();
         List<String> extended = new ArrayList<>();
-        Set<String> recounted = new TreeSet<>();
+        Map<Correction, Set<String>> corrected = new EnumMap<>(Correction.class);
         List<Path> files;
         try (Stream<Path> list = Files.list(repeated)) {
             files = list.filter(path -> path.toString().endsWith(".csv"))
@@ -68,7 +95,12 @@ public record CsvComparison(List<String> differences, List<String> extended) {
             if (offset >= 0 && sameBuild) {
                 differences.add(name + " differs from byte " + offset + " on");
             } else if (offset >= 0) {
-                String difference = firstDifference(then, now, () -> recounted.add(name));
+                String difference = firstDifference(
+                        then,
+                        now,
+                        correction -> corrected
+                                .computeIfAbsent(correction, ignored -> new TreeSet<>())
+                                .add(name));
                 if (difference.isEmpty()) {
                     extended.add(name);
                 } else {
@@ -76,10 +108,7 @@ public record CsvComparison(List<String> differences, List<String> extended) {
                 }
             }
         }
-        if (!recounted.isEmpty()) {
-            differences.add("the counts of changed links differ in " + String.join(", ", recounted)
-                    + "; versions up to 0.7 counted them in other ways");
-        }
+        corrected.forEach((correction, names) -> differences.add(correction.describe(names)));
         for (String name : List.of(HistoryWriter.FILE, HistoryWriter.RECORDS_FILE)) {
             Path now = repeated.resolve(name);
             if (Files.exists(now) && !Arrays.equals(digestOfText(now), digestOfText(stored.resolve(name)))) {
@@ -111,9 +140,10 @@ public record CsvComparison(List<String> differences, List<String> extended) {
      * Describes the first field of the stored file that has a different text in the repeated run. Returns an empty
      * text if there is no such field.
      *
-     * @param recounted is called instead for a count of changed links
+     * @param corrected is called instead for a difference whose reason is known
      */
-    private static String firstDifference(Path stored, Path repeated, Runnable recounted) throws IOException {
+    private static String firstDifference(Path stored, Path repeated, Consumer<Correction> corrected)
+            throws IOException {
         try (CsvReader<CsvRecord> first = CsvReader.builder().ofCsvRecord(stored);
                 CsvReader<CsvRecord> second = CsvReader.builder().ofCsvRecord(repeated)) {
             Iterator<CsvRecord> then = first.iterator();
@@ -138,7 +168,13 @@ public record CsvComparison(List<String> differences, List<String> extended) {
                         continue;
                     }
                     if (COUNTS.matcher(header.get(i)).matches()) {
-                        recounted.run();
+                        corrected.accept(Correction.LINKS);
+                    } else if (STATISTICS.matcher(header.get(i)).matches()
+                            && gainedZeros(
+                                    header,
+                                    before.getFields(),
+                                    columns.stream().map(after::getField).toList())) {
+                        corrected.accept(Correction.ZEROS);
                     } else {
                         return "differs from line " + before.getStartingLineNumber() + " on: " + header.get(i) + " '"
                                 + before.getField(i) + "' then, '" + field + "' now";
@@ -149,6 +185,21 @@ public record CsvComparison(List<String> differences, List<String> extended) {
         } catch (CsvParseException e) {
             return "is not a valid CSV file: " + e.getMessage();
         }
+    }
+
+    /** Returns whether a row summarizes a count that cells omit when it is 0, and covers more seeds now. */
+    private static boolean gainedZeros(List<String> header, List<String> then, List<String> now) {
+        boolean ofModes = header.contains("ratio_of");
+        int name = header.indexOf(ofModes ? "figure" : "measure");
+        int seeds = header.indexOf(ofModes ? "pairs" : "seeds");
+        if (name < 0 || seeds < 0 || !then.get(seeds).matches("\\d{1,9}")) {
+            return false;
+        }
+        String at = ofModes || !header.contains("at") ? "" : now.get(header.indexOf("at"));
+        String outcome = at.isEmpty() ? now.get(name) : now.get(name) + ":" + at;
+        boolean omitsZero = outcome.endsWith(RecordNames.COUNT)
+                || Outcomes.describe(outcome).absence() == Outcome.Absence.ZERO;
+        return omitsZero && Integer.parseInt(now.get(seeds)) > Integer.parseInt(then.get(seeds));
     }
 
     /** Skips the rows of measures that the stored file does not have at all, because a later version added them. */
