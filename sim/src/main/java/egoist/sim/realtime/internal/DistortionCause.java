@@ -51,6 +51,11 @@ public enum DistortionCause {
         Set<DistortionCause> causes = EnumSet.noneOf(DistortionCause.class);
         if (distortion.delayShare() > Distortion.MAX_DELAY_SHARE) {
             causes.addAll(largeParts(measures));
+            // On a busy host, datagrams may wait for their threads as long as timers do, which looks like a slow
+            // network.
+            if (causes.contains(PROCESSOR) && NETWORK.millisIn(measures) < distortion.timerMillis()) {
+                causes.remove(NETWORK);
+            }
             if (onSockets && distortion.meanDelayMillis() < MIN_SOCKET_DELAY_MILLIS) {
                 causes.add(ROUNDING);
             }

@@ -11,9 +11,11 @@ import egoist.sim.live.wire.internal.WireWriter;
 import egoist.sim.measure.Measured;
 import egoist.sim.realtime.internal.Distortion;
 import egoist.sim.realtime.internal.DistortionCause;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -51,6 +53,8 @@ class DelayErrorsTest {
     @ValueSource(doubles = {0, 30e-6, -30e-6})
     void eachCauseIsNamedWhateverTheClocksDo(double drift) {
         assertCauses(measures(50_000, 0, IDLE_MICROS, drift));
+        // This is the shortest delay in the example of the guide to several machines.
+        assertCauses(measures(20_000, 0, IDLE_MICROS, drift));
         assertCauses(measures(3_000, 0, IDLE_MICROS, drift), ROUNDING);
         assertCauses(measures(50_000, 40_000, IDLE_MICROS, drift), NETWORK);
         assertCauses(measures(50_000, 0, 20_000, drift), PROCESSOR);
@@ -66,6 +70,22 @@ class DelayErrorsTest {
         assertEquals(10, NETWORK.millisIn(measures), 0.2);
         assertEquals(3, PROCESSOR.millisIn(measures), 0.1);
         assertEquals(13, Distortion.in(measures).delayMillis(), 0.5);
+    }
+
+    /** The first figures are those of two hosts on the loopback device of an overloaded machine. */
+    @Test
+    void aBusyHostBlamesTheNetworkOnlyBeyondItsOwnWaits() {
+        assertCauses(withLateTimers(5.1, 7.8), PROCESSOR);
+        assertCauses(withLateTimers(25, 15), NETWORK, PROCESSOR);
+        assertCauses(withLateTimers(5.1, 0.4), NETWORK);
+    }
+
+    private static List<Measured> withLateTimers(double networkMillis, double processorMillis) {
+        double error = networkMillis + processorMillis;
+        List<Measured> measures = new ArrayList<>(new Distortion(21.9, 34.9, error, error / 69).measures());
+        measures.addAll(
+                List.of(ROUNDING.measure(0.27), NETWORK.measure(networkMillis), PROCESSOR.measure(processorMillis)));
+        return measures;
     }
 
     /** A stalled host sends nothing to itself, so only its timers show why the others' datagrams waited. */
