@@ -28,6 +28,8 @@ def described(name: str, parameter: inspect.Parameter, about: str) -> dict[str, 
         return {**entry, "kind": "choice", "default": value[0], "allowed": value}
     kinds = {bool: "flag", int: "integer", float: "number", str: "text"}
     kind = kinds.get(type(value))
+    if kind is None and name == "memory":
+        raise TypeError("the memory is not a parameter; remove 'memory' from the arguments, and read problem.memory")
     if kind is None:
         raise TypeError(f"the parameter '{name}' needs a default: a number, a text, True, False or a tuple of words")
     span = parameter.annotation
