@@ -64,7 +64,7 @@ final class DetailsArgument {
         List<Answer.Setting> ranked = answer.map(Answer::rankingOfCosts).orElse(List.of());
         messages.shown(new NoteTexts(stored));
         int columns = Terminal.columns(out);
-        if (rows.isEmpty() && format == ResultTable.Format.TABLE && columns != Terminal.NONE) {
+        if (rows.isEmpty() && format == ResultTable.Format.TABLE) {
             out.print(BriefNotes.of(stored, columns));
         } else if (isBrief(format) && asked.isPresent()) {
             out.print(table.orElseThrow().brief(false, columns)

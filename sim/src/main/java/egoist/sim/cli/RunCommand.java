@@ -329,7 +329,8 @@ final class RunCommand implements Callable<Integer> {
             spec.commandLine()
                     .getOut()
                     .print(Terminal.fitted(before.text(job.directory), columns, "cells     ".length()));
-            before.advice(job.asked, job.grid).ifPresent(spec.commandLine().getOut()::println);
+            before.advice(job.asked, job.grid, columns)
+                    .ifPresent(spec.commandLine().getOut()::println);
             spec.commandLine().getOut().flush();
             return ExitCodes.OK;
         }
@@ -346,8 +347,17 @@ final class RunCommand implements Callable<Integer> {
             job.programs.keepOutputIn(job.directory);
             engine.carry(job.programs.opened());
             folder.ranOn(engine.place());
+            boolean resumes = job.cells.stream()
+                    .map(job.keys::key)
+                    .map(folder.store()::checkpoint)
+                    .anyMatch(Files::exists);
             messages.introduce(
-                    job.sweep, job.cells.size(), folder.known(job.cells), earlier, engine.place(), job.directory);
+                    job.sweep,
+                    job.cells.size(),
+                    folder.known(job.cells),
+                    earlier && !resumes,
+                    engine.place(),
+                    job.directory);
             messages.announce(before);
             if (engine.liveHosts() > 1) {
                 HostDelays delays = HostDelays.parse(job.sweep.base().setting(HostDelays.KEY));

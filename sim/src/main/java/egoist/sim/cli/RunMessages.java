@@ -103,7 +103,7 @@ final class RunMessages {
      * Prints the opening lines of a run.
      *
      * @param known the number of cells that are already finished
-     * @param earlier whether the folder contains results of an earlier run
+     * @param earlier whether the folder contains results of an earlier run, and no checkpoint to resume from
      * @param place where the cells run, such as {@code on 4 threads}
      */
     void introduce(Sweep sweep, int cells, int known, boolean earlier, String place, Path directory) {

@@ -58,6 +58,9 @@ public record TimeEstimate(double seconds, int known, long cores) {
     /** The time of an epoch for each pair of peers, if decisions search no paths. Measuring takes most of it. */
     private static final double PAIR_SECONDS = 25e-9;
 
+    /** The same time if peers decide by their distances to landmarks, measured among 2,000 peers. */
+    private static final double LANDMARK_PAIR_SECONDS = 75e-9;
+
     /** The further time for each pair of peers and each link whose deliveries are scored. */
     private static final double SCORED_LINK_SECONDS = 100e-9;
 
@@ -225,6 +228,7 @@ public record TimeEstimate(double seconds, int known, long cores) {
                         * StrictMath.pow(peers / TURN_PEERS, TURN_POWER);
             case DELIVERIES, DELIVERIES_AND_OWN_COSTS ->
                 peers * peers * (PAIR_SECONDS + SCORED_LINK_SECONDS * grid.links(cell));
+            case LANDMARKS -> peers * peers * LANDMARK_PAIR_SECONDS;
             default -> peers * peers * PAIR_SECONDS;
         };
     }

@@ -1,6 +1,7 @@
 package egoist.sim.run;
 
 import egoist.cli.UserError;
+import egoist.cli.internal.Terminal;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
@@ -153,9 +154,14 @@ public record DryRun(
 
     /** Returns how to shorten the run, if it is long. */
     public Optional<String> advice(RunSpec spec, Grid grid) {
+        return advice(spec, grid, Terminal.NONE);
+    }
+
+    /** Returns how to shorten the run, if it is long, for a terminal of the given width. */
+    public Optional<String> advice(RunSpec spec, Grid grid, int columns) {
         double seconds = time.seconds() / Math.min(engine.atOnce(), time.cores()) + (live == null ? 0 : live.seconds());
         return seconds > Shortcuts.LONG_SECONDS
-                ? new Shortcuts(spec, grid, left, engine).advice(seconds)
+                ? new Shortcuts(spec, grid, left, engine).advice(seconds, columns)
                 : Optional.empty();
     }
 

@@ -33,7 +33,7 @@ public final class Interruption {
     }
 
     public static Interruption stops(Engine engine) {
-        return stops(engine::stop, "finished cells are kept, and the same command resumes the run");
+        return stops(engine::stop, "finished cells are kept, so the run can be resumed");
     }
 
     /**
@@ -76,7 +76,10 @@ public final class Interruption {
         if (written.getCount() == 0) {
             return;
         }
-        happened.set(true);
+        clearProgress.run();
+        if (!happened.getAndSet(true) && savesCells.getAsBoolean()) {
+            System.err.println("egoist sim: saving the running cells");
+        }
         stop.run();
         try {
             if (!written.await(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {

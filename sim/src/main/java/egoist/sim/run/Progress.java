@@ -184,7 +184,7 @@ public final class Progress implements AutoCloseable {
             printLines(now, left);
         }
         if (status.isTerminal()) {
-            status.show(bar() + " " + done + "/" + cells() + details(left));
+            status.show((status.isNarrow() ? "" : bar() + " ") + done + "/" + cells() + details(left));
         }
         nextSeconds = status.isTerminal() ? now + BAR_SECONDS : nextLineSeconds;
     }

@@ -63,12 +63,12 @@ final class Shortcuts {
     /** A shortcut, and the modelled time of the run with it. */
     private record Choice(Shortcut shortcut, Time time) {
         /** Returns the options on a line of their own, so that they can be copied, and their effect below them. */
-        String text(double scale) {
+        String text(double scale, int width) {
             String options = shortcut.settings.stream()
                     .map(setting -> " --set " + (setting.contains("[") ? "'" + setting + "'" : setting))
                     .collect(Collectors.joining());
             String effect = "    takes about " + Stopwatch.rough(time.seconds(scale)) + ", but " + shortcut.loss;
-            return "\n " + options + "\n" + Terminal.fitted(effect, TEXT_WIDTH, 4);
+            return "\n " + options + "\n" + Terminal.fitted(effect, width, 4);
         }
     }
 
@@ -108,7 +108,8 @@ final class Shortcuts {
     }
 
     /** Returns the advice for a run that is expected to take so many seconds; empty if there is none. */
-    Optional<String> advice(double seconds) {
+    Optional<String> advice(double seconds, int columns) {
+        int width = columns == Terminal.NONE ? TEXT_WIDTH : Math.min(TEXT_WIDTH, columns);
         Time modelled = time(grid, cells, Map.of());
         double scale = modelled.simulated > 0 ? Math.max(0, seconds - modelled.live) / modelled.simulated : 1;
         List<Choice> policies = worthwhile(policies().flatMap(this::estimated), seconds, scale);
@@ -120,7 +121,7 @@ final class Shortcuts {
                 .toList();
         // The size is often what a study is about, so fewer peers are the last resort.
         String lines = (best.isEmpty() ? worthwhile(estimated(peers()), seconds, scale) : best)
-                .stream().map(each -> each.text(scale)).collect(Collectors.joining());
+                .stream().map(each -> each.text(scale, width)).collect(Collectors.joining());
         return lines.isEmpty() ? Optional.empty() : Optional.of("to shorten this run:" + lines);
     }
 

@@ -11,6 +11,8 @@ final class StatusLine {
 
     private static final String WRAP_ON = "\033[?7h";
 
+    private static final int USUAL_COLUMNS = 80;
+
     private final PrintWriter err;
     private final int columns;
     private final boolean ansi;
@@ -30,9 +32,20 @@ final class StatusLine {
         return columns > 0;
     }
 
+    boolean isNarrow() {
+        return columns < USUAL_COLUMNS;
+    }
+
+    /** Drops the clauses that do not fit, because a number that is cut reads as another one. */
+    private static String shortened(String text, int width) {
+        String cut = TextWidth.cut(text, width);
+        int clauseEnd = Math.max(text.lastIndexOf(", ", cut.length()), text.lastIndexOf("; ", cut.length()));
+        return cut.equals(text) || clauseEnd < 0 ? cut : text.substring(0, clauseEnd);
+    }
+
     /** Replaces the line. It stays short of the last column, where some terminals wrap. */
     void show(String text) {
-        String line = TextWidth.cut(text, columns - 1);
+        String line = shortened(text, columns - 1);
         if (!line.equals(shown)) {
             String padded = "\r" + line + TextWidth.padding(line, TextWidth.of(shown)) + "\r";
             err.print(ansi ? WRAP_OFF + padded + WRAP_ON : padded);

@@ -180,7 +180,7 @@ public final class SweepRun {
             RunWatch watch = new RunWatch(grid, progress, speed, folder.store(), keys, checkpointSeconds);
             interruption.during(progress::close, watch::hasCellsToSave);
             Shortcuts shortcuts = new Shortcuts(spec, grid, toRun, engine);
-            progress.adviseIfLong(shortcuts.seconds(took), shortcuts::advice);
+            progress.adviseIfLong(shortcuts.seconds(took), seconds -> shortcuts.advice(seconds, columns));
             clock.everySecond(progress::report);
             Engine.Work work = new Engine.Work(spec, grid, cells, twins, folder.store(), keys, watch);
             complete = engine.run(

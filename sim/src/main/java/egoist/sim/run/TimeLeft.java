@@ -194,6 +194,9 @@ public final class TimeLeft {
         CellProgress progress = underway.remove(cell);
         if (progress != null && !progress.resumed) {
             took.put(cell, now - progress.since);
+        } else if (progress != null && progress.hasSpeed() && progress.share - progress.first > RELIABLE_PROGRESS) {
+            // A resumed cell has run only in part, but its speed still predicts the other seeds.
+            took.put(cell, progress.whole(now));
         }
     }
 

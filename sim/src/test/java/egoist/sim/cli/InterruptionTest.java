@@ -1,6 +1,7 @@
 package egoist.sim.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -155,6 +156,8 @@ class InterruptionTest {
         assertTrue(first.contains("saving the running cells") && newestCheckpointMillis(out) > 0, first);
         String second = interruptedSimulation(out);
         assertTrue(second.contains("resumes from a checkpoint at " + kept.group(1)), first + second);
+        assertFalse(second.contains("replacing the results"), second);
+        assertFalse(first.contains("+--"), "an empty table in " + first);
         Matcher later = kept.pattern().matcher(second);
         assertTrue(later.find(), second);
         assertTrue(Durations.micros(later.group(1)) > Durations.micros(kept.group(1)), first + second);

@@ -99,9 +99,9 @@ class ProgressTest {
     }
 
     @Test
-    void aShortRunShowsOnlyABarThatFitsTheTerminal() {
+    void aShortRunShowsOnlyTheClausesThatFitTheTerminal() {
         play(progress(35, "cost", false), 55);
-        assertEquals(List.of("[=======   ] 0/1 cell, about 14 s"), screen());
+        assertEquals(List.of("0/1 cell, about 14 s left"), screen());
     }
 
     @Test

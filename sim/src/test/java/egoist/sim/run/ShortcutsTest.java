@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.cli.internal.Terminal;
 import egoist.sim.experiment.Grid;
 import egoist.sim.program.OwnPrograms;
 import java.io.IOException;
@@ -30,7 +31,7 @@ class ShortcutsTest {
     }
 
     private static String advice(Shortcuts run) {
-        return run.advice(run.seconds(Map.of())).orElseThrow();
+        return run.advice(run.seconds(Map.of()), Terminal.NONE).orElseThrow();
     }
 
     @ParameterizedTest
@@ -53,6 +54,15 @@ class ShortcutsTest {
             String time = Stopwatch.rough(shortcuts(settings, pasted, "").seconds(Map.of()));
             assertTrue(advice.contains(choice + "\n    takes about " + time + ", but "), time + " in " + advice);
         }
+    }
+
+    @Test
+    void aNarrowTerminalWrapsTheEffectsButNotTheOptions() {
+        Shortcuts run = shortcuts("peers: 5000, mode: protocol", List.of(), "");
+        String advice = run.advice(run.seconds(Map.of()), 40).orElseThrow();
+        assertEquals(
+                List.of("  --set 'policies[0]=bounded-best-response' --set protocol.view=partial"),
+                advice.lines().filter(line -> line.length() > 40).toList());
     }
 
     @Test

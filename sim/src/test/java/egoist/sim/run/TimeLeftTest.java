@@ -190,6 +190,23 @@ class TimeLeftTest {
     }
 
     @Test
+    void theSpeedOfAResumedCellIsRememberedAfterItsEnd() {
+        TimeLeft left = new TimeLeft(grid, slow, 1);
+        left.began(slow.get(0), 0);
+        left.resumed(slow.get(0));
+        left.afterPreparation(slow.get(0), () -> 0.5, 1);
+        left.afterPreparation(slow.get(0), () -> 1, 51);
+        left.ended(slow.get(0), 51);
+        assertEquals(2 * 100, left.expected(51), 1e-6);
+    }
+
+    @Test
+    void aBoundedGameIsExpectedToTakeItsMeasuredTime() {
+        Grid bounded = ProgressRecorder.grid("{peers: 2000, k: 4, policies: [bounded-best-response]}");
+        assertEquals(12, new TimeLeft(bounded, bounded.cells().subList(0, 1), 1).expected(0), 3);
+    }
+
+    @Test
     void theEstimateHoldsWhileJoinsGetSlower() {
         Grid joins = Grid.of(new ScenarioReader()
                 .readSweep(
