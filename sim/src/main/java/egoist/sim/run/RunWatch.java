@@ -13,6 +13,7 @@ import egoist.sim.store.CellStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,12 @@ public final class RunWatch implements CellWatch {
     private final Stopwatch watch = new Stopwatch();
     /** The time of each cell's next checkpoint, by cell index. */
     private final Map<Integer, Double> dueSeconds = new ConcurrentHashMap<>();
+
+    /**
+     * The cells that are being prepared or saved. Their interval begins after their next step, because a checkpoint that
+     * takes longer than the interval would otherwise leave no time to simulate.
+     */
+    private final Set<Integer> held = ConcurrentHashMap.newKeySet();
 
     /**
      * Creates the observer of running cells.
@@ -65,6 +72,7 @@ public final class RunWatch implements CellWatch {
     @Override
     public void ended(Cell cell) {
         dueSeconds.remove(cell.index());
+        held.remove(cell.index());
         progress.ended(cell);
     }
 
@@ -155,18 +163,22 @@ public final class RunWatch implements CellWatch {
         if (everySeconds == 0) {
             return null;
         }
-        dueSeconds.put(cell.index(), watch.seconds() + everySeconds);
+        dueSeconds.put(cell.index(), Double.POSITIVE_INFINITY);
+        held.add(cell.index());
         String key = keys.key(cell);
         return new CheckpointFile(store.checkpoint(key), key);
     }
 
     @Override
     public boolean due(Cell cell) {
+        if (held.remove(cell.index())) {
+            dueSeconds.put(cell.index(), watch.seconds() + everySeconds);
+        }
         Double due = dueSeconds.get(cell.index());
         if (due == null || watch.seconds() < due) {
             return false;
         }
-        dueSeconds.put(cell.index(), watch.seconds() + everySeconds);
+        held.add(cell.index());
         return true;
     }
 
@@ -181,9 +193,9 @@ public final class RunWatch implements CellWatch {
         progress.say(cell + " resumes from a checkpoint at " + rounded(nowMicros));
     }
 
-    /** Formats a time in whole seconds, or in milliseconds during the first second. */
+    /** Formats a time in whole seconds, or in milliseconds during the first ten seconds. */
     private static String rounded(long micros) {
-        return Durations.text(micros - micros % (micros < 1_000_000 ? 1000 : 1_000_000));
+        return Durations.text(micros - micros % (micros < 10_000_000 ? 1000 : 1_000_000));
     }
 
     @Override

@@ -53,6 +53,14 @@ class CheckpointKillTest {
                 .start();
     }
 
+    private static void awaitEnd(Process process) throws InterruptedException {
+        try {
+            assertTrue(process.waitFor(3, TimeUnit.MINUTES), "still running");
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
     private Path log() {
         return folder.resolve("log");
     }
@@ -73,7 +81,7 @@ class CheckpointKillTest {
         Path scenario = scenario();
         Path calm = folder.resolve("calm");
         Process undisturbed = start(scenario, calm, "0s");
-        assertTrue(undisturbed.waitFor(3, TimeUnit.MINUTES), "still running");
+        awaitEnd(undisturbed);
         assertEquals(0, undisturbed.exitValue(), Files.readString(log()));
 
         long seed = new SplittableRandom().nextLong();
@@ -89,7 +97,7 @@ class CheckpointKillTest {
                 process.destroyForcibly().waitFor();
                 kills++;
             } else {
-                assertTrue(process.waitFor(3, TimeUnit.MINUTES), "still running");
+                awaitEnd(process);
                 assertEquals(0, process.exitValue(), Files.readString(log()));
                 finished = true;
             }
