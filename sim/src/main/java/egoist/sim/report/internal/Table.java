@@ -133,14 +133,40 @@ public final class Table<T> {
     /** Returns the table for a terminal of some width, or for a pipe. It has borders if they fit, and ends in a newline like the other forms. */
     public String terminal(int columns) {
         String bordered = bordered();
-        if (columns == Terminal.NONE || bordered.lines().allMatch(line -> TextWidth.of(line) <= columns)) {
+        if (columns == Terminal.NONE || fits(bordered.lines().toList(), columns)) {
             return bordered;
         }
+        Columns plain = plain(List.of(headings()));
+        if (!fits(plain.lines(), columns)) {
+            // A second line of headings is easier to read than a table in two parts.
+            Columns stacked = plain(headingsInTwoLines());
+            plain = fits(stacked.lines(), columns) ? stacked : plain;
+        }
+        return String.join("\n", plain.lines(columns, keys)) + "\n\n";
+    }
+
+    private static boolean fits(List<String> lines, int columns) {
+        return lines.stream().allMatch(line -> TextWidth.of(line) <= columns);
+    }
+
+    private Columns plain(List<List<String>> head) {
         Columns plain = new Columns(
                 fields.stream().map(field -> field.alignedRight ? ">" : "").toArray(String[]::new));
-        plain.row(headings().toArray(String[]::new));
+        head.forEach(line -> plain.row(line.toArray(String[]::new)));
         rows.forEach(row -> plain.row(cells(row).toArray(String[]::new)));
-        return String.join("\n", plain.lines(columns, keys)) + "\n\n";
+        return plain;
+    }
+
+    /** Breaks each heading before its last word, which is usually its unit. */
+    private List<List<String>> headingsInTwoLines() {
+        List<String> upper = new ArrayList<>();
+        List<String> lower = new ArrayList<>();
+        for (String heading : headings()) {
+            int end = heading.contains(" ") ? heading.lastIndexOf(' ') : heading.length();
+            upper.add(heading.substring(0, end));
+            lower.add(heading.substring(end).strip());
+        }
+        return List.of(upper, lower);
     }
 
     private String bordered() {
