@@ -645,7 +645,6 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
-              <printSummary>true</printSummary><!-- shows which tests the names have matched -->
               <systemPropertyVariables>
                 <egoist.test.build>${test.build}</egoist.test.build><!-- tells this build's reports from older ones -->
               </systemPropertyVariables>
