@@ -165,7 +165,7 @@ class ResultsPageTest {
     }
 
     /**
-     * {@code -Degoist.results=run} runs the named commands, or else those that take under five minutes. With a folder instead of {@code run}, the tables
+     * {@code -Degoist.results=run} runs the named commands, or else those that are not marked as slow. With a folder instead of {@code run}, the tables
      * are compared with the finished runs in it. {@code -Degoist.golden=write} writes the numbers into the tables, and stores the fingerprints of those runs.
      */
     @Test
