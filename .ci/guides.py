@@ -193,7 +193,7 @@ def readme(reader: Reader, text: str) -> None:
     verdicts = dict(re.findall(r"\| (x-bot|close-random) .*\| (\w+) +\|\n", tests))
     require(verdicts == {"x-bot": "worse", "close-random": "unclear"}, f"the policy ranks otherwise:\n{tests}")
 
-    live, command = (line.partition("#")[0] for line in BLOCK.findall(deployment)[0][2].splitlines())
+    command, live = (block[3].strip() for block in BLOCK.finditer(deployment))
     require("live / protocol" in reader.run("server", live), "the study does not compare sockets with their simulation")
     benchmark = re.findall(r"`java -jar (.*?)`", deployment)[0]
     timing = reader.run("server", f"java -Djmh.ignoreLock=true -jar {ROOT}/{benchmark} -p peers=50 -p metric=delay -wi 0 -i 1 -r 100ms")

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,18 @@ class ReadmeTest {
         Run run = Run.egoist("run", scenario.toString(), "--set", policies, "--out", out)
                 .expect(0);
         assertTrue(run.out().contains("best-response and plain are tied"), run.out());
+    }
+
+    @Test
+    @Tag("slow")
+    void theQuickstartPrintsTheTableThatIsShown() throws IOException {
+        Matcher table = Pattern.compile("(?s)```text\n(.+?)```")
+                .matcher(ManualPage.read("README.md").text());
+        assertTrue(table.find());
+
+        Run run = Run.inTerminal(80, "run", "../scenarios/quickstart.yaml", "--quiet", "--out", folder.toString());
+
+        assertTrue(run.out().contains(table.group(1)), run.out());
     }
 
     @Test
