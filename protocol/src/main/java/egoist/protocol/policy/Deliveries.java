@@ -84,6 +84,20 @@ public final class Deliveries {
      * @param weighted whether sources are drawn by their weights in the problem instead of uniformly
      */
     public static Deliveries of(WiringProblem given, int blocks, boolean weighted) {
+        return create(given, blocks, weighted, true);
+    }
+
+    /**
+     * Like {@link #of}, but saves a copy of the overlay. The result is valid only until the overlay changes.
+     *
+     * @hidden
+     */
+    @Internal
+    public static Deliveries duringDecision(WiringProblem given, int blocks, boolean weighted) {
+        return create(given, blocks, weighted, false);
+    }
+
+    private static Deliveries create(WiringProblem given, int blocks, boolean weighted, boolean copied) {
         Observations all = given.observations();
         if (!all.allows(Input.FIRSTS)) {
             all.require(Input.DELIVERIES);
@@ -100,7 +114,7 @@ public final class Deliveries {
         return observed != null
                 ? new Deliveries(partners, own.length, observed)
                 : new Deliveries(
-                        problem,
+                        copied ? problem.withCosts(problem.overlay().copy(), problem.linkCosts()) : problem,
                         partners,
                         own.length,
                         sources(problem, blocks, weighted),

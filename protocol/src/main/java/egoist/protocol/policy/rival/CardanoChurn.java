@@ -112,7 +112,8 @@ public record CardanoChurn(double churn, int blocks, int validationMicros, boole
 
     /** Counts the blocks that each hot peer delivers before the other hot peers. Peers that link here do not compete. */
     int[] scores(WiringProblem problem) {
-        return Deliveries.of(withValidation(problem), blocks, weighted).firstsAmongNeighbours();
+        return Deliveries.duringDecision(withValidation(problem), blocks, weighted)
+                .firstsAmongNeighbours();
     }
 
     @Override

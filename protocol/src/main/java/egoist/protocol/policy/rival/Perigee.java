@@ -107,7 +107,7 @@ public final class Perigee implements WiringPolicy {
         if (present.length < problem.degree()) {
             return next.add(present).fill().wiring();
         }
-        Deliveries heard = Deliveries.of(problem, blocks, weighted);
+        Deliveries heard = Deliveries.duringDecision(problem, blocks, weighted);
         int kept = kept(present.length);
         int[] order = switch (score) {
             case VANILLA -> Ranking.ascending(present, peer -> percentileOf(heard.lateness(index(present, peer))));
@@ -209,7 +209,7 @@ public final class Perigee implements WiringPolicy {
         }
         Heard memory = Heard.in(problem);
         int[] present = problem.linkableNeighbours();
-        Deliveries heard = Deliveries.of(problem, blocks, weighted);
+        Deliveries heard = Deliveries.duringDecision(problem, blocks, weighted);
         long[][] lateness = new long[chosen.size()][];
         for (int i = 0; i < lateness.length; i++) {
             int was = index(present, chosen.neighbour(i));

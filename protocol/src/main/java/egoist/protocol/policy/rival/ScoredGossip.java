@@ -88,7 +88,7 @@ public final class ScoredGossip implements WiringPolicy {
         if (mesh.length < problem.degree()) {
             return next.add(mesh).fill().wiring();
         }
-        Deliveries heard = Deliveries.of(problem, blocks, weighted);
+        Deliveries heard = Deliveries.duringDecision(problem, blocks, weighted);
         Scores scores = scores(problem, heard, mesh);
         long[] values = Arrays.stream(mesh).mapToLong(scores::of).toArray();
         if (Deliveries.quantile(values, 0.5) >= threshold * heard.messages() * POINT) {
@@ -119,7 +119,7 @@ public final class ScoredGossip implements WiringPolicy {
 
     @Override
     public Memory remember(WiringProblem problem, Wiring chosen) {
-        return scores(problem, Deliveries.of(problem, blocks, weighted), chosen.toArray());
+        return scores(problem, Deliveries.duringDecision(problem, blocks, weighted), chosen.toArray());
     }
 
     @Override

@@ -67,7 +67,7 @@ public final class Scramble implements WiringPolicy {
         if (closest.length + scored.length < problem.degree()) {
             return next.add(scored).fill().wiring();
         }
-        Deliveries heard = Deliveries.of(problem, blocks, weighted);
+        Deliveries heard = Deliveries.duringDecision(problem, blocks, weighted);
         if (heard.messages() == 0) {
             return next.add(scored).wiring();
         }

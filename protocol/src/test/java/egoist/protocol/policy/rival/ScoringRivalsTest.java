@@ -65,6 +65,17 @@ class ScoringRivalsTest {
         return new Perigee(score, 100, 0.9, explored, 125);
     }
 
+    @Test
+    void deliveriesOutliveAChangeOfTheOverlay() {
+        Acquaintances peers = new Acquaintances(new KRandom(), 4, Acquaintances.plane(25, 1));
+        peers.play(1);
+        WiringProblem problem = peers.problem(7, 1);
+        long expected = Deliveries.of(problem, 1, false).arrival(0, 0);
+        Deliveries kept = Deliveries.of(problem, 1, false);
+        Arrays.stream(problem.members()).forEach(problem.overlay()::clear);
+        assertEquals(expected, kept.arrival(0, 0));
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void deliveriesArriveByTheBestPathThatAvoidsThePeer(long seed) {
