@@ -71,7 +71,7 @@ final class RecordStatistics {
 
     /** Returns the times that a scenario asks about, but at which a cell keeps no regular sample. */
     static long[] addedMicros(Scenario scenario, Cell cell) {
-        if (!RecordingPolicies.labels(List.of(scenario)).contains(cell.label())) {
+        if (!RecordingPolicies.withPrograms(scenario).contains(cell.label())) {
             return new long[0];
         }
         StoredHistory.Timing timing = CellHistory.timing(scenario);

@@ -102,6 +102,16 @@ class RecordedOutcomesTest {
         }
     }
 
+    @Test
+    void aScriptThatRecordsNothingHasNoCount() throws IOException {
+        runs.write("mute.py", "def choose(problem):\n    return problem.candidates[:problem.k]\n");
+        run("seeds: 2, game: {epochs: 4}, policies: [p.py, {policy: mute.py, as: mute}]")
+                .expect(0);
+        Answer.Entry last = ranking("score.count").get(1);
+        assertEquals("mute", last.name());
+        assertEquals(Double.NaN, last.mean().mean());
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

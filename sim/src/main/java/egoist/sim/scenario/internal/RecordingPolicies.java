@@ -13,7 +13,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -35,11 +37,20 @@ public final class RecordingPolicies {
     }
 
     /** Returns the labels of the policies in whose cells a user's policy runs, if only in a group. */
+    public static List<String> withPrograms(Scenario scenario) {
+        return labels(List.of(scenario), program -> true);
+    }
+
+    /** Returns the labels of the policies that can record. One that measures nothing must not win with a count of 0. */
     public static List<String> labels(Collection<Scenario> scenarios) {
+        IdentityHashMap<Program, Boolean> read = new IdentityHashMap<>();
+        return labels(scenarios, program -> read.computeIfAbsent(program, RecordingPolicies::mayCallRecord));
+    }
+
+    private static List<String> labels(Collection<Scenario> scenarios, Predicate<Program> wanted) {
         return scenarios.stream()
                 .flatMap(scenario -> scenario.policies().stream()
-                        .filter(policy ->
-                                programs(scenario, List.of(policy)).findAny().isPresent()))
+                        .filter(policy -> programs(scenario, List.of(policy)).anyMatch(wanted)))
                 .map(Scenario.Chosen::label)
                 .distinct()
                 .toList();
