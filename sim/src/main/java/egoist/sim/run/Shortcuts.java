@@ -10,6 +10,7 @@ import egoist.sim.experiment.TimeEstimate;
 import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.report.Numbers;
+import egoist.sim.run.internal.HostFiles;
 import egoist.sim.run.internal.LivePlan;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.ScenarioReader;
@@ -165,7 +166,12 @@ final class Shortcuts {
         }
         overrides.addAll(shortcut.settings);
         Sweep sweep = new ScenarioReader(ScenarioRegistries.standard(), OwnPrograms.none())
-                .readSweep(spec.file(), spec.text(), overrides, spec.directory())
+                .readSweep(
+                        spec.file(),
+                        spec.text(),
+                        overrides,
+                        spec.directory(),
+                        HostFiles.relocation(spec.file(), spec.text()))
                 .value();
         return Optional.ofNullable(sweep).map(Grid::of);
     }
