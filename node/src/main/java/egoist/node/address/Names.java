@@ -79,7 +79,9 @@ public final class Names implements AutoCloseable {
                 && System.getProperty("sun.net.inetaddr.ttl") == null) {
             String seconds = Long.toString(TimeUnit.NANOSECONDS.toSeconds(RETRY_NANOS) - 1);
             Security.setProperty("networkaddress.cache.ttl", seconds);
-            Security.setProperty("networkaddress.cache.negative.ttl", seconds);
+            if ("10".equals(Security.getProperty("networkaddress.cache.negative.ttl"))) { // Java's default
+                Security.setProperty("networkaddress.cache.negative.ttl", seconds);
+            }
         }
     }
 

@@ -321,13 +321,11 @@ final class DialTargets {
                 boolean self = owner.id().equals(directory.self().id());
                 answer = new Answer(self ? Answer.Kind.SELF : Answer.Kind.MEMBER, owner.id());
             } else if (unknown.test(seed)) {
-                all.add(
-                        0,
-                        new Seed(
-                                entry.toString(),
-                                seed.toString(),
-                                "nobody",
-                                "unknown host: check the name and the name server"));
+                all.add(new Seed(
+                        entry.toString(),
+                        seed.toString(),
+                        "nobody",
+                        "unknown host: check the name and the name server"));
                 return;
             }
             String label = answer == null ? "untried" : answer.kind().name().toLowerCase(Locale.ROOT);

@@ -2,6 +2,7 @@ package egoist.node.doctor.internal;
 
 import egoist.node.client.internal.Texts;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -95,12 +96,13 @@ public final class ReachNotes {
         List<String> usual = status.path("members").asInt(0) > 1
                 ? List.of("member", "untried", "self")
                 : List.of("member", "untried");
-        // Silent seeds come last, so that they hide none that shows a cause.
+        // Rare answers come first, so that many silent seeds hide none that shows a cause.
+        List<String> texts = status.path("seeds").findValuesAsString("text");
         List<String> all = status.path("seeds")
                 .valueStream()
                 .filter(seed -> !usual.contains(seed.path("answer").asString()))
                 .sorted(Comparator.comparing(
-                        seed -> seed.path("answer").asString().equals("nobody")))
+                        seed -> Collections.frequency(texts, seed.path("text").asString())))
                 .map(seed -> seed.path("address").asString() + ": "
                         + seed.path("text").asString())
                 .toList();
