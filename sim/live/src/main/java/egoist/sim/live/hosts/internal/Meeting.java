@@ -7,6 +7,7 @@ import egoist.sim.live.wire.internal.RunKey;
 import egoist.sim.live.wire.internal.WireReader;
 import egoist.sim.realtime.internal.HostInput;
 import egoist.sim.realtime.internal.Hosts;
+import egoist.sim.realtime.internal.LostHostException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Proxy;
@@ -98,6 +99,9 @@ public final class Meeting {
                         + (rejection.isEmpty() ? remedy("--place 0") : rejection));
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
+            if (Thread.currentThread().isInterrupted()) {
+                throw LostHostException.interrupted();
+            }
         }
     }
 
