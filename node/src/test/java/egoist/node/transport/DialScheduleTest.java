@@ -13,6 +13,7 @@ import egoist.node.transport.internal.member.Directory;
 import egoist.node.transport.internal.member.KnownNode;
 import egoist.node.transport.internal.member.LostMembers;
 import egoist.node.view.Refusal;
+import egoist.node.view.Seed;
 import egoist.node.wire.SignedRecord;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerRecipe;
@@ -224,7 +225,9 @@ class DialScheduleTest {
                 .forEach(one -> answers.put(Endpoint.parse(one.address()).port(), one.answer()));
         answers.remove(10);
         assertEquals(Map.of(50, "member", 51, "stranger", 52, "nobody", SELF, "self", SELF + 2, "self"), answers);
-        assertTrue(schedule.seeds(address(52)::equals).get(0).text().startsWith("unknown host"));
+        for (Seed one : schedule.seeds(address(52)::equals)) {
+            assertEquals(Endpoint.parse(one.address()).port() == 52, one.text().startsWith("unknown host"), one.text());
+        }
 
         List<Integer> later = dialled(600);
         for (int port : ports.subList(1, ports.size())) {
