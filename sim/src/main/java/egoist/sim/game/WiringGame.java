@@ -322,12 +322,12 @@ public final class WiringGame {
             history.add(sample, turns.chosen(), links.wirings());
         }
         linksWithoutRoom = turns.linksWithoutRoom();
-        lostLetters = turns.lostLetters();
         long endMicros = config.epochs() * config.epochMicros();
         if (recordSink != RecordSink.NONE && !turns.deliverLastTimers(config.epochs(), endMicros, stopped)) {
             return null;
         }
         records.flush(endMicros);
+        lostLetters = turns.lostLetters();
         boolean atRest = converged || (!canEndEarly() && history.staysQuiet());
         // A repeated set of links proves that the game cycles only if each epoch is determined by the links alone,
         // without random choices or changing costs.
