@@ -508,7 +508,8 @@
                 </goals>
                 <configuration>
                   <excludes>
-                    <exclude>**/wire/**</exclude><!-- generated -->
+                    <exclude>**/wire/*</exclude><!-- generated -->
+                    <exclude>**/jmh_generated/*</exclude>
                   </excludes>
                 </configuration>
               </execution>
