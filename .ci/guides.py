@@ -32,7 +32,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parent.parent
 BLOCK = re.compile(r"(?ms)^(?:<!-- ([^\n]*) -->\n)?```(\w*)\n(.*?)^```$")
 COMMAND = re.compile(r"(?m)^(\w+)\$ (.*)\n((?:(?!\w+\$ ).*\n)*)")
-TIMEOUT_SECONDS = 300
+TIMEOUT_SECONDS = 600
 
 # The only changes to commands, apart from ports. They shorten what would take many minutes.
 SHORTENED = {
@@ -196,7 +196,7 @@ def readme(reader: Reader, text: str) -> None:
     command, live = (block[3].strip() for block in BLOCK.finditer(deployment))
     require("live / protocol" in reader.run("server", live), "the study does not compare sockets with their simulation")
     benchmark = re.findall(r"`java -jar (.*?)`", deployment)[0]
-    timing = reader.run("server", f"java -Djmh.ignoreLock=true -jar {ROOT}/{benchmark} -p peers=50 -p metric=delay -wi 0 -i 1 -r 100ms")
+    timing = reader.run("server", f"java -Djmh.ignoreLock=true -jar {ROOT}/{benchmark} -p peers=50 -wi 0 -i 1 -r 100ms")
     require("us/op" in timing, f"the benchmark measures nothing:\n{timing}")
 
     nodes = reader.start("server", command + " --api-port 61224", "printed")
