@@ -55,11 +55,23 @@ public record TimeEstimate(double seconds, int known, long cores) {
     /** The time of a decision on a sample of the peers, as a share of that on all of them. */
     public static final double SAMPLED_SHARE = 0.4;
 
+    /** The further time of the first epoch of sampled decisions, in later epochs. It does not grow with the peers. */
+    private static final double SAMPLED_FIRST_EPOCHS = 7;
+
+    /** The same time in a simulation, measured among 1,000 peers. */
+    private static final double SAMPLED_JOIN_EPOCHS = 20;
+
     /** The time of an epoch for each pair of peers, if decisions search no paths. Measuring takes most of it. */
     private static final double PAIR_SECONDS = 25e-9;
 
-    /** The same time if peers decide by their distances to landmarks, measured among 2,000 peers. */
-    private static final double LANDMARK_PAIR_SECONDS = 75e-9;
+    /** The same time if peers decide by their distances to landmarks, once few of them rewire. */
+    private static final double LANDMARK_PAIR_SECONDS = 40e-9;
+
+    /** The further work of such a game while many peers rewire, in later epochs. */
+    private static final double LANDMARK_SETTLING_EPOCHS = 28;
+
+    /** The number of epochs in which the rest of that work falls by a factor of e. */
+    private static final double LANDMARK_DECAY_EPOCHS = 5;
 
     /** The further time for each pair of peers and each link whose deliveries are scored. */
     private static final double SCORED_LINK_SECONDS = 100e-9;
@@ -171,7 +183,7 @@ public record TimeEstimate(double seconds, int known, long cores) {
                     cell,
                     (long) joinMicros(scenario) + scenario.protocol().micros("epoch"));
         }
-        return firstEpoch(grid, cell) / (epochs(grid, cell) - 1 + firstEpoch(grid, cell));
+        return gameWork(grid, cell, 1) / gameWork(grid, cell, epochs(grid, cell));
     }
 
     /** Returns the number of epochs that a game is expected to play. */
@@ -185,9 +197,19 @@ public record TimeEstimate(double seconds, int known, long cores) {
 
     /** Returns the duration of a game's first epoch, in later epochs. A peer with random links or none searches long. */
     public static double firstEpoch(Grid grid, Cell cell) {
-        boolean random = searchesAll(grid, cell)
-                && grid.scenario(cell).setting("game.start").equals("random");
+        boolean random = grid.scenario(cell).setting("game.start").equals("random");
+        if (!searchesAll(grid, cell)) {
+            return 1 + (random && samples(grid, cell) ? SAMPLED_FIRST_EPOCHS : 0);
+        }
         return 1 + (random ? 1 : grows(grid, cell) ? JOINS_SHARE : 0) * cell.peers() / FIRST_EPOCH_PEERS;
+    }
+
+    /** Returns the duration of a small game's first epochs together, in later epochs. */
+    public static double gameWork(Grid grid, Cell cell, double epochs) {
+        double settling = knowledge(grid, cell) == Knowledge.LANDMARKS
+                ? LANDMARK_SETTLING_EPOCHS * (1 - StrictMath.exp(-epochs / LANDMARK_DECAY_EPOCHS))
+                : 0;
+        return epochs + Math.min(1, epochs) * (firstEpoch(grid, cell) - 1) + settling;
     }
 
     /** Returns whether the peers of a game join one by one, and each searches from all earlier ones. */
@@ -263,8 +285,8 @@ public record TimeEstimate(double seconds, int known, long cores) {
         if (knowledge(grid, cell) == Knowledge.LANDMARKS) {
             return epochs * LANDMARK_SECONDS * cell.peers() * cell.peers();
         }
-        double start = searchesAll(grid, cell) ? Math.min(1, epochs) * cell.peers() / FIRST_EPOCH_PEERS : 0;
-        return (start + epochs) * epochSeconds(grid, cell);
+        double start = searchesAll(grid, cell) ? cell.peers() / FIRST_EPOCH_PEERS : samples(grid, cell) ? SAMPLED_JOIN_EPOCHS : 0;
+        return (Math.min(1, epochs) * start + epochs) * epochSeconds(grid, cell);
     }
 
     private static double model(Grid grid, Cell cell) {
@@ -276,7 +298,7 @@ public record TimeEstimate(double seconds, int known, long cores) {
             return new LargeGameModel(grid, cell).seconds() + MessageModel.seconds(grid, cell);
         }
         return MIN_SECONDS
-                + (epochs(grid, cell) - 1 + firstEpoch(grid, cell)) * epochSeconds(grid, cell)
+                + gameWork(grid, cell, epochs(grid, cell)) * epochSeconds(grid, cell)
                 + MessageModel.seconds(grid, cell);
     }
 }

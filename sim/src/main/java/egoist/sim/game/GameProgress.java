@@ -1,6 +1,7 @@
 package egoist.sim.game;
 
 import egoist.protocol.annotation.Internal;
+import java.util.function.DoubleUnaryOperator;
 
 /**
  * The progress of a game.
@@ -77,12 +78,17 @@ public record GameProgress(
      * @param grows whether peers join in that epoch, so that each turn takes longer than the one before
      */
     public double share(int usual, double first, boolean grows) {
+        return share(usual, played -> work(played, first), grows);
+    }
+
+    /** Returns the same share, given the work of any number of epochs from the start of the game. */
+    public double share(int usual, DoubleUnaryOperator work, boolean grows) {
         double part = (double) turns / players;
         double done = grows && epochs == 0 ? part * part : epochs + part;
         double probable =
                 sources > 0 ? done : mayRest ? Math.min(planned, Math.max(usual, done + MORE_EPOCHS)) : planned;
         double closed = sources == 0 ? 0 : CLOSING_EPOCHS / 2 * measured / sources;
-        double share = even ? (done + closed) / (probable + CLOSING_EPOCHS) : work(done, first) / work(probable, first);
+        double share = even ? (done + closed) / (probable + CLOSING_EPOCHS) : work.applyAsDouble(done) / work.applyAsDouble(probable);
         return (before + Math.min(1, share)) / games;
     }
 

@@ -29,6 +29,9 @@ public final class Progress implements AutoCloseable {
     /** Estimates are too high before this time, because the code is still being compiled. */
     private static final double WARM_SECONDS = 30;
 
+    /** About the time that the summaries and the report of a small study take after its last cell. */
+    private static final double WRITING_SECONDS = 2;
+
     /** A shorter run shows no provisional values. */
     private static final double PROVISIONAL_SECONDS = 60;
 
@@ -177,7 +180,7 @@ public final class Progress implements AutoCloseable {
         if (quiet || now < nextSeconds || done >= total) {
             return;
         }
-        double left = timeLeft.expected(now);
+        double left = timeLeft.expected(now) + WRITING_SECONDS;
         advise(now < WARM_SECONDS ? 0 : left);
         if (now >= nextLineSeconds) {
             nextLineSeconds = now + Math.min(now, MAX_LINE_SECONDS);

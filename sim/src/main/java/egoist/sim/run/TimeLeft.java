@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.DoubleSupplier;
+import java.util.function.DoubleUnaryOperator;
 
 /**
  * Estimates the remaining time of a run. Running cells are extrapolated from their recent speed, and waiting cells from
@@ -152,8 +153,8 @@ public final class TimeLeft {
     /** Records the progress of a game, which is expected to play as many epochs as a waiting one. */
     void played(Cell cell, GameProgress game, double now) {
         int epochs = TimeEstimate.epochs(grid, cell);
-        double first = TimeEstimate.firstEpoch(grid, cell);
-        double share = game.even() ? game.share() : game.share(epochs, first, TimeEstimate.grows(grid, cell));
+        DoubleUnaryOperator work = played -> TimeEstimate.gameWork(grid, cell, played);
+        double share = game.even() ? game.share() : game.share(epochs, work, TimeEstimate.grows(grid, cell));
         afterPreparation(cell, () -> share * (1 - TimeEstimate.messageShare(grid, cell)), now);
     }
 

@@ -101,7 +101,7 @@ class ProgressTest {
     @Test
     void aShortRunShowsOnlyTheClausesThatFitTheTerminal() {
         play(progress(35, "cost", false), 55);
-        assertEquals(List.of("0/1 cell, about 14 s left"), screen());
+        assertEquals(List.of("0/1 cell, about 16 s left"), screen());
     }
 
     @Test

@@ -13,7 +13,10 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Judges the estimate of the time left on traces of real runs, which {@link ProgressRecorder} has printed. */
+/**
+ * Judges the estimate of the time left on traces of real runs. {@link ProgressRecorder} has printed the first nine. The
+ * others have the same format, but the positions and elapsed times of a run's line of progress.
+ */
 class RecordedProgressTest {
     @ParameterizedTest
     @ValueSource(
@@ -26,7 +29,12 @@ class RecordedProgressTest {
                 "full-1000",
                 "partial-1000",
                 "partial-2000",
-                "partial-5000"
+                "partial-5000",
+"game-2000",
+"sampled-game-1000",
+"sampled-game-2000",
+"bounded-game-5000",
+"sampled-full-1000"
             })
     void afterAFifthOfARunTheEstimateIsWithinAFactorOfTwo(String name) throws IOException {
         List<String> trace = Files.readAllLines(Path.of("src/test/resources/progress", name + ".txt"));
