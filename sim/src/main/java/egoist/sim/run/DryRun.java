@@ -170,10 +170,13 @@ public record DryRun(
         return simulated + liveTime(plan) + System.lineSeparator() + "live      " + plan.fit();
     }
 
-    private static String liveTime(LivePlan plan) {
+    private static String liveCells(LivePlan plan) {
         int count = plan.cells().size();
-        return count + (count == 1 ? " live cell" : " live cells, up to " + plan.atOnce() + " at once,") + " in about "
-                + Stopwatch.text(plan.seconds());
+        return count == 1 ? "1 live cell" : count + " live cells, up to " + plan.atOnce() + " at once";
+    }
+
+    private static String liveTime(LivePlan plan) {
+        return liveCells(plan) + (plan.cells().size() == 1 ? "" : ",") + " in about " + Stopwatch.text(plan.seconds());
     }
 
     /** Returns notes on the live cells for the start of a run. */
@@ -181,7 +184,9 @@ public record DryRun(
         if (live == null) {
             return List.of();
         }
-        String real = "live cells take real time: " + liveTime(live) + "; 'speed-up' shortens a cell";
+        // A long run announces its length together with its faster choices.
+        String plan = live.seconds() > Shortcuts.LONG_SECONDS ? liveCells(live) : liveTime(live);
+        String real = "live cells take real time: " + plan + "; 'speed-up' shortens a cell";
         return live.overloads() ? List.of(real, "this machine may distort the result: " + live.fit()) : List.of(real);
     }
 

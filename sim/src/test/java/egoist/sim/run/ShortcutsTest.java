@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import egoist.cli.internal.Terminal;
 import egoist.sim.experiment.Grid;
 import egoist.sim.program.OwnPrograms;
+import egoist.sim.scenario.Sweep;
+import egoist.sim.store.CellKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,6 +56,19 @@ class ShortcutsTest {
             String time = Stopwatch.rough(shortcuts(settings, pasted, "").seconds(Map.of()));
             assertTrue(advice.contains(choice + "\n    takes about " + time + ", but "), time + " in " + advice);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"5m", "1h"})
+    void eitherTheNoteOrTheAdviceGivesTheLengthOfALiveRun(String duration) throws IOException {
+        String text = "{mode: live, peers: 4, k: 2, seeds: 1, policies: k-random, warmup: 1m, duration: " + duration + "}";
+        RunSpec spec = new RunSpec(folder.resolve("s.yaml"), text, List.of(), folder, "", null, 0, 0);
+        Sweep sweep = spec.sweep(OwnPrograms.none()).orThrow();
+        Grid grid = Grid.of(sweep);
+        Engine engine = new ThreadPoolEngine(2, 1);
+        DryRun plan = DryRun.of(grid, grid.cells(), CellKeys.of(sweep, grid, "build"), folder, true, engine, 0);
+        boolean advised = new Shortcuts(spec, grid, grid.cells(), engine).seconds(Map.of()) > Shortcuts.LONG_SECONDS;
+        assertEquals(!advised, plan.notes().get(0).contains(" in about "), plan.notes()::toString);
     }
 
     @Test
