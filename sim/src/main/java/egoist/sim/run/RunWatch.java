@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +36,8 @@ public final class RunWatch implements CellWatch {
     private final CellStore store;
     private final CellKeys keys;
     private final double everySeconds;
-    private final Stopwatch watch = new Stopwatch();
+    private final DoubleSupplier clock;
+
     /** The time of each cell's next checkpoint, by cell index. */
     private final Map<Integer, Double> dueSeconds = new ConcurrentHashMap<>();
 
@@ -49,14 +51,16 @@ public final class RunWatch implements CellWatch {
      * Creates the observer of running cells.
      *
      * @param everySeconds the real time between checkpoints of a cell; 0 for no checkpoints
+     * @param clock gives the real time in seconds
      */
-    RunWatch(Grid grid, Progress progress, Speed speed, CellStore store, CellKeys keys, double everySeconds) {
+    RunWatch(Grid grid, Progress progress, Speed speed, CellStore store, CellKeys keys, double everySeconds, DoubleSupplier clock) {
         this.grid = grid;
         this.progress = progress;
         this.speed = speed;
         this.store = store;
         this.keys = keys;
         this.everySeconds = everySeconds;
+        this.clock = clock;
     }
 
     @Override
@@ -94,7 +98,7 @@ public final class RunWatch implements CellWatch {
 
             @Override
             public boolean getAsBoolean() {
-                double now = watch.seconds();
+                double now = clock.getAsDouble();
                 if (now < nextSeconds) {
                     return false;
                 }
@@ -172,10 +176,10 @@ public final class RunWatch implements CellWatch {
     @Override
     public boolean due(Cell cell) {
         if (held.remove(cell.index())) {
-            dueSeconds.put(cell.index(), watch.seconds() + everySeconds);
+            dueSeconds.put(cell.index(), clock.getAsDouble() + everySeconds);
         }
         Double due = dueSeconds.get(cell.index());
-        if (due == null || watch.seconds() < due) {
+        if (due == null || clock.getAsDouble() < due) {
             return false;
         }
         held.add(cell.index());

@@ -27,6 +27,15 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class InterruptionTest {
     private static final int SIGINT = 2;
+    private static final String LONG_SIMULATION = """
+            mode: protocol
+            peers: 30
+            k: 3
+            policies: [best-response]
+            seeds: 1
+            duration: 3000h
+            network: {latency: euclidean}
+            """;
 
     @TempDir
     private Path folder;
@@ -125,6 +134,23 @@ class InterruptionTest {
     }
 
     @Test
+    void aTerminatedSimulationSaysOnceThatItIsBeingSaved() throws IOException, InterruptedException {
+        Path out = folder.resolve("out");
+        Process process = launch(out, LONG_SIMULATION, "--checkpoint-every", "1s");
+        try {
+            assumeTrue(process.supportsNormalTermination(), "no SIGTERM");
+            await(process, () -> newestCheckpointMillis(out) > 0);
+            process.destroy();
+            assertTrue(process.waitFor(5, TimeUnit.MINUTES), "still running after SIGTERM");
+            String log = Files.readString(folder.resolve("log"));
+            assertEquals(1, log.lines().filter("egoist sim: saving the running cells"::equals).count(), log);
+            assertTrue(log.contains("was saved at"), log);
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    @Test
     @Tag("live")
     void aSecondInterruptAborts() throws IOException, InterruptedException {
         Path out = folder.resolve("out");
@@ -166,15 +192,7 @@ class InterruptionTest {
     /** Interrupts a simulation after its first periodic checkpoint, and returns its output. */
     private String interruptedSimulation(Path out) throws IOException, InterruptedException {
         long before = newestCheckpointMillis(out);
-        Process process = start(out, """
-                mode: protocol
-                peers: 30
-                k: 3
-                policies: [best-response]
-                seeds: 1
-                duration: 3000h
-                network: {latency: euclidean}
-                """, "--checkpoint-every", "1s");
+        Process process = start(out, LONG_SIMULATION, "--checkpoint-every", "1s");
         try {
             await(process, () -> newestCheckpointMillis(out) > before);
             interrupt(process);
