@@ -97,12 +97,12 @@ const marks = {
   best: ['★', 'best at this k among the policies limited to k links'],
   leading: ['☆', 'best mean at this k, but not significantly ahead of all others'],
   worse: ['▼', 'significantly worse than the best at this k (paired t-tests, p < 0.05 with Holm\'s correction)'],
-  moving: ['↻', 'some runs were still re-wiring at the end']
+  moving: ['↻', 'some cells were still rewiring at the end']
 };
 
 /** What there is to say of a row, beside its policy. */
 function marksOf(row) {
-  return [marks[standingOf(row)], row.unranked && [row.unranked, 'not ranked'], row.unconverged && [marks.moving[0] + row.unconverged, row.unconverged + ' of ' + row.seeds + ' runs were still re-wiring at the end']]
+  return [marks[standingOf(row)], row.unranked && [row.unranked, 'not ranked'], row.unconverged && [marks.moving[0] + row.unconverged, row.unconverged + ' of ' + row.seeds + ' cells were still rewiring at the end']]
     .filter(Boolean).map(([sign, title]) => make('span', { class: 'mark', title, 'aria-label': title }, sign));
 }
 
@@ -199,7 +199,7 @@ function showFrame() {
   byId('name').textContent = meta.name;
   byId('description').textContent = meta.description;
   byId('provenance').textContent = ['Egoist ' + meta.version, meta.commit && 'commit ' + meta.commit, meta.seed && 'seed ' + meta.seed, meta.churn,
-    data.runs + (data.runs === 1 ? ' run' : ' runs')].filter(Boolean).join(' · ');
+    data.runs + (data.runs === 1 ? ' cell' : ' cells')].filter(Boolean).join(' · ');
   byId('command').textContent = meta.command;
   byId('command').parentElement.hidden = !meta.command;
   const entries = [['Scenario hash', meta.hash], ['Status', meta.status]];
