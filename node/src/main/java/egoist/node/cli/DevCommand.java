@@ -37,6 +37,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -123,6 +124,9 @@ public final class DevCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         if (nodes < 2 || nodes > 50) {
             throw new UserError("--nodes must be 2 to 50, not " + nodes);
+        }
+        if (apiPort < 0 || apiPort > 65_535) {
+            throw new UserError("--api-port must be 0 to 65535, not " + apiPort);
         }
         LogSetup.apply(new NodeConfig.Log("warn", false, 60_000_000));
         PeerRecipe recipe = recipe();
@@ -236,10 +240,16 @@ public final class DevCommand implements Callable<Integer> {
         }
     }
 
-    private StatusServer startApi(PeerRecipe recipe, Token token) throws IOException {
+    private StatusServer startApi(PeerRecipe recipe, Token token) {
         About about = new About(Version.text(), () -> RecipeSettings.of(recipe), recipe.config());
         LeavingView seen = new LeavingView(running.get(1), restarts -> ended.countDown());
-        return StatusServer.start(new Endpoint("127.0.0.1", apiPort), seen, about, token);
+        try {
+            return StatusServer.start(new Endpoint("127.0.0.1", apiPort), seen, about, token);
+        } catch (IOException e) {
+            String cause = Objects.requireNonNullElse(e.getCause(), e).getMessage();
+            throw new UserError("the live map cannot listen on port " + apiPort + ": " + cause
+                    + "; '--api-port 0' takes a free one");
+        }
     }
 
     private NodeSettings settings(String name, PeerRecipe recipe, Path data) throws GeneralSecurityException {
