@@ -32,6 +32,19 @@ class CompareNamesTest {
     }
 
     @Test
+    void aDifferenceBelowOneHasTheDecimalsOfItsMeans() throws IOException {
+        Path run = new SampleRun().sizes(16).degrees(3).seeds(3).write(folder.resolve("before"));
+        Path slow = new SampleRun().sizes(16).degrees(3).seeds(3).slow(101).write(folder.resolve("after"));
+        String row = compare(run, slow)
+                .out
+                .lines()
+                .filter(line -> line.contains("| best-response "))
+                .findFirst()
+                .orElseThrow();
+        assertTrue(row.split("\\|", -1)[7].strip().matches("0\\.[1-9]\\d"), row);
+    }
+
+    @Test
     void columnsNameThePoliciesAndTheFailingOutcomeIsSelectable() throws IOException {
         Path run = new SampleRun().sizes(16).degrees(2).seeds(6).write(folder.resolve("before"));
         Outcome rivals = compare(run, "--against", "best-response");

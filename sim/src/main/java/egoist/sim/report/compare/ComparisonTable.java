@@ -128,10 +128,16 @@ public final class ComparisonTable {
         table.add("k", row -> row.treatment().degree());
         table.addLeft("policy", row -> row.treatment().policy() + place(row.treatment()));
         table.endKeys();
-        table.add(names.a + unit, row -> (cutOff.test(row.treatment(), true) ? "over " : "") + decimals(row.meanA()));
-        table.add(names.b + unit, row -> (cutOff.test(row.treatment(), false) ? "over " : "") + decimals(row.meanB()));
-        table.add("difference" + unit, row -> decimals(row.difference().mean()));
-        table.add("+-95 %", row -> decimals(row.difference().halfWidth()));
+        table.add(
+                names.a + unit,
+                row -> (cutOff.test(row.treatment(), true) ? "over " : "")
+                        + style(row).text(row.meanA()));
+        table.add(
+                names.b + unit,
+                row -> (cutOff.test(row.treatment(), false) ? "over " : "")
+                        + style(row).text(row.meanB()));
+        table.add("difference" + unit, row -> style(row).text(row.difference().mean()));
+        table.add("+-95 %", row -> style(row).text(row.difference().halfWidth()));
         table.add("change %", row -> Numbers.fixed(row.relative() * 100, 2));
         table.add("p", row -> row.pValue() < 0.0005 ? "<0.001" : Numbers.fixed(row.pValue(), 3));
         table.addLeft(names.b + " is", ComparisonTable::verdict);
@@ -210,8 +216,10 @@ public final class ComparisonTable {
     }
 
     /** Formats a value with two decimals, or with five if it is below 1, as efficiencies are. */
-    private static String decimals(double value) {
-        return new NumberStyle(value == 0 || Math.abs(value) >= 1 ? 2 : 5).text(value);
+    /** A difference and its interval have the decimals of the means, unless they would lose their leading digits. */
+    private static NumberStyle style(Comparison.Row row) {
+        double size = Math.max(Math.abs(row.meanA()), Math.abs(row.meanB()));
+        return new NumberStyle(size > 0 && size < 1 ? 5 : 2);
     }
 
     private static String footer(Comparison comparison, Names names) {
