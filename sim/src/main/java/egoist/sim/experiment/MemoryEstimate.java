@@ -127,7 +127,8 @@ public record MemoryEstimate(long bytes, String biggest) {
         Cell first = largest.get(0);
         return new MemoryEstimate(
                 sum,
-                largest.size() + " simulations at once, the largest " + first.label() + " k=" + first.degree() + " n="
+                (largest.size() == 1 ? "one simulation at a time" : largest.size() + " simulations at once")
+                        + ", the largest " + first.label() + " k=" + first.degree() + " n="
                         + first.peers() + " of " + mebibytes(bytes(grid, first))
                         + (outgrowsFullViews(grid, first) ? ", which 'protocol.view: partial' would reduce" : ""));
     }

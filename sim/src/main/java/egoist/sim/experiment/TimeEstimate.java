@@ -285,7 +285,9 @@ public record TimeEstimate(double seconds, int known, long cores) {
         if (knowledge(grid, cell) == Knowledge.LANDMARKS) {
             return epochs * LANDMARK_SECONDS * cell.peers() * cell.peers();
         }
-        double start = searchesAll(grid, cell) ? cell.peers() / FIRST_EPOCH_PEERS : samples(grid, cell) ? SAMPLED_JOIN_EPOCHS : 0;
+        double start = searchesAll(grid, cell)
+                ? cell.peers() / FIRST_EPOCH_PEERS
+                : samples(grid, cell) ? SAMPLED_JOIN_EPOCHS : 0;
         return (Math.min(1, epochs) * start + epochs) * epochSeconds(grid, cell);
     }
 

@@ -88,7 +88,9 @@ public record GameProgress(
         double probable =
                 sources > 0 ? done : mayRest ? Math.min(planned, Math.max(usual, done + MORE_EPOCHS)) : planned;
         double closed = sources == 0 ? 0 : CLOSING_EPOCHS / 2 * measured / sources;
-        double share = even ? (done + closed) / (probable + CLOSING_EPOCHS) : work.applyAsDouble(done) / work.applyAsDouble(probable);
+        double share = even
+                ? (done + closed) / (probable + CLOSING_EPOCHS)
+                : work.applyAsDouble(done) / work.applyAsDouble(probable);
         return (before + Math.min(1, share)) / games;
     }
 

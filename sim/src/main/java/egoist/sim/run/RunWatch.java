@@ -53,7 +53,14 @@ public final class RunWatch implements CellWatch {
      * @param everySeconds the real time between checkpoints of a cell; 0 for no checkpoints
      * @param clock gives the real time in seconds
      */
-    RunWatch(Grid grid, Progress progress, Speed speed, CellStore store, CellKeys keys, double everySeconds, DoubleSupplier clock) {
+    RunWatch(
+            Grid grid,
+            Progress progress,
+            Speed speed,
+            CellStore store,
+            CellKeys keys,
+            double everySeconds,
+            DoubleSupplier clock) {
         this.grid = grid;
         this.progress = progress;
         this.speed = speed;

@@ -177,7 +177,8 @@ public final class SweepRun {
         ProvisionalValues values = new ProvisionalValues(folder.question());
         try (AwakeClock clock = new AwakeClock(new Stopwatch()::seconds);
                 Progress progress = new Progress(status, cells.size(), timeLeft, values, quiet, clock::seconds)) {
-            RunWatch watch = new RunWatch(grid, progress, speed, folder.store(), keys, checkpointSeconds, new Stopwatch()::seconds);
+            RunWatch watch = new RunWatch(
+                    grid, progress, speed, folder.store(), keys, checkpointSeconds, new Stopwatch()::seconds);
             interruption.during(progress::close, watch::hasCellsToSave);
             Shortcuts shortcuts = new Shortcuts(spec, grid, toRun, engine);
             progress.adviseIfLong(shortcuts.seconds(took), seconds -> shortcuts.advice(seconds, columns));

@@ -143,7 +143,12 @@ class InterruptionTest {
             process.destroy();
             assertTrue(process.waitFor(5, TimeUnit.MINUTES), "still running after SIGTERM");
             String log = Files.readString(folder.resolve("log"));
-            assertEquals(1, log.lines().filter("egoist sim: saving the running cells"::equals).count(), log);
+            assertEquals(
+                    1,
+                    log.lines()
+                            .filter("egoist sim: saving the running cells"::equals)
+                            .count(),
+                    log);
             assertTrue(log.contains("was saved at"), log);
         } finally {
             process.destroyForcibly();

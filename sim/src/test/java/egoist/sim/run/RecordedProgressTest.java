@@ -30,11 +30,11 @@ class RecordedProgressTest {
                 "partial-1000",
                 "partial-2000",
                 "partial-5000",
-"game-2000",
-"sampled-game-1000",
-"sampled-game-2000",
-"bounded-game-5000",
-"sampled-full-1000"
+                "game-2000",
+                "sampled-game-1000",
+                "sampled-game-2000",
+                "bounded-game-5000",
+                "sampled-full-1000"
             })
     void afterAFifthOfARunTheEstimateIsWithinAFactorOfTwo(String name) throws IOException {
         List<String> trace = Files.readAllLines(Path.of("src/test/resources/progress", name + ".txt"));

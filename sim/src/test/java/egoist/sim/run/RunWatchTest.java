@@ -36,9 +36,15 @@ class RunWatchTest {
         Cell cell = grid.cells().get(0);
         StatusLine status = new StatusLine(new PrintWriter(Writer.nullWriter()), 0, false);
         Progress progress = new Progress(
-                status, 1, new TimeLeft(grid, List.of(cell), 1), new ProvisionalValues(Question.DEFAULT), true, () -> now);
+                status,
+                1,
+                new TimeLeft(grid, List.of(cell), 1),
+                new ProvisionalValues(Question.DEFAULT),
+                true,
+                () -> now);
         CellKeys keys = CellKeys.of(sweep, grid, "build");
-        RunWatch watch = new RunWatch(grid, progress, new Speed(), CellStore.in(folder), keys, INTERVAL_SECONDS, () -> now);
+        RunWatch watch =
+                new RunWatch(grid, progress, new Speed(), CellStore.in(folder), keys, INTERVAL_SECONDS, () -> now);
 
         watch.checkpoint(cell);
         now += pauseSeconds; // The cell is prepared.

@@ -61,7 +61,8 @@ class ShortcutsTest {
     @ParameterizedTest
     @ValueSource(strings = {"5m", "1h"})
     void eitherTheNoteOrTheAdviceGivesTheLengthOfALiveRun(String duration) throws IOException {
-        String text = "{mode: live, peers: 4, k: 2, seeds: 1, policies: k-random, warmup: 1m, duration: " + duration + "}";
+        String text =
+                "{mode: live, peers: 4, k: 2, seeds: 1, policies: k-random, warmup: 1m, duration: " + duration + "}";
         RunSpec spec = new RunSpec(folder.resolve("s.yaml"), text, List.of(), folder, "", null, 0, 0);
         Sweep sweep = spec.sweep(OwnPrograms.none()).orThrow();
         Grid grid = Grid.of(sweep);
