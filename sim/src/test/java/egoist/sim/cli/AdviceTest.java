@@ -218,6 +218,21 @@ class AdviceTest {
     }
 
     @Test
+    void joinsThatCutPeersOffAreNamedBesideAGame() throws IOException {
+        List<String> lines = List.of(
+                "peers: 40",
+                "mode: [game, protocol]",
+                "protocol.view: partial",
+                "warmup: 1m",
+                "duration: 2m",
+                "policies: [{policy: k-random, ring: false}]");
+        Run run = Run.egoist(
+                        "run", scenario(lines), "--out", folder.resolve("modes").toString())
+                .expect(0);
+        assertTrue(run.out().replaceAll("\\s+", " ").contains("joined earlier"), run.out());
+    }
+
+    @Test
     void skippingInLinksKeepsTwoWayLinks() throws IOException {
         Programs.assumeInstalled("python3");
         String script = """

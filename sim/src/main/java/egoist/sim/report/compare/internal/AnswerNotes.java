@@ -103,7 +103,7 @@ public final class AnswerNotes {
             case FIRST_LINKS -> Outcomes.find(answer.outcome().name()).isEmpty();
             case FEWER_LINKS, LOST_LINKS, NO_ROOM -> !winsDespite(note);
             // Where no game could replace the study, the joins are part of what it measures.
-            case JOIN_ORDER -> !note.remedy().settings().isEmpty() && !comparesModes();
+            case JOIN_ORDER -> !note.remedy().settings().isEmpty() && (!comparesModes() || lacksManyPaths(note));
             // The interval over the seeds includes the sampling error.
             case SAMPLED_SOURCES ->
                 !comparesPaths()
@@ -136,6 +136,14 @@ public final class AnswerNotes {
                         .distinct()
                         .count()
                 > 1;
+    }
+
+    /** Returns whether a policy of the note leaves so many pairs without a path that the modes' costs disagree. */
+    private boolean lacksManyPaths(Note note) {
+        return answer.entries()
+                .filter(entry ->
+                        note.scope().policies().contains(entry.treatment().policy()))
+                .anyMatch(entry -> entry.candidate().paths().missingPercent() > Judge.LARGE_SHORTFALL);
     }
 
     /** Returns whether the one policy that lacks links has the best paths in every setting, so that more links would only widen its lead. */
