@@ -186,7 +186,7 @@ def readme(reader: Reader, text: str) -> None:
     _, study, policy, deployment = re.split(r"(?m)^## [123]\. ", text)
     reader.follow(study + policy)
     ranking = reader.read("output")
-    mean = re.findall(r"With ([\d.]+) ms", policy)[0]
+    mean = re.findall(r"mean delay of ([\d.]+) ms", policy)[0]
     require(re.search(rf"\| mine\.py +\| +{mean} ", ranking) is not None, f"the policy does not reach {mean} ms:\n{ranking}")
     require("choose each other" not in ranking and "fewer links" not in ranking, f"the policy loses links:\n{ranking}")
     tests = reader.run("server", "egoist sim compare results/study --against mine.py")
