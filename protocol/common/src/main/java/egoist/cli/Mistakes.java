@@ -128,7 +128,7 @@ public final class Mistakes implements IParameterExceptionHandler {
     }
 
     private static boolean isWhole(ArgSpec argument) {
-        return argument.type() == int.class || argument.type() == long.class;
+        return List.of(int.class, Integer.class, long.class, Long.class).contains(argument.type());
     }
 
     private static String name(ArgSpec argument) {

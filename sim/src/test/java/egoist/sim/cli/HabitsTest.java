@@ -138,7 +138,7 @@ class HabitsTest {
         run x.yaml --policy k-random              | there is no option '--policy'                        | --set policies=k-random
         validate x.yaml --loss 1%                 | there is no option '--loss'                          | --set network.loss=1%
         config shwo                               | there is no command 'shwo'                           | show
-        run x.yaml -j two                         | 'two' is not an int                                  |
+        run x.yaml -j two                         | 'two' is not a valid whole number                    |
         """)
     void aMistypedCommandLineIsReportedInThreeLines(String line, String told, String meant) {
         Run outcome = egoist(line.split(" "));
