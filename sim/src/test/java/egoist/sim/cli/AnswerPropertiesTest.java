@@ -15,6 +15,8 @@ import egoist.sim.report.compare.internal.Verdict;
 import egoist.sim.report.html.HtmlReport;
 import egoist.sim.report.plot.LatexTable;
 import egoist.sim.report.results.ResultFolder;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
 import egoist.sim.result.internal.Question;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -148,6 +150,23 @@ class AnswerPropertiesTest {
             }
         }
         assertEquals(Set.of(true, false), seen);
+    }
+
+    @Test
+    void seedsAreAdvisedOnlyForADifferenceFromTheReference() throws IOException {
+        int advised = 0;
+        for (int seed = 0; seed < CASES; seed++) {
+            GeneratedResults results = new GeneratedResults(new SplitMix64(seed), 6, false);
+            ResultFolder written = new ResultFolder(results.asAxis(folder));
+            Question question = answer(folder).question().with("against", "v0");
+            for (Note note : new AnswerNotes(Answer.ofDifferences(written, question, 0.05, 0)).brief()) {
+                if (note.kind() == NoteKind.FEW_SEEDS) {
+                    assertTrue(note.text().contains("v0"), "seed " + seed + ": " + note.text());
+                    advised++;
+                }
+            }
+        }
+        assertTrue(advised > CASES / 10, "cases with advice: " + advised);
     }
 
     @Test

@@ -18,17 +18,23 @@ final class SeedsNeeded {
     /** The normal quantile that gives the test a power of 80 %. */
     private static final double POWER = 0.84;
 
-    private record Gap(Answer.Setting setting, Answer.Entry entry, Answer.Entry other, Margin margin) {}
+    private record Gap(Answer.Setting setting, Answer.Entry entry, Answer.Entry other, Margin margin) {
+        boolean involves(String name) {
+            return entry.name().equals(name) || other.name().equals(name);
+        }
+    }
 
     private SeedsNeeded() {}
 
-    /** Returns a note on the largest unclear difference from a leader or from the reference. */
+    /** Returns a note on the largest unclear difference from the reference, or from a leader if there is no reference. */
     static Optional<Note> note(Answer answer) {
         AnswerText text = new AnswerText(answer);
         List<Gap> gaps = unclear(answer);
         // Holm's correction divides the level by the number of tests that are still open.
         double level = answer.level() / gaps.size();
+        String reference = answer.question().against();
         return gaps.stream()
+                .filter(gap -> reference.isEmpty() || gap.involves(reference))
                 .filter(gap -> Double.isFinite(gap.margin.halfWidth() + gap.margin.percent())
                         && gap.entry.mean().count() > 1
                         && gap.other.mean().count() > 1)
