@@ -120,7 +120,8 @@ final class QuestionArguments {
             return Answer.asFarAsPossible(ask, question(folder, notes), optional.keySet())
                     .noting(notes);
         } catch (Question.InvalidException e) {
-            throw new UserError("in " + FolderNames.shown(folder) + ", " + e.getMessage(), e);
+            String run = e.run().orElse(FolderNames.shown(folder).toString());
+            throw new UserError("in " + run + ", " + e.getMessage(), e);
         }
     }
 

@@ -45,6 +45,17 @@ class CompareNamesTest {
     }
 
     @Test
+    void anErrorNamesTheRunThatLacksAValueInEitherOrder() throws IOException {
+        Path whole = new SampleRun().sizes(16).degrees(2, 3).seeds(2).write(folder.resolve("whole"));
+        Path part = new SampleRun().sizes(16).degrees(2).seeds(2).write(folder.resolve("part"));
+        for (Outcome refused :
+                List.of(compare(whole, part, "--where", "k=3"), compare(part, whole, "--where", "k=3"))) {
+            assertEquals(2, refused.code, refused.out);
+            assertTrue(refused.out.contains(part + ","), refused.out);
+        }
+    }
+
+    @Test
     void columnsNameThePoliciesAndTheFailingOutcomeIsSelectable() throws IOException {
         Path run = new SampleRun().sizes(16).degrees(2).seeds(6).write(folder.resolve("before"));
         Outcome rivals = compare(run, "--against", "best-response");

@@ -16,6 +16,7 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -75,10 +76,21 @@ public record Question(String by, String among, String against, String group, St
     public static final class InvalidException extends RefusalException {
         private static final long serialVersionUID = 1;
         private final String key;
+        private final @Nullable String run;
 
         public InvalidException(String key, String message) {
+            this(key, message, null);
+        }
+
+        public InvalidException(String key, String message, @Nullable String run) {
             super(message);
             this.key = key;
+            this.run = run;
+        }
+
+        /** Returns the folder that cannot answer the question, if two runs were asked. */
+        public Optional<String> run() {
+            return Optional.ofNullable(run);
         }
 
         public String key() {

@@ -193,7 +193,8 @@ public record Answer(
             String name = first ? nameA : nameB + (nameB.equals(nameA) ? " again" : "");
             ObservationTable observations = read(first ? a : b, ofEach);
             List<Candidate> own = ModeChoice.only(
-                            first ? ModeChoice.of(a, b) : ModeChoice.of(b, a), selected(observations, ofEach))
+                            first ? ModeChoice.of(a, b) : ModeChoice.of(b, a),
+                            selectedIn(first ? a : b, observations, ofEach))
                     .toList();
             own.forEach(each -> candidates.add(each.at(ComparedAxis.FOLDER.with(name, each.treatment()))));
             ShownLimits.of(first ? a : b, observations, own, "")
@@ -253,6 +254,18 @@ public record Answer(
         question.with("where", "")
                 .check(ComparedAxis.values(treatments(candidates).keySet()));
         return candidates;
+    }
+
+    /** Selects the candidates of one of two runs, whose folder an error must name. */
+    private static List<Candidate> selectedIn(ResultFolder folder, ObservationTable observations, Question question) {
+        try {
+            return selected(observations, question);
+        } catch (Question.InvalidException e) {
+            throw new Question.InvalidException(
+                    e.key(),
+                    String.valueOf(e.getMessage()),
+                    FolderNames.shown(folder).toString());
+        }
     }
 
     private static Map<Treatment, Candidate> treatments(List<Candidate> candidates) {
