@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
         name = "record",
         description =
                 "Watches a running overlay through one member's HTTP API. Writes a results folder with the measured"
-                        + " delays and a scenario that simulates the overlay with that member's policy and settings.",
+                        + " delays and a scenario that simulates the overlay with each member's policy and k.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {

@@ -86,23 +86,28 @@ final class ScenarioChecks {
         cells.stream()
                 .filter(cell -> !PolicyProfile.orOwn(cell.policy().name()).isMesh()
                         && !cell.policy().equals(SelectedCells.TODAY))
-                .filter(cell -> !fitsBothWays(cell))
+                .filter(cell -> !fitsBothWays(cell.policy(), cell.degree(), cell.peers()))
                 .max(Comparator.comparingInt(cell -> cell.degree() - cell.peers()))
                 .ifPresent(cell -> degree(scenario, cell.degree(), cell.peers(), problems));
         if (scenario.sound(GroupFormat.KEY)) {
             int peers = cells.stream().mapToInt(SelectedCells.Cell::peers).min().orElse(Integer.MAX_VALUE);
             scenario.sections(GroupFormat.KEY).values().stream()
                     .filter(group -> group.has("k"))
+                    .filter(group -> !group.has("policy")
+                            || !fitsBothWays(
+                                    group.selection("policy"),
+                                    group.parameters().integer("k"),
+                                    peers))
                     .forEach(group -> degree(group, group.parameters().integer("k"), peers, problems));
         }
     }
 
     /** Links that are used both ways count twice, so a peer that opens one to every other has a k beyond their number. */
-    private boolean fitsBothWays(SelectedCells.Cell cell) {
-        return cell.degree() >= cell.peers()
-                && cell.degree() <= 2 * (cell.peers() - 1)
-                && !cell.policy().name().isEmpty()
-                && cell.policy().create(registries.policies()).linkUse() == WiringPolicy.LinkUse.BOTH_WAYS;
+    private boolean fitsBothWays(Selection policy, int degree, int peers) {
+        return degree >= peers
+                && degree <= 2 * (peers - 1)
+                && !policy.name().isEmpty()
+                && policy.create(registries.policies()).linkUse() == WiringPolicy.LinkUse.BOTH_WAYS;
     }
 
     private static void degree(Section block, int degree, int peers, List<Problem> problems) {

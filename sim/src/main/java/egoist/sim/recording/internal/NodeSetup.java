@@ -5,9 +5,6 @@ import egoist.protocol.PeerConfig;
 import egoist.protocol.parameter.Durations;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
-import egoist.protocol.parameter.Registry;
-import egoist.protocol.policy.WiringPolicy;
-import egoist.sim.scenario.ScenarioRegistries;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -19,10 +16,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * The settings of the member through which an overlay is recorded.
  *
- * @param policy the name of a built-in policy, or the file name of the operator's own
  * @param reportedPolicy the policy as the status names it
- * @param bothWays whether the policy uses links both ways; a member up to version 0.7 does not report it
- * @param policyValues the parameters that the operator gave the policy
  * @param protocol the keys whose values differ from the defaults of a node of this version
  * @param notes what the member did not report, and what a scenario cannot express
  */
@@ -30,11 +24,8 @@ record NodeSetup(
         String id,
         String name,
         String overlay,
-        int degree,
-        String policy,
+        MemberPolicy policy,
         String reportedPolicy,
-        boolean bothWays,
-        Map<String, String> policyValues,
         Map<String, String> protocol,
         List<String> notes) {
 
@@ -81,17 +72,19 @@ record NodeSetup(
                     .filter(key -> PeerConfig.nodeDefaults().containsKey(key.name()))
                     .forEach(key -> protocol.putIfAbsent(key.name(), String.valueOf(key.defaultValue())));
         }
+        policy.remove("as");
         String named = Optional.ofNullable(policy.remove("policy"))
                 .orElse(status.path("policy").asString(""));
         return new NodeSetup(
                 status.path("id").asString(""),
                 name,
                 status.path("overlay").asString(""),
-                status.path("k").asInt(1),
-                named.replaceFirst("^.*[/\\\\]", ""),
+                new MemberPolicy(
+                        named,
+                        policy,
+                        config.path("bothWays").asBoolean(false),
+                        status.path("k").asInt(1)),
                 status.path("policy").asString(""),
-                config.path("bothWays").asBoolean(false),
-                policy,
                 differences(protocol, notes),
                 notes);
     }
@@ -114,13 +107,10 @@ record NodeSetup(
         return different;
     }
 
-    /** Returns the policy if it is built in. The API does not hand out an operator's program. */
-    Optional<WiringPolicy> builtIn() {
-        Registry<WiringPolicy> policies = ScenarioRegistries.standard().policies();
+    /** @throws UserError if this version does not accept the options of the member's policy */
+    void checkPolicy() {
         try {
-            return policies.names().contains(policy)
-                    ? Optional.of(policies.get(policy).create(new HashMap<>(policyValues)))
-                    : Optional.empty();
+            policy.builtIn();
         } catch (IllegalArgumentException e) {
             throw new UserError("this version cannot simulate the policy of " + name + ": " + e.getMessage(), e);
         }

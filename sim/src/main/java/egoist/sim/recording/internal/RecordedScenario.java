@@ -1,20 +1,16 @@
 package egoist.sim.recording.internal;
 
+import static egoist.sim.recording.internal.ScenarioText.quoted;
+import static egoist.sim.recording.internal.ScenarioText.scalar;
+import static egoist.sim.recording.internal.ScenarioText.some;
+
 import egoist.protocol.parameter.Durations;
 import egoist.protocol.parameter.Parameters;
-import egoist.protocol.policy.WiringPolicy;
-import egoist.protocol.policy.internal.EntryLimits;
-import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.report.Numbers;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.function.IntPredicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Writes the scenario that simulates a recorded overlay, and says where it may differ from that overlay. */
 final class RecordedScenario {
@@ -26,19 +22,17 @@ final class RecordedScenario {
     /** The variation of delays above which a note says that the simulation lacks it. */
     private static final double NOISY = 0.1;
 
-    private static final int MAX_LISTED = 8;
-
     private final Recording recording;
     private final NodeSetup setup;
     private final List<String> names;
-    private final Optional<WiringPolicy> policy;
+    private final RecordedPolicies policies;
     private final int[][] delays;
 
     RecordedScenario(Recording recording, int[][] delays) {
         this.recording = recording;
         this.setup = recording.setup;
         this.names = recording.names();
-        this.policy = setup.builtIn();
+        this.policies = new RecordedPolicies(recording);
         this.delays = delays;
     }
 
@@ -52,15 +46,7 @@ final class RecordedScenario {
                         + setup.name() + "."));
         lines.add("mode: protocol");
         lines.add("peers: " + names.size());
-        lines.add("k: " + degree());
-        Map<String, String> chosen = new LinkedHashMap<>(Map.of("policy", setup.policy()));
-        chosen.putAll(setup.policyValues());
-        if (PolicyProfile.orOwn(setup.policy()).has(PolicyProfile.Trait.OTHER_SYSTEM)
-                && policy.orElseThrow().connectivity() == WiringPolicy.Connectivity.RING) {
-            // A node keeps the ring that the simulator would leave out.
-            chosen.put(EntryLimits.RING.name(), "true");
-        }
-        lines.add("policies: [" + flow(chosen) + "]");
+        lines.addAll(policies.lines());
         lines.add("seeds: 5");
         lines.add("network:");
         lines.add("  latency: {model: matrix, file: " + delayFile
@@ -94,23 +80,8 @@ final class RecordedScenario {
         if (recording.hasChurn()) {
             overrides.add("churn.begin=0s");
         }
-        if (policy.isEmpty()) {
-            // The recorded links are measured without running any policy, so only the label matters.
-            overrides.add("policies=[{policy: k-random, as: " + quoted(setup.policy()) + "}]");
-            overrides.add("k=" + Math.min(degree(), names.size() - 1));
-        }
+        overrides.addAll(policies.overridesForMeasuring());
         return overrides;
-    }
-
-    /**
-     * A node accepts a k that its overlay is too small for, but a scenario does not. Two-way links count twice, and only
-     * the simulator lets some peers open a further one for an odd k.
-     */
-    private int degree() {
-        int others = names.size() - 1;
-        return usesLinksBothWays()
-                ? 2 * Math.min(Math.max(1, setup.degree() / 2), others)
-                : Math.min(setup.degree(), others);
     }
 
     private long warmupMicros() {
@@ -130,16 +101,14 @@ final class RecordedScenario {
 
     /** Returns whether announcements also list links that their origin did not open. */
     boolean usesLinksBothWays() {
-        return policy.map(each -> each.linkUse() == WiringPolicy.LinkUse.BOTH_WAYS)
-                .orElse(setup.bothWays());
+        return policies.useLinksBothWays();
     }
 
     /** Returns what the member could not see, and what else a reader of the recording should know. */
     List<String> notes() {
         List<String> notes = new ArrayList<>();
-        notes.add(
-                "members do not announce their settings, so the scenario gives all of them the policy, k and protocol settings of "
-                        + setup.name());
+        notes.add("members do not announce their protocol settings, so the scenario gives all of them those of "
+                + setup.name());
         notes.add(
                 "control traffic, packet loss and changes of delays are not recorded; each link counts with the median delay of its pair");
         notes.add("the history has the differences between samples " + Durations.text(recording.sampleMicros)
@@ -152,10 +121,10 @@ final class RecordedScenario {
                     + " within such noise, so the simulation will be too good unless you add 'network.jitter'");
         }
         notes.addAll(setup.notes());
-        addPolicyNotes(notes);
+        notes.addAll(policies.notes());
         if (recording.ringShare() > 0) {
             notes.add("the ring held about " + (int) Math.ceil(100 * recording.ringShare()) + " % of the links, which "
-                    + setup.policy() + " did not choose");
+                    + setup.policy().name() + " did not choose");
         }
         long unknown = IntStream.range(0, names.size())
                 .mapToLong(a -> IntStream.range(0, a)
@@ -193,53 +162,5 @@ final class RecordedScenario {
                 .filter(hidden)
                 .anyMatch(a ->
                         IntStream.range(0, a).filter(hidden).anyMatch(b -> delays[a][b] != MeasuredDelays.UNKNOWN));
-    }
-
-    private void addPolicyNotes(List<String> notes) {
-        if (policy.isEmpty()) {
-            notes.add("the policy " + setup.policy()
-                    + " is not built in; copy its file beside the scenario, and run 'egoist sim allow' on that folder");
-        }
-        if (usesLinksBothWays()) {
-            notes.add(
-                    "links are used both ways, and announcements do not say which end chose one, so the rewirings per epoch are not reported"
-                            + " and the history has each link twice");
-        } else if (policy.isPresent()) {
-            int most = policy.get().degree(setup.degree(), names.size(), 1);
-            List<String> more = recording.last().links().entrySet().stream()
-                    .filter(member -> member.getValue().length
-                            > Math.max(most, policy.get().degree(setup.degree(), names.size())))
-                    .map(member -> names.get(member.getKey()))
-                    .toList();
-            if (!more.isEmpty()) {
-                notes.add("these members have more links than k = " + setup.degree()
-                        + " allows, so their settings may differ; describe them under 'groups': " + some(more));
-            }
-        }
-        if (degree() < setup.degree()) {
-            notes.add("k is " + degree() + " instead of " + setup.degree() + ", which gives each of " + names.size()
-                    + " members the same links");
-        }
-    }
-
-    private static String some(List<String> names) {
-        return names.stream().limit(MAX_LISTED).collect(Collectors.joining(", "))
-                + (names.size() > MAX_LISTED ? ", ..." : "");
-    }
-
-    private static String flow(Map<String, String> values) {
-        return values.entrySet().stream()
-                .map(each -> scalar(each.getKey()) + ": " + scalar(each.getValue()))
-                .collect(Collectors.joining(", ", "{", "}"));
-    }
-
-    /** The API reports every value as text, so numbers and flags must stay unquoted to keep their types. */
-    private static String scalar(String value) {
-        return value.matches("[A-Za-z0-9_.+-]+%?") ? value : quoted(value);
-    }
-
-    /** A JSON string is also a YAML string. */
-    private static String quoted(String text) {
-        return JsonMapper.shared().writeValueAsString(text);
     }
 }

@@ -54,7 +54,7 @@ public final class Recorder {
     public Recorder(MemberApi api, long sampleMicros, Consumer<String> progress) throws IOException {
         NodeSetup setup = NodeSetup.of(api.get("/v1/status"), api.get("/v1/config"));
         // Whatever would fail after the recording should fail before it.
-        setup.builtIn();
+        setup.checkPolicy();
         setup.protocolParameters();
         api.get("/v1/measurements");
         this.api = api;
@@ -116,10 +116,9 @@ public final class Recorder {
                     + status.path("notReady").asString(""));
             return;
         }
-        if (status.path("k").asInt() != recording.setup.degree()
+        if (status.path("k").asInt() != recording.setup.policy().degree()
                 || !status.path("policy").asString("").equals(recording.setup.reportedPolicy())) {
-            recording.notes.add(recording.setup.name()
-                    + " changed its policy or k during the recording; the scenario has those of the start");
+            recording.noteChange(recording.setup.name());
         }
         recording.add(at, api.get("/v1/members"), api.get("/v1/lsdb"));
         recording.addRing(status);

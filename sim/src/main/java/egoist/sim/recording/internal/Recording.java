@@ -4,6 +4,7 @@ import egoist.sim.network.internal.PeerResolver;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -30,11 +31,18 @@ public final class Recording {
     final List<Sample> samples = new ArrayList<>();
     final MeasuredDelays delays = new MeasuredDelays();
 
+    /** The first settings that each member announced, by its id. */
+    final Map<String, MemberPolicy> policies = new HashMap<>();
+
     /** Notes on events during the recording. */
     final Set<String> notes = new LinkedHashSet<>();
 
     private final Map<String, Integer> numbers = new HashMap<>();
     private final List<Member> members = new ArrayList<>();
+
+    /** The ids of members that have announced costs which are not delays. */
+    private final Set<String> otherMetric = new HashSet<>();
+
     private int departures;
     private int failures;
 
@@ -70,6 +78,7 @@ public final class Recording {
             String id = member.path("id").asString("");
             String state = member.path("state").asString("");
             if (state.equals("alive")) {
+                addSettings(id, member);
                 links.put(
                         remember(new Member(
                                 id,
@@ -93,6 +102,23 @@ public final class Recording {
         samples.add(new Sample(atMicros, links));
     }
 
+    private void addSettings(String id, JsonNode member) {
+        String name = member.path("name").asString("");
+        MemberPolicy.announced(member).ifPresent(policy -> {
+            if (!policies.computeIfAbsent(id, first -> policy).equals(policy)) {
+                noteChange(name);
+            }
+        });
+        String metric = member.path("metric").asString("unknown");
+        if (!metric.equals("delay") && !metric.equals("unknown") && otherMetric.add(id)) {
+            notes.add(name + " has the metric " + metric + ", but the scenario lets it choose its links by delay");
+        }
+    }
+
+    void noteChange(String member) {
+        notes.add(member + " changed its policy or k during the recording; the scenario has those of the start");
+    }
+
     /** Counts the ring's links in the document {@code /v1/status}. Members before version 0.7 report none. */
     void addRing(JsonNode status) {
         memberSamples += last().links.size();
@@ -111,8 +137,10 @@ public final class Recording {
                 .filter(link ->
                         link.path("counted").asLong(0) >= 0 && number(link) != from && alive.contains(number(link)))
                 .toList();
-        open.forEach(
-                link -> delays.announced(from, number(link), link.path("cost").asInt(-1)));
+        if (!otherMetric.contains(members.get(from).id)) {
+            open.forEach(link ->
+                    delays.announced(from, number(link), link.path("cost").asInt(-1)));
+        }
         return open.stream().mapToInt(this::number).distinct().sorted().toArray();
     }
 
