@@ -3,13 +3,14 @@ name: what-if
 description: >
   What would more links or another policy do for the overlay that you operate? Collect its round-trip times with 'egoist node
   measurements --out mine.csv' or 'egoist sim record', and pass them with --set network.latency.file=mine.csv. The row 'today' has
-  the overlay's present links, whatever k is. Without a file, the scenario uses 21 AWS regions, a data set that is downloaded on
-  first use.
+  the overlay's present links, and its rivals get as many, in the same directions. To try more, add --set k=6,8. Without a file, the
+  scenario uses 21 AWS regions, a data set that is downloaded on first use.
 mode: game
 peers: all
-k: 2..4
+k: today
 metric: delay
 policies: [best-response, k-closest, k-random, k-regular, full-mesh]
+today-both-ways: [best-response-both-ways, bounded-best-response, close-random, random-regular, full-mesh]
 today: true
 seeds: 10
 seed: 1

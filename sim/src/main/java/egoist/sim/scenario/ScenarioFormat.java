@@ -80,7 +80,7 @@ public final class ScenarioFormat {
                         "in mode protocol, overlay: peers choose their links; flood: peers announce fixed links,"
                                 + " as a benchmark for simulators")),
                 peers(),
-                sweep("k", 1, MAX_PEERS - 1, "number of links per peer; several values make a grid"),
+                degree(),
                 new Key(
                         "metric",
                         new Shape.Several(
@@ -121,6 +121,7 @@ public final class ScenarioFormat {
                         true,
                         "the wiring policies to compare"),
                 Key.of(TodaysLinks.parameter()),
+                TodaysRivals.key(),
                 GroupFormat.key(policy, churn(registries, programs), MAX_PEERS),
                 new Key(
                         "sweep",
@@ -235,9 +236,12 @@ public final class ScenarioFormat {
                 "peers", new Shape.Sweep(number, MeasuredPeers.WORDS, "all"), MeasuredPeers.ALL, false, description);
     }
 
-    private static Key sweep(String name, int min, int max, String description) {
-        Parameter parameter = Parameter.integer(name, null, min, max, description);
-        return new Key(name, new Shape.Sweep(parameter), null, true, description);
+    private static Key degree() {
+        String description =
+                "number of links per peer; several values make a grid; today: as many as in the row 'today', or "
+                        + TodaysRivals.USUAL_DEGREES + " without its file";
+        Parameter number = Parameter.integer("k", null, 1, MAX_PEERS - 1, description);
+        return new Key("k", new Shape.Sweep(number, TodaysLinks.KEY, ""), null, true, description);
     }
 
     private static Key duration(String name, String value, String min, String description) {

@@ -72,11 +72,15 @@ public final class ScenarioReader {
         this.registries = registries;
         Format format = ScenarioFormat.of(registries, programs);
         this.checks = new ScenarioChecks(registries);
-        this.reader = new ConfigReader(
-                format,
-                section -> section.word("peers") == null
-                        ? checks.problems(section)
-                        : MeasuredPeers.problems(section, registries));
+        this.reader = new ConfigReader(format, this::problems);
+    }
+
+    /** Most checks need numbers, so they wait until the words for {@code peers} and {@code k} are resolved. */
+    private List<Problem> problems(Section section) {
+        if (section.word("peers") != null) {
+            return MeasuredPeers.problems(section, registries);
+        }
+        return section.word("k") == null ? checks.problems(section) : List.of();
     }
 
     /**
@@ -182,8 +186,11 @@ public final class ScenarioReader {
     /** @param axes those of the sweep if {@code given} has replaced their values by a point's; otherwise empty */
     private Checked<Scenario> read(Path file, Source source, List<GivenSetting> given, Point point, List<Axis> axes) {
         Checked<Section> section = reader.readGiven(source, given);
+        List<GivenSetting> all = new ArrayList<>(given);
+        if (section.value() != null && all.addAll(TodaysRivals.settings(section.value(), registries))) {
+            section = reader.readGiven(source, all);
+        }
         if (section.value() != null && section.value().word("peers") != null) {
-            List<GivenSetting> all = new ArrayList<>(given);
             all.addAll(MeasuredPeers.numbers(section.value(), registries));
             section = reader.readGiven(source, all);
         }

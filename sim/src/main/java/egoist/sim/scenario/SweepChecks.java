@@ -31,6 +31,7 @@ final class SweepChecks {
             "seeds",
             "policies",
             TodaysLinks.KEY,
+            TodaysRivals.BOTH_WAYS_KEY,
             "sweep",
             "where");
 

@@ -39,7 +39,7 @@ final class TodaysLinks {
         return wanted ? scenario.network().latency().data().stream().findFirst() : Optional.empty();
     }
 
-    private static Path links(FileSummary delays) {
+    static Path links(FileSummary delays) {
         return delays.file()
                 .resolveSibling(String.valueOf(delays.file().getFileName()).replaceFirst("(?i)(\\.csv)?(\\.gz)?$", "")
                         + ".links.csv");
@@ -67,8 +67,19 @@ final class TodaysLinks {
     }
 
     static List<String> notes(Scenario scenario) {
-        return delays(scenario).map(delays -> obstacle(scenario, delays)).filter(why -> !why.isEmpty()).stream()
-                .map(why -> "the row '" + KEY + "' with the overlay's present links is left out: " + why)
+        FileSummary delays = delays(scenario).orElse(null);
+        if (delays == null) {
+            return List.of();
+        }
+        String why = obstacle(scenario, delays);
+        if (!why.isEmpty()) {
+            return List.of("the row '" + KEY + "' with the overlay's present links is left out: " + why);
+        }
+        return TodaysRivals.beside(delays).stream()
+                .filter(rivals -> !scenario.degrees().equals(List.of(rivals.degree())))
+                .map(rivals ->
+                        "the row '" + KEY + "' has the same links whatever k is; its rivals have as many only with k = "
+                                + rivals.degree())
                 .toList();
     }
 

@@ -13,7 +13,7 @@
  *       {@code SweepChecks}, then {@code WorldChecks}; {@code ScenarioCodes} explains them.
  *   <li>Notes on valid but surprising settings: {@code Unused} with {@code UnusedRules}, {@code Repeats},
  *       {@code OtherWorlds} with {@code PeerNotes}, {@code Engines}.
- *   <li>Inputs that depend on data files: {@code MeasuredPeers}, {@code NumberRows}.
+ *   <li>Inputs that depend on data files: {@code MeasuredPeers}, {@code TodaysRivals}, {@code NumberRows}.
  * </ul>
  *
  * <h2>Threads</h2>

@@ -1,22 +1,110 @@
 package egoist.sim.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.cli.ExitCodes;
+import egoist.sim.report.Summary;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows.PeerPlace;
+import egoist.sim.result.ResultColumn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs {@code scenarios/what-if.yaml} on files in the format of {@code egoist node measurements --out}. */
 class WhatIfTest {
     @TempDir
     private Path folder;
+
+    /** Writes members at random points of a line. Each opens links to the next ones by number, whatever their delays. */
+    private String overlay(int members, int opened, boolean bothWays) throws IOException {
+        int[] places = new Random(members).ints(members, 0, 200).toArray();
+        List<String> rows = new ArrayList<>();
+        Set<String> links = new TreeSet<>();
+        for (int from : IntStream.range(0, members).toArray()) {
+            rows.add(IntStream.range(0, members)
+                    .mapToObj(to -> to == from ? "0.0" : 4 + Math.abs(places[from] - places[to]) + ".5")
+                    .collect(Collectors.joining(",")));
+            for (int step = 1; step <= opened; step++) {
+                int to = (from + step) % members;
+                links.add(from + "," + to);
+                if (bothWays) {
+                    links.add(to + "," + from);
+                }
+            }
+        }
+        Files.writeString(folder.resolve("mine.links.csv"), "from,to\n" + String.join("\n", links) + "\n");
+        return "--set=network.latency.file=" + Files.write(folder.resolve("mine.csv"), rows);
+    }
+
+    private Run whatIf(String... settings) {
+        List<String> arguments = new ArrayList<>(
+                List.of("run", "../scenarios/what-if.yaml", "--set=seeds=2", "--out=" + folder.resolve("out")));
+        arguments.addAll(List.of(settings));
+        return Run.egoist(arguments.toArray(String[]::new)).expect(ExitCodes.OK);
+    }
+
+    private List<Summary.Row> rows() {
+        return ResultFolder.open(folder.resolve("out")).summary();
+    }
+
+    private Summary.Row row(String policy) {
+        return rows().stream()
+                .filter(row -> row.policy().equals(policy))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, 3, true", "13, 2, true", "20, 5, false", "9, 2, false"})
+    void rivalsHaveAsManyLinksInTheSameDirections(int members, int opened, boolean bothWays) throws IOException {
+        whatIf(overlay(members, opened, bothWays));
+        int links = members * opened * (bothWays ? 2 : 1);
+        assertEquals(6, rows().size());
+        rows().stream()
+                .filter(row -> !row.policy().equals("full-mesh"))
+                .forEach(
+                        row -> assertEquals(links, row.value(ResultColumn.DIRECTED_LINKS), 0.05 * links, row.policy()));
+        Summary.Row rival = row(bothWays ? "best-response-both-ways" : "best-response");
+        assertTrue(rival.cost().mean() < 0.9 * row("today").cost().mean());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 1", "3, 1", "4, 2", "5, 2"})
+    void aSmallOverlayInWhichAllAreLinkedHasRivalsToo(int members, int opened) throws IOException {
+        whatIf(overlay(members, opened, true));
+        assertEquals(row("full-mesh").cost().mean(), row("today").cost().mean(), 1e-6);
+        assertEquals(6, rows().size());
+    }
+
+    @Test
+    void theCommandLineChoosesOtherRivalsAndIsToldTheFairK() throws IOException {
+        Run run = whatIf(overlay(10, 3, true), "--set=k=2", "--set=policies=k-random");
+        assertEquals(20, row("k-random").value(ResultColumn.DIRECTED_LINKS));
+        assertEquals(2, rows().size());
+        assertTrue(run.err().replaceAll("\\s+", " ").contains("as many only with k = 6"), run.err());
+        Run.egoist("verify", folder.resolve("out").toString()).expect(ExitCodes.OK);
+    }
+
+    @Test
+    void withoutLinksThereAreThreeValuesOfK() throws IOException {
+        String delays = overlay(6, 1, true);
+        Files.delete(folder.resolve("mine.links.csv"));
+        whatIf(delays);
+        assertEquals(3 * 5, rows().size());
+    }
 
     /**
      * Four nodes in a line. Direct links that skip a neighbour are slower than the line, so a full mesh costs the same
