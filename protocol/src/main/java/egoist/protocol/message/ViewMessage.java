@@ -252,7 +252,10 @@ public sealed interface ViewMessage extends Message {
      */
     @Internal
     record BriefDistances(long clockMicros, long[] entries) implements ViewMessage {
-        /** The significant bits of such a number. The first is implied, which leaves five bits for the exponent. */
+        /**
+         * The number of significant bits in a two-byte hash or distance. The leading bit is not stored, which leaves
+         * five bits for the exponent.
+         */
         public static final int PRECISION = 12;
 
         @Override

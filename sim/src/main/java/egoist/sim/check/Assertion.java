@@ -1,6 +1,7 @@
 package egoist.sim.check;
 
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.check.internal.Doubts;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.NumberStyle;
@@ -285,7 +286,7 @@ public final class Assertion {
                             }
                         });
                     }
-                } catch (IllegalArgumentException e) {
+                } catch (RefusalException e) {
                     reasons.add(String.valueOf(e.getMessage()));
                 }
             }

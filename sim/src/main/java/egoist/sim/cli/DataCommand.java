@@ -3,6 +3,7 @@ package egoist.sim.cli;
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.cli.internal.Terminal;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.data.DataException;
 import egoist.sim.data.DataFile;
 import egoist.sim.data.FileSummary;
@@ -119,7 +120,7 @@ final class DataCommand implements Callable<Integer> {
                     e.getMessage() + "; 'egoist sim explain " + ScenarioCodes.DATA.id()
                             + "' lists the formats and settings",
                     e);
-        } catch (IllegalArgumentException e) {
+        } catch (RefusalException e) {
             throw new UserError("--set: " + e.getMessage(), e);
         }
         Terminal.say(print, new FileSummary(file, network.understood()).line());

@@ -3,6 +3,7 @@ package egoist.sim.cli;
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.config.Nearest;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.dataset.DataSet;
 import egoist.sim.dataset.DataSets;
 import java.io.PrintWriter;
@@ -59,7 +60,7 @@ final class DataGetCommand implements Callable<Integer> {
                 try {
                     out.println(sets.fetch(set, file));
                     out.flush();
-                } catch (IllegalArgumentException e) {
+                } catch (RefusalException e) {
                     throw new UserError(String.valueOf(e.getMessage()), e);
                 }
             }

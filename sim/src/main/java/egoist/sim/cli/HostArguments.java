@@ -4,6 +4,7 @@ import egoist.cli.UserError;
 import egoist.cli.internal.Terminal;
 import egoist.config.Checked;
 import egoist.config.Source;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.parameter.Durations;
 import egoist.sim.realtime.internal.Host;
 import egoist.sim.realtime.internal.HostInput;
@@ -111,7 +112,7 @@ final class HostArguments {
         try {
             Duration longest = Duration.ofMillis(Durations.micros(timeout) / 1000);
             return new Hosts.Setup(hosts, place(hosts), key(), peers, inputs, longest, progress);
-        } catch (IllegalArgumentException e) {
+        } catch (RefusalException e) {
             throw new UserError("--wait: " + e.getMessage(), e);
         }
     }

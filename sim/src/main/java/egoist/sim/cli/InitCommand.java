@@ -3,6 +3,7 @@ package egoist.sim.cli;
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.config.Nearest;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.program.AllowedFolders;
 import egoist.sim.program.PolicyTemplate;
 import egoist.sim.run.RunFolder;
@@ -101,7 +102,7 @@ final class InitCommand implements Callable<Integer> {
                     rule ? PolicyTemplate.ruleText(file) : PolicyTemplate.text(file),
                     StandardCharsets.UTF_8,
                     StandardOpenOption.CREATE_NEW);
-        } catch (IllegalArgumentException e) {
+        } catch (RefusalException e) {
             throw new UserError(String.valueOf(e.getMessage()), e);
         }
         Path allowed = AllowedFolders.ofUser().allow(folder);

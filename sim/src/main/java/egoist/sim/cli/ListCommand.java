@@ -8,6 +8,7 @@ import egoist.config.InvalidProgramException;
 import egoist.config.Shape;
 import egoist.config.Source;
 import egoist.config.internal.YamlEditor;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.forwarding.ForwardingRules;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.parameter.Parameter;
@@ -253,7 +254,7 @@ final class ListCommand implements Callable<Integer> {
                     .orElse("")
                     .strip()
                     .replaceAll("\\s+", " ");
-        } catch (IllegalArgumentException e) {
+        } catch (RefusalException e) {
             return "not a scenario; 'egoist sim validate' says why";
         }
     }

@@ -140,7 +140,7 @@ final class PlotCommand implements Callable<Integer> {
                 listed.println(Files.writeString(target.resolve("path-costs.tex"), LatexTable.of(folder)));
             }
             return ExitCodes.OK;
-        } catch (IllegalArgumentException e) {
+        } catch (RefusalException e) {
             throw new UserError("plot: " + e.getMessage(), e);
         } catch (InvalidResultsException e) {
             throw new UserError(String.valueOf(e.getMessage()), e);

@@ -6,7 +6,7 @@ import egoist.config.Source;
 import egoist.sim.dataset.DataSets;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.run.ShippedScenarios;
-import egoist.sim.run.internal.HostFiles;
+import egoist.sim.run.internal.SimulationFile;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.ScenarioReader;
 import egoist.sim.scenario.ScenarioRegistries;
@@ -87,7 +87,7 @@ final class ScenarioArguments {
                                 source.text(),
                                 overrides(),
                                 Path.of(""),
-                                HostFiles.relocation(file(), source.text()));
+                                SimulationFile.relocation(file(), source.text()));
         if (checked.value() == null) {
             print(checked.problems(), err);
         }

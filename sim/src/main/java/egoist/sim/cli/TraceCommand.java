@@ -3,6 +3,7 @@ package egoist.sim.cli;
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.cli.internal.Terminal;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.parameter.Durations;
 import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.report.results.InvalidResultsException;
@@ -104,7 +105,7 @@ final class TraceCommand implements Callable<Integer> {
             return ExitCodes.OK;
         } catch (IOException e) {
             throw new UserError("cannot collect the cells of an unfinished run: " + RunFolder.reason(e), e);
-        } catch (InvalidResultsException | IllegalArgumentException e) {
+        } catch (InvalidResultsException | RefusalException e) {
             throw new UserError(String.valueOf(e.getMessage()), e);
         }
     }
@@ -112,7 +113,7 @@ final class TraceCommand implements Callable<Integer> {
     private static double seconds(String option, String text) {
         try {
             return Durations.micros(text) / 1e6;
-        } catch (IllegalArgumentException e) {
+        } catch (RefusalException e) {
             throw new UserError(option + ": " + e.getMessage(), e);
         }
     }

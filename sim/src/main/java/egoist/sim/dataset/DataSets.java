@@ -34,7 +34,7 @@ public final class DataSets {
      * The downloads that have failed, which are not tried again. A sweep reads its scenario once for each combination
      * of parameters, and must not wait for a failing download each time.
      */
-    private final Map<RemoteFile, IllegalArgumentException> failures = new HashMap<>();
+    private final Map<RemoteFile, RefusalException> failures = new HashMap<>();
 
     /**
      * Creates a cache that the environment configures.
@@ -109,14 +109,14 @@ public final class DataSets {
      * @throws IllegalArgumentException if that fails; the message explains how to supply the file by hand
      */
     public synchronized Path fetch(DataSet set, RemoteFile file) {
-        IllegalArgumentException earlier = failures.get(file);
+        RefusalException earlier = failures.get(file);
         if (earlier != null) {
             throw earlier;
         }
         if (!isCached(set, file)) {
             try {
                 download(set, file);
-            } catch (IllegalArgumentException e) {
+            } catch (RefusalException e) {
                 failures.put(file, e);
                 throw e;
             }

@@ -185,7 +185,7 @@ public final class FaultModels {
     private static PeerSet set(Parameters parameters, String name) {
         try {
             return PeerSet.withNames(parameters.text(name));
-        } catch (IllegalArgumentException e) {
+        } catch (RefusalException e) {
             throw new RefusalException("'" + name + "': " + e.getMessage(), e);
         }
     }

@@ -1,11 +1,11 @@
 package egoist.sim.result;
 
-import static egoist.sim.result.internal.ColumnBuilder.figure;
-
 import egoist.sim.game.EpochSample;
+import egoist.sim.result.internal.DeclaredOutcome;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -233,5 +233,66 @@ public record ResultColumn(
     @Override
     public String toString() {
         return name;
+    }
+
+    private static Builder figure(String name, String column) {
+        return new Builder(name, column);
+    }
+
+    /** Builds a figure. By default it is a number that is averaged over the seeds, and that no table shows. */
+    private static final class Builder {
+        private final String name;
+        private final String column;
+        private String meaning = "";
+        private Form form = Form.NUMBER;
+        private OverSeeds overSeeds = OverSeeds.MEAN;
+        private String title = "";
+        private String heading = "";
+        private int decimals;
+
+        Builder(String name, String column) {
+            this.name = name;
+            this.column = column;
+        }
+
+        Builder meaning(String meaning) {
+            this.meaning = meaning;
+            return this;
+        }
+
+        Builder form(Form form) {
+            this.form = form;
+            return this;
+        }
+
+        Builder overSeeds(OverSeeds overSeeds) {
+            this.overSeeds = overSeeds;
+            return this;
+        }
+
+        Builder title(String title) {
+            this.title = title;
+            return this;
+        }
+
+        Builder heading(String heading) {
+            this.heading = heading;
+            return this;
+        }
+
+        Builder decimals(int decimals) {
+            this.decimals = decimals;
+            return this;
+        }
+
+        /** Returns the figure, with the unit and the direction that {@code outcomes.txt} declares. */
+        ResultColumn build(ToDoubleFunction<RunSamples> value) {
+            Optional<DeclaredOutcome> declared = DeclaredOutcome.find(name);
+            String unit = declared.map(DeclaredOutcome::unit).orElse("");
+            boolean moreIsBetter =
+                    declared.filter(DeclaredOutcome::moreIsBetter).isPresent();
+            return new ResultColumn(
+                    name, column, unit, meaning, moreIsBetter, form, overSeeds, title, heading, decimals, value);
+        }
     }
 }

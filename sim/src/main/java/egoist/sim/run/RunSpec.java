@@ -3,11 +3,12 @@ package egoist.sim.run;
 import egoist.cli.UserError;
 import egoist.config.Checked;
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.report.internal.PolicyNotes;
-import egoist.sim.run.internal.HostFiles;
+import egoist.sim.run.internal.SimulationFile;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.ScenarioReader;
 import egoist.sim.scenario.ScenarioRegistries;
@@ -66,7 +67,7 @@ public record RunSpec(
      */
     public Checked<Sweep> sweep(OwnPrograms programs) {
         return new ScenarioReader(ScenarioRegistries.standard(), programs)
-                .readSweep(file, text, overrides, directory, HostFiles.relocation(file, text));
+                .readSweep(file, text, overrides, directory, SimulationFile.relocation(file, text));
     }
 
     /** Returns this specification with one more override, which takes precedence. */
@@ -84,7 +85,7 @@ public record RunSpec(
         try {
             chosen =
                     cells.stream().filter(cell -> condition.holds(cell.names())).toList();
-        } catch (IllegalArgumentException e) {
+        } catch (RefusalException e) {
             throw new UserError("--only: " + e.getMessage(), e);
         }
         if (chosen.isEmpty() && !cells.isEmpty()) {
@@ -143,7 +144,7 @@ public record RunSpec(
     private Condition condition() {
         try {
             return Condition.parse(only);
-        } catch (IllegalArgumentException e) {
+        } catch (RefusalException e) {
             throw new UserError("--only: " + e.getMessage(), e);
         }
     }

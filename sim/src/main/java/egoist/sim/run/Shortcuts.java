@@ -10,8 +10,8 @@ import egoist.sim.experiment.TimeEstimate;
 import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.report.Numbers;
-import egoist.sim.run.internal.HostFiles;
 import egoist.sim.run.internal.LivePlan;
+import egoist.sim.run.internal.SimulationFile;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.ScenarioReader;
 import egoist.sim.scenario.ScenarioRegistries;
@@ -171,7 +171,7 @@ final class Shortcuts {
                         spec.text(),
                         overrides,
                         spec.directory(),
-                        HostFiles.relocation(spec.file(), spec.text()))
+                        SimulationFile.relocation(spec.file(), spec.text()))
                 .value();
         return Optional.ofNullable(sweep).map(Grid::of);
     }

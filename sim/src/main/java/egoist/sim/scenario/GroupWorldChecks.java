@@ -60,6 +60,7 @@ final class GroupWorldChecks {
         try {
             SeedWorld.all(scenario).forEach(this::world);
         } catch (IllegalArgumentException e) {
+            RefusalException.rethrowIfBug(e);
             problems.add(
                     section.problem(ScenarioCodes.GROUPS_DO_NOT_FIT, GroupFormat.KEY, String.valueOf(e.getMessage())));
         }
@@ -104,6 +105,7 @@ final class GroupWorldChecks {
             try {
                 models(group, world);
             } catch (IllegalArgumentException e) {
+                RefusalException.rethrowIfBug(e);
                 throw new RefusalException("group " + group.name() + ": " + e.getMessage(), e);
             }
         }

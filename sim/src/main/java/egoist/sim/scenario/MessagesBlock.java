@@ -9,6 +9,7 @@ import egoist.config.Problem;
 import egoist.config.Section;
 import egoist.config.Shape;
 import egoist.config.Source;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.forwarding.ForwardingRules;
 import egoist.protocol.parameter.Durations;
 import egoist.protocol.parameter.Parameters;
@@ -108,7 +109,7 @@ final class MessagesBlock {
         for (Section own : withClasses(block).toList()) {
             try {
                 MessageLoad.of(values(block, own), MessageLoad.NONE.rule(), 1);
-            } catch (IllegalArgumentException e) {
+            } catch (RefusalException e) {
                 problems.add(own.blockProblem(ConfigCodes.NOT_TOGETHER, String.valueOf(e.getMessage())));
                 return;
             }

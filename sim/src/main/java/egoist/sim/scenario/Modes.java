@@ -6,6 +6,7 @@ import egoist.config.Problem;
 import egoist.config.Section;
 import egoist.config.Setting;
 import egoist.config.Shape;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.parameter.Parameter;
 import egoist.sim.sweep.Condition;
 import java.util.ArrayList;
@@ -70,7 +71,7 @@ final class Modes {
             return scenario.sound("where")
                     ? Condition.parse(scenario.parameters().text("where"))
                     : Condition.ALL;
-        } catch (IllegalArgumentException e) {
+        } catch (RefusalException e) {
             // SweepChecks reports the invalid condition.
             return Condition.ALL;
         }

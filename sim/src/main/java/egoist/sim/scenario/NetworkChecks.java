@@ -5,6 +5,7 @@ import egoist.config.Problem;
 import egoist.config.Section;
 import egoist.config.Setting;
 import egoist.config.Source;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.network.BandwidthModel;
 import egoist.sim.network.LatencyModel;
 import egoist.sim.network.internal.HostDelays;
@@ -78,7 +79,7 @@ final class NetworkChecks {
                             && !setting.value().isBlank()
                             && network.sound(HOST_DELAYS))
                     .forEach(setting -> HostDelays.parse(setting.value()));
-        } catch (IllegalArgumentException e) {
+        } catch (RefusalException e) {
             problems.add(network.problem(ConfigCodes.WRONG_TYPE, HOST_DELAYS, String.valueOf(e.getMessage())));
         }
     }

@@ -2,6 +2,7 @@ package egoist.sim.scenario;
 
 import egoist.config.Section;
 import egoist.config.Selection;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.sweep.Condition;
 import egoist.sim.sweep.Point;
 import java.util.ArrayList;
@@ -59,7 +60,7 @@ record SelectedCells(Section scenario, Point point) {
                 "" + cell.degree));
         try {
             return where.holds(names);
-        } catch (IllegalArgumentException e) {
+        } catch (RefusalException e) {
             // The condition is invalid, which the selection of a run's cells reports.
             return true;
         }

@@ -6,6 +6,7 @@ import egoist.config.Nearest;
 import egoist.config.Origin;
 import egoist.config.Problem;
 import egoist.config.Section;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.policy.Preference;
 import egoist.protocol.policy.internal.ForwardingPolicy;
@@ -206,6 +207,7 @@ final class WorldChecks {
                                 }
                             }));
         } catch (IllegalArgumentException e) {
+            RefusalException.rethrowIfBug(e);
             problems.add(Problem.of(
                     ConfigCodes.NOT_TOGETHER,
                     section.origin("policies", policy),
@@ -219,6 +221,7 @@ final class WorldChecks {
         try {
             return Optional.of(world.peersWith(test));
         } catch (IllegalArgumentException e) {
+            RefusalException.rethrowIfBug(e);
             return Optional.empty();
         }
     }
@@ -228,6 +231,7 @@ final class WorldChecks {
         try {
             SeedWorld.all(scenario).forEach(trial);
         } catch (IllegalArgumentException e) {
+            RefusalException.rethrowIfBug(e);
             problems.add(section.problem(ConfigCodes.NOT_TOGETHER, key, String.valueOf(e.getMessage())));
         }
     }

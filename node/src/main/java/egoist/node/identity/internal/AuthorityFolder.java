@@ -43,7 +43,10 @@ public final class AuthorityFolder implements Closeable {
     public static final String LIST = "ca.crl";
     public static final String LOCK = ".lock";
 
-    /** The maximum number of standard entries in a list for nodes, which leaves more than half of it for the revocations. */
+    /**
+     * The maximum number of X.509 serial numbers in the revocation list that nodes receive. The limit leaves more than
+     * half of {@link RevocationList#MAX_BYTES} for Egoist's own revocation records.
+     */
     private static final int MAX_SERIALS = 500;
     /** The maximum number of ids that replacements add for a name, so that a name invited daily cannot fill the list. */
     private static final int MAX_REPLACED_IDS = 16;

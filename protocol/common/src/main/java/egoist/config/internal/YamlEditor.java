@@ -1,5 +1,6 @@
 package egoist.config.internal;
 
+import egoist.protocol.error.internal.RefusalException;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -137,12 +138,12 @@ public final class YamlEditor {
             String line = e.getProblemMark()
                     .map(mark -> "line " + (mark.getLine() + 1))
                     .orElse("it");
-            throw new IllegalArgumentException(
+            throw new RefusalException(
                     line + " is not valid YAML: " + e.getProblem().replaceAll("\\p{Cntrl}", " "), e);
         } catch (YamlEngineException e) {
-            throw new IllegalArgumentException("it is not valid YAML", e);
+            throw new RefusalException("it is not valid YAML", e);
         }
-        throw new IllegalArgumentException("it does not consist of 'key: value' lines");
+        throw new RefusalException("it does not consist of 'key: value' lines");
     }
 
     private static @Nullable Entry find(@Nullable MappingNode map, String path) {
@@ -167,7 +168,7 @@ public final class YamlEditor {
     /** Returns the index after the value of an entry that is about to change. */
     private int end(Entry entry, String path) {
         if (isShared(entry.value) || isShared(entry.map)) {
-            throw new IllegalArgumentException("'" + path + "' has an anchor or is an alias: write its value in full");
+            throw new RefusalException("'" + path + "' has an anchor or is an alias: write its value in full");
         }
         return end(entry.key, entry.value);
     }

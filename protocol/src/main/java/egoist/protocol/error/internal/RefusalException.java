@@ -32,4 +32,11 @@ public class RefusalException extends IllegalArgumentException {
                         && Arrays.stream(failure.getStackTrace())
                                 .anyMatch(frame -> USER_CODE.equals(frame.getClassLoaderName())));
     }
+
+    /** Throws a failure again unless it {@linkplain #isRefusal is a refusal}. */
+    public static void rethrowIfBug(IllegalArgumentException failure) {
+        if (!isRefusal(failure)) {
+            throw failure;
+        }
+    }
 }

@@ -76,7 +76,7 @@ final class Linker {
         return table.count(OPENING) > 0;
     }
 
-    /** Changes the links that are not donated to the given ones. */
+    /** Replaces the links that the policy chose with those in {@code next}. Donated links stay. */
     void rewire(Wiring next, long height) {
         donating = false;
         int dropped = 0;

@@ -62,7 +62,7 @@ public final class PartialPeer implements OverlayPeer {
     private final Decisions decisions;
     private final LocalProblems problems;
 
-    /** Null unless the policy reads them. */
+    /** The facts about peers and links that a policy can request; null if this policy requests none. */
     private final @Nullable LocalFacts facts;
 
     /** Whether the policy has a rule for in-links, and so may accept a link although this peer is full. */

@@ -103,7 +103,10 @@ public final class HistoryLog {
         events.add(new OverlayEvent(nowMicros, kind, peer, other, cause));
     }
 
-    /** Records to which of the peers with two-way links a peer can send now. The ends of a link may disagree on that for long. */
+    /**
+     * Records the peers whose two-way links {@code peer} can now use in the reverse direction. This is logged
+     * separately, because the two ends of a link may long disagree on whether the link is open.
+     */
     public void sendsBack(long nowMicros, int peer, Wiring now) {
         Wiring before = Objects.requireNonNullElse(back.put(peer, now), Wiring.EMPTY);
         addBackEvents(nowMicros, Kind.CLOSE, peer, before, now);

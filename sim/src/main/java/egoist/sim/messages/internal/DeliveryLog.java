@@ -217,9 +217,9 @@ public final class DeliveryLog {
     }
 
     /**
-     * Records where a useful copy came from. It must precede the delivery.
+     * Records which peer sent a useful copy of a message. Call this method before recording the message's delivery.
      *
-     * @param hops the number of links that it has crossed, or {@link #NEXT_HOP}
+     * @param hops the number of links that the copy has crossed, or {@link #NEXT_HOP}
      */
     public void relayed(int peer, int source, long incarnation, long number, int sender, int hops) {
         Open message = rows == null ? null : byId.get(new Id(source, incarnation, number));

@@ -64,11 +64,7 @@ public final class GroupColumns {
     }
 
     private static ResultColumn column(String name, String column, String unit, ResultColumn.Form form) {
-        return new ColumnBuilder(name, column)
-                .unit(unit)
-                .form(form)
-                .title(name)
-                .decimals(2)
-                .build();
+        return new ResultColumn(
+                name, column, unit, "", false, form, ResultColumn.OverSeeds.MEAN, name, "", 2, run -> Double.NaN);
     }
 }

@@ -1,6 +1,8 @@
 package egoist.sim.result.internal;
 
 import egoist.sim.result.ResultColumn;
+import egoist.sim.result.ResultColumn.Form;
+import egoist.sim.result.ResultColumn.OverSeeds;
 
 /**
  * Describes a built-in result, a user's measure or a policy's record, for all readers of a run.
@@ -39,11 +41,17 @@ public record Outcome(
 
     /** Returns this outcome as a column, for which more is better if either it or the caller says so. */
     public ResultColumn column(boolean more) {
-        return new ColumnBuilder(name, name)
-                .unit(unit)
-                .moreIsBetter(more || moreIsBetter)
-                .title(title)
-                .decimals(2)
-                .build();
+        return new ResultColumn(
+                name,
+                name,
+                unit,
+                "",
+                more || moreIsBetter,
+                Form.NUMBER,
+                OverSeeds.MEAN,
+                title,
+                "",
+                2,
+                run -> Double.NaN);
     }
 }

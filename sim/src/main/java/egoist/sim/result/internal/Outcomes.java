@@ -3,15 +3,8 @@ package egoist.sim.result.internal;
 import egoist.protocol.metric.Metrics;
 import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.result.ResultColumn;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,32 +14,11 @@ import java.util.stream.Stream;
  */
 public final class Outcomes {
     private static final String METRIC = "metric";
-    private static final List<Declared> ALL = read();
-
-    /**
-     * One measure with one value of {@code at}.
-     *
-     * @param source what produces it, such as {@code churn} or an application
-     * @param name with the placeholders of the file
-     * @param showsAt whether other values of {@code at} have the same title
-     * @param omits {@code 0} if a run omits the measure when it is 0, or the name of the share that the mean leaves out, or empty
-     * @param worst what the results that it leaves out count as; empty if that is unknown
-     */
-    public record Declared(
-            String source,
-            String name,
-            Pattern pattern,
-            String unit,
-            String better,
-            String title,
-            boolean showsAt,
-            String omits,
-            String worst) {}
 
     private Outcomes() {}
 
-    public static List<Declared> all() {
-        return ALL;
+    public static List<DeclaredOutcome> all() {
+        return DeclaredOutcome.ALL;
     }
 
     /** Returns the column of {@code runs.csv} with a name, if there is one. */
@@ -72,18 +44,18 @@ public final class Outcomes {
 
     /** Describes a built-in outcome. */
     public static Outcome describe(String name) {
-        Optional<Declared> declared = find(name);
-        String omits = declared.map(Declared::omits).orElse("");
+        Optional<DeclaredOutcome> declared = find(name);
+        String omits = declared.map(DeclaredOutcome::omits).orElse("");
         boolean omitsZero = omits.equals("0");
         return new Outcome(
                 name,
-                declared.map(each -> title(each, name, each.showsAt)).orElse(name),
-                declared.map(Declared::unit).orElse(""),
-                declared.filter(each -> each.better.equals("more")).isPresent(),
+                declared.map(each -> title(each, name, each.showsAt())).orElse(name),
+                declared.map(DeclaredOutcome::unit).orElse(""),
+                declared.filter(DeclaredOutcome::moreIsBetter).isPresent(),
                 Outcome.Samples.OVERLAY,
                 omitsZero ? Outcome.Absence.ZERO : Outcome.Absence.NO_VALUE,
                 omitsZero ? "" : omits,
-                declared.map(Declared::worst).orElse(""));
+                declared.map(DeclaredOutcome::worst).orElse(""));
     }
 
     /** Returns the title of an outcome when it is read for groups. */
@@ -115,7 +87,7 @@ public final class Outcomes {
 
     /** Returns whether the metric decides if more is better, as it does for costs. */
     public static boolean followsMetric(String name) {
-        return find(name).filter(each -> each.better.equals(METRIC)).isPresent();
+        return find(name).filter(each -> each.better().equals(METRIC)).isPresent();
     }
 
     /** Returns the unit of an outcome under a metric; empty if it has none. */
@@ -127,57 +99,17 @@ public final class Outcomes {
     }
 
     /** Returns the declaration of an outcome, if it has one. */
-    public static Optional<Declared> find(String name) {
-        String plain = MeasureLabels.plain(name);
-        return ALL.stream()
-                .filter(each -> each.pattern.matcher(plain).matches())
-                .findFirst();
+    public static Optional<DeclaredOutcome> find(String name) {
+        return DeclaredOutcome.find(name);
     }
 
-    private static String title(Declared declared, String name, boolean showsAt) {
-        String title =
-                declared.pattern.matcher(MeasureLabels.plain(name)).replaceFirst(declared.title.replace("#", "$1"));
+    private static String title(DeclaredOutcome declared, String name, boolean showsAt) {
+        String title = declared.pattern()
+                .matcher(MeasureLabels.plain(name))
+                .replaceFirst(declared.title().replace("#", "$1"));
         String details = Stream.of(MeasureLabels.label(name), showsAt ? name.split(":", 2)[1] : "")
                 .filter(detail -> !detail.isEmpty())
                 .collect(Collectors.joining(", "));
         return details.isEmpty() ? title : title + " (" + details + ")";
-    }
-
-    private static List<Declared> read() {
-        List<Declared> all = new ArrayList<>();
-        try (InputStream in = Objects.requireNonNull(Outcomes.class.getResourceAsStream("outcomes.txt"))) {
-            String source = "";
-            for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .toList()) {
-                if (line.startsWith("[")) {
-                    source = line.substring(1, line.length() - 1);
-                } else if (!line.isEmpty() && !line.startsWith("//")) {
-                    add(source, line.split(" *\\| *", -1), all);
-                }
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return List.copyOf(all);
-    }
-
-    private static void add(String source, String[] fields, List<Declared> all) {
-        for (String at : fields[1].split(" ", -1)) {
-            String name = fields[0] + (at.equals("-") ? "" : ":" + at);
-            Pattern pattern =
-                    Pattern.compile(name.replaceAll("\\*|POLICY|GROUP", ".+").replace("#", "([0-9.]+)"));
-            boolean showsAt = !at.matches("-|all") && fields[1].matches(".* .*|\\*|POLICY|.*GROUP");
-            all.add(new Declared(
-                    source,
-                    name,
-                    pattern,
-                    fields[2],
-                    fields[3],
-                    fields[4],
-                    showsAt,
-                    fields.length > 5 ? fields[5] : "",
-                    fields.length > 6 ? fields[6] : ""));
-        }
     }
 }

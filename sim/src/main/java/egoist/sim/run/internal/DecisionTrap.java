@@ -3,6 +3,7 @@ package egoist.sim.run.internal;
 import egoist.cli.UserError;
 import egoist.config.InvalidProgramException;
 import egoist.program.internal.ScriptDebugger;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.InLinkRule;
 import egoist.protocol.policy.WiringPolicy;
@@ -65,6 +66,7 @@ public final class DecisionTrap {
             new Experiment(grid, List.of(cell)).run(cell, () -> sprung);
         } catch (IllegalArgumentException e) {
             if (!sprung) {
+                RefusalException.rethrowIfBug(e);
                 throw new UserError(cell + " failed before that decision: " + e.getMessage(), e);
             }
         }

@@ -39,7 +39,7 @@ record Judge(
     }
 
     record Pair(Candidate a, Candidate b) {
-        /** Identifies the difference, whichever side is A. */
+        /** Returns a key that is equal for the pairs (a, b) and (b, a). */
         Set<Treatment> key() {
             return Set.copyOf(List.of(a.treatment(), b.treatment()));
         }
