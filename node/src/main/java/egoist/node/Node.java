@@ -6,6 +6,7 @@ import egoist.node.driver.internal.PeerOutputs;
 import egoist.node.driver.internal.PeerSetup;
 import egoist.node.identity.GlobalId;
 import egoist.node.identity.internal.RevocationList;
+import egoist.node.internal.LinkSettings;
 import egoist.node.state.internal.DataDirectory;
 import egoist.node.stream.Distances;
 import egoist.node.stream.Streams;
@@ -100,7 +101,8 @@ public final class Node implements NodeView, AutoCloseable {
         try {
             opened = new OwnMachine(settings, config, harness, transport, rules, announcer);
             this.machine = opened;
-            this.snapshots = new SnapshotKeeper(machine, transport, announcer, clock, harness.statusSlowdown());
+            this.snapshots =
+                    new SnapshotKeeper(settings, machine, transport, announcer, clock, harness.statusSlowdown());
             PeerSetup setup = new PeerSetup(
                     machine::make,
                     config.policy(),
@@ -394,6 +396,11 @@ public final class Node implements NodeView, AutoCloseable {
     @Override
     public List<Member> members() {
         return now().members();
+    }
+
+    @Override
+    public Map<String, LinkSettings> linkSettings() {
+        return snapshots.linkSettings();
     }
 
     @Override

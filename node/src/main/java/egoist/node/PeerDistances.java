@@ -75,7 +75,8 @@ final class PeerDistances implements Distances {
             return false;
         }
         Map<GlobalId, Long> roundTrips = new HashMap<>();
-        for (int i = 0; i < vector.targets().length; i++) {
+        int delays = transport.reach().hasOtherMetric(from) ? 0 : vector.targets().length;
+        for (int i = 0; i < delays; i++) {
             roundTrips.put(transport.global(vector.targets()[i]), 2L * vector.costs()[i]);
         }
         question.answer.told(roundTrips);

@@ -2,12 +2,15 @@ package egoist.node;
 
 import egoist.node.driver.PeerDriver;
 import egoist.node.identity.Credentials;
+import egoist.node.internal.LinkSettings;
 import egoist.node.topic.Connectivity;
 import egoist.node.transport.NodeTransport;
 import egoist.node.transport.WallClock;
 import egoist.node.view.NodeStatus;
+import egoist.node.view.internal.MixedMetrics;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.overlay.OverlayEvent;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -26,6 +29,7 @@ final class SnapshotKeeper {
     /** The timeout for the first snapshot, long enough for the peer's thread to start on a busy machine. */
     private static final long FIRST_SNAPSHOT_SECONDS = 10;
 
+    private final LinkSettings own;
     private final OwnMachine machine;
     private final NodeTransport transport;
     private final Announcer announcer;
@@ -42,7 +46,14 @@ final class SnapshotKeeper {
      *
      * @param slowdown the factor by which the intervals are longer
      */
-    SnapshotKeeper(OwnMachine machine, NodeTransport transport, Announcer announcer, WallClock clock, int slowdown) {
+    SnapshotKeeper(
+            NodeSettings settings,
+            OwnMachine machine,
+            NodeTransport transport,
+            Announcer announcer,
+            WallClock clock,
+            int slowdown) {
+        this.own = LinkSettings.of(settings.peer());
         this.machine = machine;
         this.transport = transport;
         this.announcer = announcer;
@@ -83,10 +94,19 @@ final class SnapshotKeeper {
         transport.losses().leaving(now.leaving());
         machine.withPeer(peer ->
                 transport.losses().update(now.alive(), now.isLeaving() ? now.alive() : now.withPath(), now.left()));
+        machine.withPeer(peer ->
+                announcer.problems("metrics", MixedMetrics.problems(own.metric(), now.members(), linkSettings())));
         if (before != null) {
             announcer.changed(before, now);
         }
         return now;
+    }
+
+    /** Returns how each member chooses its links, by id. */
+    Map<String, LinkSettings> linkSettings() {
+        Map<String, LinkSettings> all = transport.reach().linkSettings();
+        all.put(transport.text(0), own);
+        return all;
     }
 
     private Connectivity connectivityOf(NodeSnapshot now) {

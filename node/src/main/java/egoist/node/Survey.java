@@ -40,10 +40,10 @@ final class Survey {
         this.driver = driver;
     }
 
-    /** Records a member's reply. Unsolicited replies are dropped. May be called from any thread. */
+    /** Records a member's reply. Drops one that is unsolicited or in another metric. Any thread may call it. */
     synchronized void heard(int from, RttVector answer) {
         Asked question = asked.remove(from);
-        if (question == null) {
+        if (question == null || transport.reach().hasOtherMetric(from)) {
             return;
         }
         Map<Integer, Integer> row = costs.computeIfAbsent(from, member -> new HashMap<>());

@@ -4,6 +4,7 @@ import egoist.cli.Columns;
 import egoist.cli.internal.Terminal;
 import egoist.node.client.internal.ApiClient;
 import egoist.node.client.internal.Texts;
+import egoist.node.internal.LinkSettings;
 import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
@@ -90,7 +91,11 @@ public final class MembersCommand extends Reading {
                 "id",
                 "reach",
                 "version",
-                certified ? "expires" : "");
+                certified ? "expires" : "",
+                ">k",
+                "metric",
+                "links",
+                "policy");
         String unit = document.path("unit").asString("");
         for (JsonNode member : document.path("members")) {
             columns.row(
@@ -106,10 +111,21 @@ public final class MembersCommand extends Reading {
                     member.path("id").asString(),
                     member.path("reach").asString(member.path("hidden").asBoolean() ? "hidden" : ""),
                     member.path("version").asString(""),
-                    expiry(member));
+                    expiry(member),
+                    member.path("k").asString(LinkSettings.UNKNOWN),
+                    member.path("metric").asString(LinkSettings.UNKNOWN),
+                    member.has("bothWays")
+                            ? LinkSettings.direction(member.path("bothWays").asBoolean())
+                            : LinkSettings.UNKNOWN,
+                    policy(member));
         }
         columns.print(out);
         document.path("certificateWarnings").forEach(warning -> Terminal.say(out, "warning: " + warning.asString()));
+    }
+
+    private static String policy(JsonNode member) {
+        String name = member.path("policy").asString(LinkSettings.UNKNOWN);
+        return member.path("policyEntry").asString(member.has("k") ? name + " (options unknown)" : name);
     }
 
     private static String expiry(JsonNode member) {

@@ -7,6 +7,7 @@ import egoist.node.client.internal.NodeExitCodes;
 import egoist.node.client.internal.Texts;
 import egoist.node.doctor.internal.MessageNotes;
 import egoist.node.doctor.internal.ReachNotes;
+import egoist.node.internal.LinkSettings;
 import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -168,12 +169,15 @@ public final class StatusCommand extends Reading {
     }
 
     private static void wiring(JsonNode status, String unit, PrintWriter out) {
+        String direction = status.has("bothWays")
+                ? ", links " + LinkSettings.direction(status.path("bothWays").asBoolean())
+                : "";
         line(
                 out,
                 "wiring",
-                status.path("policy").asString() + " on "
+                status.path("policyEntry").asString(status.path("policy").asString()) + " on "
                         + status.path("metric").asString() + ", k "
-                        + status.path("k").asInt() + ", every "
+                        + status.path("k").asInt() + direction + ", every "
                         + status.path("epochSeconds").asDouble() + " s");
         status.path("policyRecords")
                 .forEachEntry((name, value) -> line(out, "recorded", name + " = " + value.asDouble()));

@@ -1,6 +1,7 @@
 package egoist.node.http;
 
 import egoist.config.Setting;
+import egoist.node.internal.LinkSettings;
 import egoist.node.view.Access;
 import egoist.node.view.Announced;
 import egoist.node.view.Feed;
@@ -20,6 +21,7 @@ import egoist.node.view.PathHistory;
 import egoist.node.view.RoundTrip;
 import egoist.node.view.Traffic;
 import egoist.node.view.Ways;
+import egoist.node.view.internal.MixedMetrics;
 import egoist.protocol.PeerStatus;
 import egoist.protocol.message.Leaving;
 import egoist.protocol.policy.WiringPolicy;
@@ -28,8 +30,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -114,6 +118,7 @@ final class Documents {
         long upSeconds = Math.max(0, Duration.between(started, Instant.now()).toSeconds());
         document.put("uptimeSeconds", upSeconds);
         document.put("policy", status.policy());
+        policyDetails(document, view.linkSettings().get(status.id()));
         view.policyRecords().forEach(document.putObject("policyRecords")::put);
         document.put("metric", status.metric());
         document.put("unit", unit());
@@ -125,6 +130,28 @@ final class Documents {
         traffic(document.putObject("traffic"));
         new ReachDocuments(view.members()).status(document);
         return document;
+    }
+
+    private static void policyDetails(ObjectNode document, @Nullable LinkSettings settings) {
+        if (settings == null) {
+            return;
+        }
+        document.put("bothWays", settings.bothWays());
+        if (settings.hasOptions()) {
+            document.put("policyEntry", settings.policy().yaml());
+            settings.policy().options().forEach(document.putObject("policyOptions")::putPOJO);
+        }
+    }
+
+    private static void linkSettings(ObjectNode member, @Nullable LinkSettings settings) {
+        if (settings == null) {
+            member.put("policy", LinkSettings.UNKNOWN).put("metric", LinkSettings.UNKNOWN);
+        } else {
+            member.put("policy", settings.policy().name())
+                    .put("metric", settings.metric())
+                    .put("k", settings.degree());
+            policyDetails(member, settings);
+        }
     }
 
     static void problems(ObjectNode document, List<NodeProblem> problems) {
@@ -203,6 +230,7 @@ final class Documents {
         Map<String, Access.MemberCertificate> byId =
                 certificates.stream().collect(Collectors.toMap(Access.MemberCertificate::id, one -> one));
         ReachDocuments reach = new ReachDocuments(view.members());
+        Map<String, LinkSettings> stated = view.linkSettings();
         for (Member known : view.members()) {
             ObjectNode member = members.addObject()
                     .put("id", known.id())
@@ -223,6 +251,7 @@ final class Documents {
             if (certificate != null) {
                 member.put("certificateEnds", certificate.expiry().toString()).put("guest", !certificate.renewable());
             }
+            linkSettings(member, stated.get(known.id()));
             rule(member, known.id(), known.name());
             reach.member(member, known.id());
         }
@@ -273,6 +302,7 @@ final class Documents {
     ObjectNode lsdb(OverlayPicture snapshot, int only) {
         ObjectNode document = document().put("unit", unit());
         ArrayNode origins = document.putArray("origins");
+        Set<String> foreign = withOtherMetric();
         for (Announced announced : view.database()) {
             int position = snapshot.position(announced.origin());
             if (only >= 0 && position != only) {
@@ -291,8 +321,20 @@ final class Documents {
                     .forEach(link -> name(links.addObject(), snapshot, link.peer())
                             .put("cost", link.cost())
                             .put("counted", link.counted()));
+            if (foreign.contains(announced.origin())) {
+                links.forEach(link -> ((ObjectNode) link).remove("cost"));
+            }
         }
         return document;
+    }
+
+    /** Returns the ids of the members whose announced costs this node has replaced. */
+    private Set<String> withOtherMetric() {
+        String own = view.status().metric();
+        return view.linkSettings().entrySet().stream()
+                .filter(member -> !member.getValue().metric().equals(own))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 
     ObjectNode graph() {
@@ -403,6 +445,9 @@ final class Documents {
         name(document.putObject("from"), snapshot, from, id(snapshot, from));
         name(document.putObject("to"), snapshot, to, id(snapshot, to));
         RoundTrip.between(snapshot, from, to, view.status().metric())
+                .filter(trip -> trip.how().equals("measured")
+                        || trip.micros() < MixedMetrics.standInCost("delay")
+                        || withOtherMetric().isEmpty())
                 .ifPresent(trip -> document.put("rttMicros", trip.micros()).put("how", trip.how()));
         return document;
     }

@@ -336,6 +336,7 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
     String scrape() {
         overlay.registerNeighbors();
         overlay.registerLost();
+        overlay.registerMembers();
         streams.registerReasons();
         routes.update();
         messages.update();

@@ -1,9 +1,11 @@
 package egoist.node.http;
 
+import egoist.node.internal.LinkSettings;
 import egoist.node.view.DatabaseAges;
 import egoist.node.view.Link;
 import egoist.node.view.LinkHealth;
 import egoist.node.view.LostMember;
+import egoist.node.view.Member;
 import egoist.node.view.NodeView;
 import egoist.node.view.PathHistory;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -13,14 +15,16 @@ import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Metrics of a node's paths, link-state database, machine and neighbours. Only the series of current neighbours and of
- * the latest lost members have a peer label. They are removed when the link or the loss ends, so their number is bounded.
+ * Metrics of a node's paths, link-state database, machine and neighbours. The series of neighbours, live members and the
+ * latest lost members have a peer label. They end with the link, the membership or the loss, so their number is bounded.
  */
 final class OverlayMetrics {
     private static final int MAX_LOST = 32;
@@ -30,6 +34,7 @@ final class OverlayMetrics {
     private final MultiGauge depth;
     private final MultiGauge score;
     private final MultiGauge lostSince;
+    private final MultiGauge memberInfo;
 
     OverlayMetrics(NodeView view, PathHistory paths, MeterRegistry registry) {
         this.view = view;
@@ -39,6 +44,9 @@ final class OverlayMetrics {
         this.score = MultiGauge.builder("egoist.peer.score")
                 .description("score of a neighbour: 0 without penalties, banned below -100; penalties decay over ten"
                         + " minutes")
+                .register(registry);
+        this.memberInfo = MultiGauge.builder("egoist.member.info")
+                .description("always 1; the labels give the policy, links, k and metric of each live member")
                 .register(registry);
         this.lostSince = MultiGauge.builder("egoist.member.lost.since.seconds")
                 .description("when a member was lost, in seconds since 1970; for the latest " + MAX_LOST + " losses")
@@ -113,6 +121,30 @@ final class OverlayMetrics {
                 .toList();
         depth.register(rows(links, LinkHealth::waiting), true);
         score.register(rows(links, link -> 0 - link.forfeited()), true);
+    }
+
+    /** Replaces the series of live members. Called before each scrape. */
+    void registerMembers() {
+        Map<String, LinkSettings> stated = view.linkSettings();
+        memberInfo.register(
+                view.members().stream()
+                        .filter(member -> member.state() == Member.State.ALIVE)
+                        .<MultiGauge.Row<?>>map(member -> info(member, stated.get(member.id())))
+                        .toList(),
+                true);
+    }
+
+    private static MultiGauge.Row<?> info(Member member, @Nullable LinkSettings settings) {
+        Tags tags = Tags.of("peer", member.id(), "name", member.name())
+                .and(
+                        "policy",
+                        settings == null
+                                ? LinkSettings.UNKNOWN
+                                : settings.policy().yaml())
+                .and("links", settings == null ? LinkSettings.UNKNOWN : LinkSettings.direction(settings.bothWays()))
+                .and("k", settings == null ? LinkSettings.UNKNOWN : Integer.toString(settings.degree()))
+                .and("metric", settings == null ? LinkSettings.UNKNOWN : settings.metric());
+        return MultiGauge.Row.of(tags, 1);
     }
 
     /** Replaces the series of lost members. Called before each scrape. */

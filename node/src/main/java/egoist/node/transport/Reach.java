@@ -1,6 +1,7 @@
 package egoist.node.transport;
 
 import egoist.node.identity.GlobalId;
+import egoist.node.internal.LinkSettings;
 import egoist.node.transport.internal.frame.FrameLinks;
 import egoist.node.transport.internal.member.Directory;
 import egoist.node.transport.internal.member.KnownNode;
@@ -11,6 +12,7 @@ import egoist.protocol.annotation.Internal;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -50,6 +52,25 @@ public final class Reach {
     public String version(GlobalId member) {
         KnownNode node = directory.record(member);
         return node == null ? "" : directory.versions().of(node);
+    }
+
+    /** Returns a new map of the link settings that the other nodes state, by id. */
+    public Map<String, LinkSettings> linkSettings() {
+        Map<String, LinkSettings> stated = new HashMap<>();
+        for (KnownNode node : directory.others()) {
+            if (node.links() != null) {
+                stated.put(node.id().toString(), node.links());
+            }
+        }
+        return stated;
+    }
+
+    /** Returns whether a member states another metric than this node, so that its costs have another unit. */
+    public boolean hasOtherMetric(int local) {
+        KnownNode node = directory.record(local);
+        LinkSettings other = node == null ? null : node.links();
+        LinkSettings own = directory.self().links();
+        return other != null && own != null && !other.metric().equals(own.metric());
     }
 
     /** Returns whether the member is known to run a version without call-backs. */

@@ -1,6 +1,7 @@
 package egoist.node.view;
 
 import egoist.node.LinkRules;
+import egoist.node.internal.LinkSettings;
 import egoist.node.internal.MqttStatus;
 import egoist.node.stream.rule.StreamRules;
 import egoist.node.stream.rule.TopicRules;
@@ -148,6 +149,16 @@ public interface NodeView {
     @Internal
     default Optional<MqttStatus> mqtt() {
         return Optional.empty();
+    }
+
+    /**
+     * Returns how each member chooses its links, by id. Members up to version 0.11 are missing.
+     *
+     * @hidden
+     */
+    @Internal
+    default Map<String, LinkSettings> linkSettings() {
+        return Map.of();
     }
 
     /** Adds a listener for future events. It is called on the node's threads and must return quickly. */

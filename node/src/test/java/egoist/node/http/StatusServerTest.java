@@ -121,6 +121,22 @@ class StatusServerTest {
     }
 
     @Test
+    void reportsEachMembersLinkSettings() throws Exception {
+        String entry = "{policy: bounded-best-response, redundancy: 0.02}";
+        JsonNode members = json("/v1/members").get("members");
+        assertEquals(entry, members.get(2).get("policyEntry").asString());
+        assertEquals(
+                "{\"redundancy\":0.02}", members.get(2).get("policyOptions").toString());
+        assertEquals("unknown", members.get(3).get("policy").asString());
+        String metrics = get("/metrics").body();
+        assertTrue(
+                metrics.contains("egoist_member_info{k=\"6\",links=\"both-ways\",metric=\"delay\",name=\"n2\",peer=\""
+                        + FakeNode.id(2) + "\",policy=\"" + entry + "\"} 1"),
+                metrics);
+        assertTrue(metrics.contains("{k=\"unknown\",links=\"unknown\",metric=\"unknown\",name=\"n3\""), metrics);
+    }
+
+    @Test
     void reportsTheOperatorsLinkRules() throws Exception {
         node.rules(LinkRules.of("n5", "n3=+20ms"));
         JsonNode members = json("/v1/members").get("members");
@@ -324,6 +340,7 @@ class StatusServerTest {
         assertEquals(
                 List.of("egoist_outbox_depth", "egoist_outbox_depth", "egoist_peer_score", "egoist_peer_score"),
                 values.keySet().stream()
+                        .filter(name -> !name.startsWith("egoist_member_info"))
                         .filter(name -> name.contains(FakeNode.id(1)) || name.contains(FakeNode.id(3)))
                         .map(name -> name.substring(0, name.indexOf('{')))
                         .sorted()
@@ -346,7 +363,7 @@ class StatusServerTest {
         micrometer.detachAppender(seen);
         assertTrue(again.contains("egoist_rejected_total{reason=\"bad-frame\"} 9.0"), again);
         assertTrue(again.contains("egoist_outbox_depth{peer=\"" + FakeNode.id(2) + "\"}"), again);
-        assertFalse(again.contains(FakeNode.id(3)), again);
+        assertFalse(again.replaceAll("egoist_member_info.*", "").contains(FakeNode.id(3)), again);
         assertEquals(
                 List.of(),
                 seen.list.stream().map(ILoggingEvent::getFormattedMessage).toList());

@@ -62,7 +62,8 @@ class RestartTest {
                 incarnation,
                 false,
                 SignedRecord.getDefaultInstance(),
-                reach);
+                reach,
+                null);
     }
 
     private KnownNode store(int number, Reachability reach) {

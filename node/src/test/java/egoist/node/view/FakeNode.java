@@ -2,10 +2,12 @@ package egoist.node.view;
 
 import egoist.node.Endpoint;
 import egoist.node.LinkRules;
+import egoist.node.internal.LinkSettings;
 import egoist.node.internal.MqttStatus;
 import egoist.node.stream.rule.StreamRules;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.Topics;
+import egoist.protocol.PeerRecipe;
 import egoist.protocol.PeerStatus;
 import egoist.protocol.message.Leaving;
 import egoist.protocol.overlay.Wiring;
@@ -51,6 +53,17 @@ public final class FakeNode implements NodeView {
         Instant since = Instant.parse("2026-01-01T00:00:00Z");
         String text = "it answers pings over UDP, but TCP to 192.0.2.9:61223 fails";
         lost.add(new LostMember(id(number), name, "192.0.2.9:61223", since, LostMember.Cause.NO_TCP, text));
+    }
+
+    /** Only n0 and n2 state their settings. */
+    @Override
+    public Map<String, LinkSettings> linkSettings() {
+        return Map.of(
+                id(0),
+                LinkSettings.of(PeerRecipe.bestResponse(2)),
+                id(2),
+                LinkSettings.of(new PeerRecipe(
+                        6, "bounded-best-response", Map.of("redundancy", "0.02", "probes", "40"), "delay", Map.of())));
     }
 
     @Override

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class Encoder implements MessageHandler {
     private final IdMap ids;
     private final Signatures signatures;
+    private final String metric;
     private Envelope.Builder envelope = Envelope.newBuilder();
     /**
      * The announcement that was signed most recently. It is cached to avoid signing it again, because the same
@@ -24,9 +25,10 @@ final class Encoder implements MessageHandler {
 
     private @Nullable Signed lastSignature;
 
-    Encoder(IdMap ids, Signatures signatures) {
+    Encoder(IdMap ids, Signatures signatures, String metric) {
         this.ids = ids;
         this.signatures = signatures;
+        this.metric = metric.equals("delay") ? "" : metric;
     }
 
     Envelope encode(Message message) {
@@ -49,6 +51,7 @@ final class Encoder implements MessageHandler {
                 .setEpoch(announcement.epoch())
                 .setSequence(announcement.sequence())
                 .setDeparted(announcement.departed())
+                .setMetric(metric)
                 .setStay(stay(announcement.leaving()));
         for (int i = 0; i < announcement.degree(); i++) {
             payload.addLinks(Link.newBuilder()

@@ -25,7 +25,12 @@ public final class MessageCodec {
      * @param signatures signs this process's announcements and verifies those of others
      */
     public MessageCodec(IdMap ids, Signatures signatures) {
-        this.encoder = new Encoder(ids, signatures);
+        this(ids, signatures, "delay");
+    }
+
+    /** Creates a codec whose own announcements name the metric of their costs. */
+    public MessageCodec(IdMap ids, Signatures signatures, String metric) {
+        this.encoder = new Encoder(ids, signatures, metric);
         this.decoder = new Decoder(ids, signatures);
     }
 

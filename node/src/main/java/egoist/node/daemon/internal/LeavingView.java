@@ -1,6 +1,7 @@
 package egoist.node.daemon.internal;
 
 import egoist.node.LinkRules;
+import egoist.node.internal.LinkSettings;
 import egoist.node.internal.MqttStatus;
 import egoist.node.stream.rule.StreamRules;
 import egoist.node.stream.rule.TopicRules;
@@ -162,6 +163,11 @@ public final class LeavingView implements NodeView {
     @Override
     public List<NodeProblem> problems() {
         return node.problems();
+    }
+
+    @Override
+    public Map<String, LinkSettings> linkSettings() {
+        return node.linkSettings();
     }
 
     @Override

@@ -7,6 +7,7 @@ import egoist.node.NodeSettings;
 import egoist.node.config.NodeConfig;
 import egoist.node.doctor.internal.AddressNotes;
 import egoist.node.doctor.internal.SecurityNotes;
+import egoist.node.internal.LinkSettings;
 import egoist.node.internal.MqttStatus;
 import egoist.node.log.internal.NodeLog;
 import java.io.PrintWriter;
@@ -30,10 +31,7 @@ record StartSummary(NodeSettings.Role role, PrintWriter out) {
                 config.bootstraps().isEmpty()
                         ? "through no bootstrap address; waits for members to connect"
                         : "through " + joined(config.bootstraps()));
-        line(
-                "wiring",
-                config.recipe().policy() + " on " + config.recipe().metric() + ", k "
-                        + config.recipe().degree());
+        line("wiring", LinkSettings.of(config.recipe()).text());
         line("data", config.dataDirectory().toString());
         api.ifPresent(address -> line("map", "http://" + address + "/"));
         if (mqtt.isPresent()) {

@@ -9,6 +9,7 @@ import egoist.node.NodeThreads;
 import egoist.node.address.LocalNetwork;
 import egoist.node.address.Names;
 import egoist.node.address.OwnEndpoints;
+import egoist.node.internal.LinkSettings;
 import egoist.node.transport.internal.Deadlines;
 import egoist.node.transport.internal.EventSink;
 import egoist.node.transport.internal.TokenBucket;
@@ -89,6 +90,7 @@ public record LinkContext(
             NodeRecords verifier =
                     new NodeRecords(settings.credentials(), settings.overlay(), settings.dataDirectory());
             verifier.reach(StoredReach.initial(settings));
+            verifier.links(LinkSettings.of(settings.peer()));
             Endpoint listen = new Endpoint(settings.listen().host(), server.getLocalPort());
             Names names = new Names(settings.underlay()::lookUp);
             OwnEndpoints own = new OwnEndpoints(listen, settings.advertised(), LocalNetwork.KERNEL);

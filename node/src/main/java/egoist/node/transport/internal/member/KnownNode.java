@@ -3,6 +3,7 @@ package egoist.node.transport.internal.member;
 import com.google.protobuf.InvalidProtocolBufferException;
 import egoist.node.Endpoint;
 import egoist.node.identity.GlobalId;
+import egoist.node.internal.LinkSettings;
 import egoist.node.view.Access;
 import egoist.node.wire.MessageProfile;
 import egoist.node.wire.NodeRecord;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param roster whether the node is a bootstrap node rather than a member
  * @param signed the record as received, for forwarding
  * @param reach whether the node can be dialled
+ * @param links how the node chooses its links; null up to version 0.11
  */
 public record KnownNode(
         GlobalId id,
@@ -37,7 +39,8 @@ public record KnownNode(
         long issuedMicros,
         boolean roster,
         SignedRecord signed,
-        Reachability reach) {
+        Reachability reach,
+        @Nullable LinkSettings links) {
     public KnownNode(
             GlobalId id,
             byte[] publicKey,
@@ -47,7 +50,17 @@ public record KnownNode(
             long issuedMicros,
             boolean roster,
             SignedRecord signed) {
-        this(id, publicKey, probeKey, name, endpoints, issuedMicros, roster, signed, Reachability.of(signed));
+        this(
+                id,
+                publicKey,
+                probeKey,
+                name,
+                endpoints,
+                issuedMicros,
+                roster,
+                signed,
+                Reachability.of(signed),
+                linksIn(signed));
     }
 
     public KnownNode(
@@ -87,6 +100,15 @@ public record KnownNode(
                     : new Interest(stated.getInterestList());
             return new MemberProfile(
                     Math.max(0, stated.getUplinkKbits()), !stated.getDeclinesToRelay(), interest, false);
+        } catch (InvalidProtocolBufferException e) {
+            return null;
+        }
+    }
+
+    private static @Nullable LinkSettings linksIn(SignedRecord signed) {
+        try {
+            NodeRecord record = NodeRecord.parseFrom(signed.getPayload());
+            return record.hasLinks() ? LinkSettings.decode(record.getLinks()) : null;
         } catch (InvalidProtocolBufferException e) {
             return null;
         }

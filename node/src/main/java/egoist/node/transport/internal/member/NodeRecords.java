@@ -12,6 +12,7 @@ import egoist.node.identity.Signing;
 import egoist.node.identity.internal.Renewal;
 import egoist.node.identity.internal.Revocation;
 import egoist.node.identity.internal.RevocationStore;
+import egoist.node.internal.LinkSettings;
 import egoist.node.wire.MessageProfile;
 import egoist.node.wire.NodeAddress;
 import egoist.node.wire.NodeRecord;
@@ -61,6 +62,7 @@ public final class NodeRecords {
     private volatile int carries;
     private volatile MessageProfile profile = MessageProfile.getDefaultInstance();
     private volatile long retainingRun;
+    private volatile @Nullable LinkSettings links;
     private volatile Reachability reach = Reachability.UNSTATED;
 
     /** Creates a verifier that stores no revocation lists. */
@@ -123,6 +125,11 @@ public final class NodeRecords {
         retainingRun = run;
     }
 
+    /** Sets what this node's future records state about its choice of links. */
+    public void links(LinkSettings stated) {
+        links = stated;
+    }
+
     /** Sets what this node's future records state about dialling it. Returns false if that is unchanged. */
     public synchronized boolean reach(Reachability stated) {
         boolean differs = !reach.equals(stated);
@@ -148,28 +155,38 @@ public final class NodeRecords {
 
     /**
      * Creates this node's own record with endpoints in order of preference. If the record would be too large, it
-     * states an interest in all topics, and then drops the last endpoints.
+     * omits the policy's options, then states an interest in all topics, and then drops the last endpoints.
      */
     public KnownNode own(byte[] probeKey, List<Endpoint> endpoints, boolean roster, long issuedMicros) {
         List<Endpoint> some = endpoints;
         MessageProfile wants = profile;
-        KnownNode own = made(probeKey, some, roster, issuedMicros, wants);
+        LinkSettings linking = links;
+        KnownNode own = made(probeKey, some, roster, issuedMicros, wants, linking);
+        if (own.signed().getSerializedSize() > MAX_RECORD && linking != null) {
+            linking = linking.withoutOptions();
+            own = made(probeKey, some, roster, issuedMicros, wants, linking);
+        }
         if (own.signed().getSerializedSize() > MAX_RECORD && wants.getInterestCount() > 1) {
             wants = wants.toBuilder()
                     .clearInterest()
                     .addAllInterest(Interest.ALL.patterns())
                     .build();
-            own = made(probeKey, some, roster, issuedMicros, wants);
+            own = made(probeKey, some, roster, issuedMicros, wants, linking);
         }
         while (own.signed().getSerializedSize() > MAX_RECORD && some.size() > 1) {
             some = some.subList(0, some.size() - 1);
-            own = made(probeKey, some, roster, issuedMicros, wants);
+            own = made(probeKey, some, roster, issuedMicros, wants, linking);
         }
         return own;
     }
 
     private KnownNode made(
-            byte[] probeKey, List<Endpoint> endpoints, boolean roster, long issuedMicros, MessageProfile wants) {
+            byte[] probeKey,
+            List<Endpoint> endpoints,
+            boolean roster,
+            long issuedMicros,
+            MessageProfile wants,
+            @Nullable LinkSettings linking) {
         Identity identity = credentials.identity();
         String name = identity.name().length() <= MAX_NAME
                 ? identity.name()
@@ -178,6 +195,9 @@ public final class NodeRecords {
         NodeRecord.Builder record = NodeRecord.newBuilder();
         if (isCertified()) {
             record.setRevocations(Revocations.newBuilder().addAllNumbers(revocations.stored()));
+        }
+        if (linking != null) {
+            record.setLinks(linking.encode());
         }
         byte[] payload = stated.writeTo(record)
                 .setPublicKey(ByteString.copyFrom(identity.publicKey()))

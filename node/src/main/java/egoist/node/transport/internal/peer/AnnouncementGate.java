@@ -44,6 +44,7 @@ public final class AnnouncementGate {
     private final LinkContext context;
     private final boolean costsAreDelays;
     private final ArrivalRate arrivals;
+    private final ForeignCosts foreignCosts;
     private final Map<GlobalId, Announcement> newest = new ConcurrentHashMap<>();
     private final Map<GlobalId, Long> quarantine = new ConcurrentHashMap<>();
     /** The last verified announcement of each origin, kept because copies arrive over several links at once. */
@@ -54,6 +55,7 @@ public final class AnnouncementGate {
 
     public AnnouncementGate(LinkContext context) {
         this.context = context;
+        this.foreignCosts = new ForeignCosts(context.settings().peer().metric(), context.directory());
         this.costsAreDelays = context.settings().peer().metric().equals("delay");
         this.arrivals = new ArrivalRate(context.settings().peer().config().announcing(), context.clock());
     }
@@ -206,7 +208,8 @@ public final class AnnouncementGate {
      * (the stored instance for a duplicate), or null if it is rejected.
      */
     @Nullable
-    Announcement judge(Connection from, Announcement announcement) {
+    Announcement judge(Connection from, Announcement received) {
+        Announcement announcement = foreignCosts.removeFrom(received);
         GlobalId origin = context.directory().global(announcement.origin());
         Announcement known = newest.get(origin);
         if (known != null && same(known, announcement)) {

@@ -42,7 +42,8 @@ public final class MessageSender {
         this.outbound = outbound;
         this.roster = new RosterSender(context.directory(), findRoster, context::frameDropped);
         this.snapshots = snapshots;
-        this.codec = new MessageCodec(context.directory(), gate.signer());
+        this.codec = new MessageCodec(
+                context.directory(), gate.signer(), context.settings().peer().metric());
         this.joinRequest = codec.encode(new JoinRequest(true));
     }
 

@@ -12,6 +12,8 @@ import egoist.node.identity.Credentials;
 import egoist.node.identity.DenyList;
 import egoist.node.identity.Identity;
 import egoist.node.identity.OverlayKeys;
+import egoist.node.internal.LinkSettings;
+import egoist.node.internal.PolicyEntry;
 import egoist.node.transport.Legs;
 import egoist.node.wire.Hello;
 import egoist.node.wire.MessageProfile;
@@ -19,10 +21,12 @@ import egoist.node.wire.NodeRecord;
 import egoist.node.wire.SignedRecord;
 import egoist.protocol.forwarding.internal.Interest;
 import egoist.protocol.forwarding.internal.MemberProfile;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,7 +58,7 @@ class NodeRecordsTest {
                 verifier("reader").check(record.signed(), NOW_MICROS).name());
     }
 
-    /** The simulator's {@code RealSizes} and the finding on budgets use these sizes. A few more bytes do not matter. */
+    /** The simulator's {@code RealSizes} and the finding on budgets use these sizes, without link settings. */
     @Test
     void aRecordHasTheSizesThatTheSimulatorAssumes() throws Exception {
         Duration year = Duration.ofDays(365);
@@ -70,6 +74,25 @@ class NodeRecordsTest {
                 .own(new byte[32], new Endpoint("203.0.113.123", 61223), false, NOW_MICROS)
                 .signed()
                 .getSerializedSize();
+    }
+
+    @Test
+    void aPolicysOptionsYieldToAddressesAndStayText() throws Exception {
+        for (int length : new int[] {1, NodeRecords.MAX_RECORD}) {
+            Map<String, Object> options = Map.of("a", "5", "b", new BigDecimal("5"), "c", "}\n\u009b".repeat(length));
+            NodeRecords verifier = verifier("n");
+            verifier.links(new LinkSettings(new PolicyEntry("mine.py", options), true, true, 6, "load"));
+            List<Endpoint> endpoints = List.of(new Endpoint("a", 1), new Endpoint("b", 2));
+            KnownNode read = verifier("reader")
+                    .check(
+                            verifier.own(new byte[32], endpoints, false, NOW_MICROS)
+                                    .signed(),
+                            NOW_MICROS);
+            assertEquals(endpoints, read.endpoints());
+            assertEquals(length == 1, read.links().hasOptions());
+            String entry = length == 1 ? "{policy: mine.py, a: \"5\", b: 5, c: \"}\\n?\"}" : "mine.py";
+            assertEquals(entry + " on load, k 6, links both-ways", read.links().text());
+        }
     }
 
     /** Names are printed on terminals, where control characters are dangerous. */
