@@ -1,7 +1,6 @@
 package egoist.protocol.policy.rival;
 
 import egoist.protocol.overlay.Wiring;
-import egoist.protocol.policy.KClosest;
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.TwoWayLinks;
@@ -42,7 +41,7 @@ public final class CloseAndRandom implements WiringPolicy {
         WiringProblem problem = TwoWayLinks.withRoom(any, mostLinks);
         Neighbours next = new Neighbours(problem);
         int count = (int) Math.round(close * problem.degree());
-        return next.add(KClosest.best(problem, next.acquaintable(), count))
+        return next.add(next.closest(problem, count))
                 .add(problem.linkableNeighbours())
                 .fill()
                 .wiring();

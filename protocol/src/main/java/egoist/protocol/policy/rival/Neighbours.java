@@ -2,6 +2,7 @@ package egoist.protocol.policy.rival;
 
 import egoist.protocol.overlay.RandomSample;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.KClosest;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
@@ -12,6 +13,9 @@ import java.util.function.IntPredicate;
  * one are its neighbours already. Random choices therefore prefer other peers.
  */
 final class Neighbours {
+    /** So many of the nearest peers, for each link, usually include enough that do not link to the deciding peer. */
+    private static final int NEAREST_PER_LINK = 4;
+
     private final SplitMix64 random;
     private final int[] linkable;
     private final IntPredicate linksHere;
@@ -45,6 +49,15 @@ final class Neighbours {
     int[] acquaintable() {
         int[] free = Arrays.stream(linkable).filter(linksHere.negate()).toArray();
         return free.length < picked.length ? linkable : free;
+    }
+
+    /** Returns the closest {@link #acquaintable} peers. It tries the nearest first, because checking all is slow. */
+    int[] closest(WiringProblem problem, int wanted) {
+        int needed = Math.max(wanted, picked.length);
+        int[] free = Arrays.stream(KClosest.best(problem, linkable, NEAREST_PER_LINK * needed))
+                .filter(linksHere.negate())
+                .toArray();
+        return free.length >= needed ? Arrays.copyOf(free, wanted) : KClosest.best(problem, acquaintable(), wanted);
     }
 
     /** Whether the set of neighbours being built has reached the allowed number of links. */

@@ -1,13 +1,16 @@
 package egoist.protocol.policy.rival;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.KClosest;
+import egoist.protocol.policy.RandomProblems;
 import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,6 +21,24 @@ class ShapingRivalsTest {
         WiringProblem problem = peers.problem(peer, 0);
         int[] best = KClosest.best(problem, problem.linkable(), count);
         return (int) Arrays.stream(best).filter(peers.wirings[peer]::contains).count();
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {0, 0.5, 0.9, 1})
+    void tryingTheNearestFirstFindsTheSamePeers(double linkingHere) {
+        for (long seed = 0; seed < 300; seed++) {
+            WiringProblem problem = RandomProblems.problem(seed, 60);
+            SplittableRandom random = new SplittableRandom(seed);
+            for (int peer : problem.linkable()) {
+                if (random.nextDouble() < linkingHere && problem.overlay().cost(peer, problem.self()) < 0) {
+                    problem.overlay().add(peer, problem.self(), 1);
+                }
+            }
+            Neighbours next = new Neighbours(problem);
+            int count = random.nextInt(problem.degree() + 1);
+            assertArrayEquals(
+                    KClosest.best(problem, next.acquaintable(), count), next.closest(problem, count), "seed " + seed);
+        }
     }
 
     @ParameterizedTest
