@@ -36,6 +36,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -123,6 +124,10 @@ final class VerifyCommand implements Callable<Integer> {
                 err.flush();
             }
             return ExitCodes.USAGE;
+        }
+        Optional<String> exactEpochs = recorded.exactEpochs(sweep);
+        if (exactEpochs.isPresent() && !asked.overrides().contains(exactEpochs.get())) {
+            return verify(before, asked.with(exactEpochs.get()), scratch);
         }
         recorded.notes().forEach(spec.commandLine().getOut()::println);
         own.notes().forEach(spec.commandLine().getOut()::println);

@@ -26,6 +26,7 @@ import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.RunSamples;
 import egoist.sim.scenario.Scenario;
+import egoist.sim.scenario.internal.EarlyEpochs;
 import egoist.sim.wiring.internal.LinksFromFile;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -218,7 +219,8 @@ final class GameRun {
                         Worlds.weights(scenario, cell.peers()),
                         Experiment.penalty(scenario, shared, metric),
                         shared.seeds)
-                .withThreads(threads);
+                .withThreads(threads)
+                .estimatingEarlyEpochs(EarlyEpochs.areEstimated(scenario, cell.peers()));
         return scenario.game().foretells() ? game.foreseeing(shared.coordinates(metric)) : game;
     }
 

@@ -20,4 +20,8 @@ public record EpochSample(
     public EpochSample(long timeMicros, OverlayCosts costs, int rewiredPeers, int linksChanged) {
         this(timeMicros, costs, rewiredPeers, linksChanged, List.of());
     }
+
+    EpochSample withCosts(OverlayCosts other) {
+        return new EpochSample(timeMicros, other, rewiredPeers, linksChanged, rewirings);
+    }
 }

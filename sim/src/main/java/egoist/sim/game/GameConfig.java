@@ -127,7 +127,8 @@ public record GameConfig(
                     1,
                     1_000_000,
                     "greatest number of peers at which the paths of all peers are measured and rewirings are logged;"
-                            + " larger games, and larger overlays with partial views, are measured from sampled sources"),
+                            + " larger games, and larger overlays with partial views, are measured from sampled sources;"
+                            + " unless it is set, games of over 1,000 peers estimate the epochs before 'measure-epochs'"),
             Parameter.integer(
                     "sources",
                     SOURCES,

@@ -3,6 +3,7 @@ package egoist.sim.game;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.history.internal.RewiringCounter;
 import egoist.sim.measure.CostTable;
 import egoist.sim.measure.OverlayCosts;
@@ -17,7 +18,10 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Measures the overlay at the end of each epoch: from all peers in a small game, from a sample in a large one. */
+/**
+ * Measures the overlay at the end of each epoch: from all peers in a small game, from a sample in a large one. A small
+ * game may also use {@link EstimatedEpochs}.
+ */
 final class GameMeasure {
     private final GameConfig config;
     private final CostTable world;
@@ -26,6 +30,7 @@ final class GameMeasure {
     private final int mostRelays;
     private final int[] members;
     private @Nullable SampledEpochs sampled;
+    private @Nullable EstimatedEpochs estimated;
 
     GameMeasure(
             GameConfig config, CostTable world, int @Nullable [] @Nullable [] weights, long penalty, int mostRelays) {
@@ -47,6 +52,14 @@ final class GameMeasure {
             SampledCosts costs = new SampledCosts(members, world.algebra(), weights, penalty, threads, stopped);
             sampled = new SampledEpochs(world, config.sources(), extra, costs, reporter);
         }
+    }
+
+    /** Makes a small game estimate the epochs whose cost is not reported. Must be called before the first epoch. */
+    void estimateEarlyEpochs(Claims claims, BooleanSupplier stopped) {
+        // A search among so few peers takes less time than handing it to another thread.
+        SampledCosts costs = new SampledCosts(members, world.algebra(), weights, penalty, () -> 1, stopped);
+        boolean reversible = claims.honest() && weights == null && mostRelays == WiringPolicy.ANY_RELAYS;
+        estimated = new EstimatedEpochs(config, world, costs, reversible);
     }
 
     /** Returns the sampled paths at the end of a large game; null for a small game. */
@@ -76,7 +89,11 @@ final class GameMeasure {
         long nowMicros = earlier.size() * config.epochMicros();
         boolean same = Arrays.equals(before, links.wirings()) && !world.changes() && !earlier.isEmpty();
         OverlayCosts costs;
-        if (sampled == null) {
+        if (estimated != null) {
+            Supplier<OverlayCosts> exact = () -> exact(links, claims, nowMicros);
+            costs = estimated.measure(
+                    links.overlay(), searches(links, claims, nowMicros), exact, earlier, same, converged);
+        } else if (sampled == null) {
             costs = same ? earlier.get(earlier.size() - 1).costs() : exact(links, claims, nowMicros);
         } else {
             int left = converged ? 1 : config.epochs() - earlier.size();

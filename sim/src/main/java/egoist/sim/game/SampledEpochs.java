@@ -82,7 +82,7 @@ final class SampledEpochs {
         }
         if (!reported) {
             OverlayCosts rough = measure.of(overlay, searches, few, IGNORE);
-            return rough == null ? null : scaled(rough, 1, 1);
+            return rough == null ? null : withMembers(rough, unknown);
         }
         PathSample sample = new PathSample(world, nowMicros, all.length);
         OverlayCosts costs = measure.of(overlay, searches, all, (source, lengths) -> {
@@ -103,13 +103,7 @@ final class SampledEpochs {
             if (rough == null) {
                 return null;
             }
-            double cost = ratio(costs.pathMean(), rough.pathMean());
-            double efficiency = ratio(costs.efficiencyMean(), rough.efficiencyMean());
-            earlier.replaceAll(epoch -> new EpochSample(
-                    epoch.timeMicros(),
-                    scaled(epoch.costs(), cost, efficiency),
-                    epoch.rewiredPeers(),
-                    epoch.linksChanged()));
+            earlier.replaceAll(epoch -> epoch.withCosts(scaled(epoch.costs(), costs, rough)));
         }
         scaled = true;
         paths = sample;
@@ -120,10 +114,24 @@ final class SampledEpochs {
         return Double.isFinite(precise / rough) ? precise / rough : 1;
     }
 
-    private OverlayCosts scaled(OverlayCosts costs, double cost, double efficiency) {
+    /** Returns an estimate with other costs of the single peers. */
+    static OverlayCosts withMembers(OverlayCosts costs, double[] perMember) {
+        return scaled(costs, perMember, 1, 1);
+    }
+
+    /** Scales an estimate by the ratio between a precise and a rough measurement of another overlay. */
+    static OverlayCosts scaled(OverlayCosts costs, OverlayCosts precise, OverlayCosts rough) {
+        return scaled(
+                costs,
+                costs.perMember(),
+                ratio(precise.pathMean(), rough.pathMean()),
+                ratio(precise.efficiencyMean(), rough.efficiencyMean()));
+    }
+
+    private static OverlayCosts scaled(OverlayCosts costs, double[] perMember, double cost, double efficiency) {
         return new OverlayCosts(
                 (costs.mean() - costs.penaltyMean()) * cost + costs.penaltyMean(),
-                unknown,
+                perMember,
                 costs.efficiencyMean() * efficiency,
                 costs.unreachablePairs(),
                 costs.pathMean() * cost,

@@ -66,6 +66,7 @@ public final class WiringGame {
     private GameLinks links;
     private final boolean large;
     private final GameMeasure measure;
+    private boolean estimates;
     private int[] extraSources = {};
     private final GamePlan.Players players;
     private GamePlan plan;
@@ -231,6 +232,12 @@ public final class WiringGame {
         return this;
     }
 
+    /** Sets whether a small game only estimates the costs of the epochs before {@link GameConfig#measureEpochs}. */
+    public WiringGame estimatingEarlyEpochs(boolean wanted) {
+        estimates = wanted && !large;
+        return this;
+    }
+
     /** Returns the sampled paths at the end of a large game that has been played; null for a small game. */
     public @Nullable PathSample sampledPaths() {
         return measure.paths();
@@ -279,6 +286,9 @@ public final class WiringGame {
         boolean even = large && takesConstantTime();
         GameReporter reporter = new GameReporter(watch, config.epochs(), members.length, canEndEarly(), even);
         measure.start(extraSources, threads, stopped, reporter);
+        if (estimates) {
+            measure.estimateEarlyEpochs(claims, stopped);
+        }
         Shortlists shortlists = plan.shortlists()
                 ? new Shortlists(policy, degrees, world, links.overlay(), policy::acceptsLinks)
                 : null;
@@ -377,6 +387,7 @@ public final class WiringGame {
                             penalty,
                             seeds)
                     .withThreads(threads)
+                    .estimatingEarlyEpochs(estimates)
                     .play(stopped);
             if (before == null) {
                 return false;

@@ -9,6 +9,7 @@
  *   <li>The game: {@code WiringGame}, with {@code GameConfig} (rules), {@code FirstWirings} (start), {@code GameLinks}
  *       (state), {@code GameProblems} (what a peer knows), {@code GameTurns} (applies decisions),
  *       {@code GameHistory} (convergence) and {@code TurnsAhead} (parallel decisions).
+ *   <li>Measuring: {@code GameMeasure}, with {@code EstimatedEpochs} and {@code SampledEpochs}.
  *   <li>Results: {@code GameResult}, {@code EpochSample}, {@code Rewiring}, {@code RewiringLog}. Mode protocol uses
  *       the last three too.
  *   <li>Progress: {@code GameWatch}, {@code GameProgress}.

@@ -6,6 +6,7 @@ import egoist.sim.experiment.KindTraffic;
 import egoist.sim.experiment.Replication;
 import egoist.sim.game.EpochSample;
 import egoist.sim.measure.Measured;
+import egoist.sim.measure.OverlayCosts;
 import egoist.sim.report.internal.GroupFiles;
 import egoist.sim.report.internal.PackedRows;
 import egoist.sim.result.internal.ResultFile;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
@@ -102,6 +104,8 @@ public record CellRows(Map<String, List<List<String>>> rows) {
 
     private static List<List<String>> series(Replication replication) {
         List<List<String>> rows = new ArrayList<>();
+        boolean sampled =
+                replication.measures().stream().anyMatch(each -> each.name().equals(Measured.SAMPLED_SOURCES));
         for (EpochSample sample : replication.samples()) {
             rows.add(List.of(
                     Integer.toString(rows.size() + 1),
@@ -112,9 +116,16 @@ public record CellRows(Map<String, List<List<String>>> rows) {
                     Numbers.text(sample.costs().efficiencyMean()),
                     Long.toString(sample.costs().unreachablePairs()),
                     Numbers.text(sample.costs().pathMean() / 1000),
-                    Numbers.text(sample.costs().unreachableShare())));
+                    Numbers.text(sample.costs().unreachableShare()),
+                    Boolean.toString(isEstimated(sample.costs(), sampled))));
         }
         return rows;
+    }
+
+    /** An estimate has a mean, but lacks the own costs of all peers, or of those that a large run has not sampled. */
+    private static boolean isEstimated(OverlayCosts costs, boolean sampled) {
+        DoubleStream own = DoubleStream.of(costs.perMember());
+        return !Double.isNaN(costs.mean()) && (sampled ? own.anyMatch(Double::isNaN) : own.allMatch(Double::isNaN));
     }
 
     private static List<List<String>> overhead(Replication replication) {

@@ -9,6 +9,7 @@ import egoist.sim.network.internal.HostDelays;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.SpeedUp;
 import egoist.sim.scenario.Sweep;
+import egoist.sim.scenario.internal.EarlyEpochs;
 import egoist.sim.sweep.Point;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -134,7 +135,9 @@ public final class CellKeys {
                 + identity(scenario.policies().get(cell.policy())) + "\nmetric "
                 + identity(scenario.metric(cell.metric()))
                 + "\nn " + cell.peers() + " links " + grid.degreeKey(cell)
-                + " seed " + cell.seed();
+                + " seed " + cell.seed()
+                // A scenario that writes out the default of game.exact-up-to has the same settings, but other rows.
+                + (EarlyEpochs.areEstimated(scenario, cell.peers()) ? " estimated" : "");
         long[] added = grid.addedSamples(cell);
         return Hash.of(text + (added.length == 0 ? "" : " samples " + Arrays.toString(added)))
                 .substring(0, 40);

@@ -93,7 +93,7 @@ class LargeGameTest {
         }
     }
 
-    private static LinkCosts delays(String model, Map<String, ?> values, int peers, long seed) {
+    static LinkCosts delays(String model, Map<String, ?> values, int peers, long seed) {
         return new Network(
                         LatencyModels.registry().get(model).create(values),
                         JitterModels.registry().get("none").create(Map.of()),

@@ -12,30 +12,41 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Runs the first cell of a scenario on one thread, and prints a trace for {@link RecordedProgressTest}. The argument is
- * the scenario's text, on one line. A game may have up to 2,000 peers, because a larger one runs on another thread.
+ * Runs the cells of a scenario one after another, and prints a trace for {@link RecordedProgressTest}. The argument is
+ * the scenario's text, on one line.
  *
- * <p>The trace starts with that text. Each further line has the thread's CPU seconds, and then either the simulated
- * microseconds, or a game's finished epochs, its turns and whether it may end early. The last line has only the seconds.
+ * <p>The trace starts with that text. Each further line has the CPU seconds so far, and then either the simulated
+ * microseconds, or a game's finished epochs, its turns and whether it may end early. A line with only the seconds ends a cell.
  */
 final class ProgressRecorder implements CellWatch {
     private static final double MIN_GAP_SECONDS = 0.1;
     private static final double MIN_GAP_SHARE = 0.04;
 
-    private final double startSeconds = Stopwatch.threadCpuSeconds();
+    /** The CPU time of each thread at its last report. A game of thousands of peers has a thread of its own. */
+    private static final ThreadLocal<Double> COUNTED = ThreadLocal.withInitial(() -> 0.0);
+
+    private double seconds;
+    private double beganSeconds;
     private double nextSeconds;
 
     public static void main(String[] arguments) {
         System.out.println(arguments[0]);
         Grid grid = grid(arguments[0]);
-        Cell cell = grid.cells().get(0);
-        new Experiment(grid, List.of(cell), 1, new ProgressRecorder()).run(cell, () -> false);
+        Experiment experiment = new Experiment(grid, grid.cells(), 1, new ProgressRecorder());
+        grid.cells().forEach(cell -> experiment.run(cell, () -> false));
     }
 
     static Grid grid(String scenario) {
         return Grid.of(new ScenarioReader()
                 .readSweep(Path.of("s.yaml"), scenario, List.of(), Path.of(""))
                 .orThrow());
+    }
+
+    @Override
+    public void began(Cell cell) {
+        COUNTED.set(Stopwatch.threadCpuSeconds());
+        beganSeconds = seconds;
+        nextSeconds = 0;
     }
 
     @Override
@@ -55,9 +66,11 @@ final class ProgressRecorder implements CellWatch {
     }
 
     private void print(String progress) {
-        double seconds = Stopwatch.threadCpuSeconds() - startSeconds;
+        double own = Stopwatch.threadCpuSeconds();
+        seconds += own - COUNTED.get();
+        COUNTED.set(own);
         if (seconds >= nextSeconds) {
-            nextSeconds = seconds + Math.max(MIN_GAP_SECONDS, MIN_GAP_SHARE * seconds);
+            nextSeconds = seconds + Math.max(MIN_GAP_SECONDS, MIN_GAP_SHARE * (seconds - beganSeconds));
             System.out.printf(Locale.ROOT, "%.2f%s%n", seconds, progress);
         }
     }

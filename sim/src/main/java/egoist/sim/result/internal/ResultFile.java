@@ -25,7 +25,8 @@ public enum ResultFile {
                     "efficiency_mean",
                     "unreachable_pairs",
                     "path_cost_mean",
-                    "unreachable_share")),
+                    "unreachable_share",
+                    "estimated")),
     PEERS(
             "peers.csv",
             "popularity",

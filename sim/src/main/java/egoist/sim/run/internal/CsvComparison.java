@@ -164,7 +164,10 @@ public record CsvComparison(List<String> differences, List<String> extended) {
                 CsvRecord after = now.next();
                 for (int i = 0; i < columns.size(); i++) {
                     String field = after.getField(columns.get(i));
-                    if (before.getField(i).equals(field)) {
+                    // Parts of versions up to 0.11 leave this column empty when a later version merges them.
+                    boolean unmarked = header.get(i).equals("estimated")
+                            && before.getField(i).isEmpty();
+                    if (unmarked || before.getField(i).equals(field)) {
                         continue;
                     }
                     if (COUNTS.matcher(header.get(i)).matches()) {

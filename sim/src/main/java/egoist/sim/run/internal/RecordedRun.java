@@ -2,16 +2,21 @@ package egoist.sim.run.internal;
 
 import static egoist.sim.run.internal.DigestSearch.name;
 
+import de.siegmar.fastcsv.reader.CsvParseException;
+import de.siegmar.fastcsv.reader.CsvReader;
+import de.siegmar.fastcsv.reader.NamedCsvRecord;
 import egoist.cli.UserError;
 import egoist.cli.Version;
 import egoist.config.Checked;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.internal.ManifestPaths;
+import egoist.sim.result.internal.ResultFile;
 import egoist.sim.run.RunSpec;
 import egoist.sim.scenario.ScenarioReader;
 import egoist.sim.scenario.ScenarioRegistries;
 import egoist.sim.scenario.Sweep;
+import egoist.sim.scenario.internal.EarlyEpochs;
 import egoist.sim.store.Build;
 import egoist.sim.store.CellKeys;
 import java.io.IOException;
@@ -80,6 +85,30 @@ public final class RecordedRun {
                     + "; put it in or beside " + paths.folder());
         }
         return sweep;
+    }
+
+    /**
+     * Returns the override with which a repetition measures the epochs of games as the run did, if it needs one.
+     * Versions up to 0.11 estimated none below {@code game.exact-up-to}, and did not mark the rows of the time series.
+     */
+    public Optional<String> exactEpochs(Sweep sweep) throws IOException {
+        Optional<String> override = sweep.scenarios().values().stream()
+                .filter(scenario ->
+                        scenario.peers().stream().anyMatch(peers -> EarlyEpochs.areEstimated(scenario, peers)))
+                .map(scenario -> EarlyEpochs.KEY + "=" + scenario.game().exactUpTo())
+                .findAny();
+        Path series = paths.folder().resolve(ResultFile.TIMESERIES.fileName());
+        if (override.isEmpty() || !Files.exists(series)) {
+            return Optional.empty();
+        }
+        try (CsvReader<NamedCsvRecord> rows = CsvReader.builder().ofNamedCsvRecord(series)) {
+            boolean unmarked = rows.stream()
+                    .allMatch(row -> row.findField("estimated").orElse("").isEmpty());
+            return unmarked ? override : Optional.empty();
+        } catch (CsvParseException e) {
+            // The comparison of the files reports the damage.
+            return Optional.empty();
+        }
     }
 
     /** Returns where a program or data file of the run is now, given its absolute path at the time of the run. */

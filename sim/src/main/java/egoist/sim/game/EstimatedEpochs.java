@@ -1,0 +1,134 @@
+package egoist.sim.game;
+
+import egoist.protocol.overlay.Overlay;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.sim.measure.CostTable;
+import egoist.sim.measure.OverlayCosts;
+import egoist.sim.measure.SampledCosts;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures a game exactly where its cost is reported, and estimates the other epochs from a sample of the peers. Each
+ * exact epoch scales the estimates before it, so that the series has no step.
+ *
+ * <p>The second half of the series shows whether the game has settled. Sampled sources alone could hide a trend there,
+ * because a source that changes its own links moves the estimate far more than the true mean. Half of the sample
+ * therefore serves as targets, whose incoming paths show how much the sources differ from all peers. Where paths cannot
+ * be searched backwards, the second half of the game is measured exactly.
+ */
+final class EstimatedEpochs {
+    private static final int SAMPLED_PEERS = 100;
+
+    private final CostTable world;
+    private final SampledCosts measure;
+    private final int[] sources;
+    private final int[] targets;
+    private final double[] unknown;
+
+    /** The index of the epoch from which all are measured exactly. */
+    private final int exactFrom;
+
+    /** The index of the first epoch after the last exact one. */
+    private int unscaledFrom;
+
+    /** @param reversible whether all pairs weigh the same, and take their best paths with any number of relays */
+    EstimatedEpochs(GameConfig config, CostTable world, SampledCosts measure, boolean reversible) {
+        this.world = world;
+        this.measure = measure;
+        int[] sample = world.sources(SAMPLED_PEERS).ids();
+        this.sources = reversible ? everyOther(sample, 0) : sample;
+        this.targets = reversible ? everyOther(sample, 1) : new int[0];
+        this.unknown = new double[world.peers()];
+        Arrays.fill(unknown, Double.NaN);
+        int reportedFrom = config.epochs() - config.measureEpochs();
+        this.exactFrom = reversible ? reportedFrom : Math.min(reportedFrom, config.epochs() / 2 - 1);
+    }
+
+    private static int[] everyOther(int[] peers, int first) {
+        return IntStream.iterate(first, i -> i < peers.length, i -> i + 2)
+                .map(i -> peers[i])
+                .toArray();
+    }
+
+    /**
+     * Measures an epoch; returns null if the game was stopped.
+     *
+     * @param earlier the samples of the earlier epochs, whose estimates this method rescales in an exact epoch
+     * @param same whether the overlay is the same as in the previous epoch
+     * @param converged whether the game ends early with this epoch
+     */
+    @Nullable
+    OverlayCosts measure(
+            Overlay overlay,
+            Supplier<SampledCosts.Paths> searches,
+            Supplier<OverlayCosts> exact,
+            List<EpochSample> earlier,
+            boolean same,
+            boolean converged) {
+        int epoch = earlier.size();
+        boolean needsExact = converged || epoch >= exactFrom;
+        if (unscaledFrom == epoch && (same || needsExact)) {
+            unscaledFrom++;
+            return same ? earlier.get(epoch - 1).costs() : exact.get();
+        }
+        OverlayCosts rough = same ? earlier.get(epoch - 1).costs() : estimate(overlay, searches);
+        // The penalties of a few peers can outweigh all paths, so no sample estimates them well.
+        if (rough == null || (!needsExact && rough.unreachablePairs() == 0)) {
+            return rough;
+        }
+        OverlayCosts costs = exact.get();
+        earlier.subList(unscaledFrom, epoch)
+                .replaceAll(sample -> sample.withCosts(
+                        sample.costs().equals(rough) ? costs : SampledEpochs.scaled(sample.costs(), costs, rough)));
+        unscaledFrom = epoch + 1;
+        return costs;
+    }
+
+    /**
+     * Returns the mean from the sources, times that to the targets, divided by that between the two. Whatever a path's
+     * cost owes to only one of its ends cancels out. Returns null if the game was stopped.
+     */
+    private @Nullable OverlayCosts estimate(Overlay overlay, Supplier<SampledCosts.Paths> searches) {
+        SampledPairs between = new SampledPairs();
+        OverlayCosts from = measure.of(overlay, searches, sources, between);
+        if (from == null || targets.length == 0) {
+            return from == null ? null : SampledEpochs.withMembers(from, unknown);
+        }
+        Overlay reversed = overlay.reversed();
+        OverlayCosts to = measure.of(
+                reversed,
+                () -> SampledCosts.shortest(reversed, world.algebra(), WiringPolicy.ANY_RELAYS),
+                targets,
+                (target, costs) -> {});
+        if (to == null) {
+            return null;
+        }
+        double cost = from.pathMean() * to.pathMean() / (between.cost / between.connected);
+        double efficiency =
+                from.efficiencyMean() * to.efficiencyMean() / (between.efficiency / sources.length / targets.length);
+        long unreachable = Math.max(from.unreachablePairs(), to.unreachablePairs());
+        return new OverlayCosts(cost, unknown, efficiency, unreachable, cost, 0, from.penalty(), from.directedLinks());
+    }
+
+    /** Sums the paths from the sources to the targets. */
+    private final class SampledPairs implements SampledCosts.Paths {
+        private double cost;
+        private double efficiency;
+        private int connected;
+
+        @Override
+        public void from(int source, long[] costs) {
+            for (int target : targets) {
+                if (costs[target] != world.algebra().unreachable()) {
+                    cost += costs[target];
+                    efficiency += 1000.0 / Math.max(1, costs[target]);
+                    connected++;
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package egoist.sim.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import de.siegmar.fastcsv.reader.CsvReader;
+import de.siegmar.fastcsv.reader.NamedCsvRecord;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs games of just over 1,000 peers, which estimate their early epochs. */
+@Tag("slow")
+class EstimatedEpochsRunTest {
+    private static final String EXACT = "game.exact-up-to=5000";
+
+    @TempDir
+    private Path folder;
+
+    private Run run(String out, String... settings) throws IOException {
+        Path scenario = Files.writeString(
+                folder.resolve("s.yaml"),
+                "{peers: 1001, k: 6, seeds: 1, policies: [bounded-best-response], game: {epochs: 4}}");
+        Stream<String> command = Stream.of("run", scenario.toString(), "--quiet", "--out=" + folder.resolve(out));
+        return Run.egoist(Stream.concat(command, Stream.of(settings).map(setting -> "--set=" + setting))
+                        .toArray(String[]::new))
+                .expect(0);
+    }
+
+    private List<String> column(String out, String name) throws IOException {
+        try (CsvReader<NamedCsvRecord> rows =
+                CsvReader.builder().ofNamedCsvRecord(folder.resolve(out).resolve("timeseries.csv"))) {
+            return rows.stream().map(row -> row.getField(name)).toList();
+        }
+    }
+
+    /** Returns ~ for each estimated row, and = for each exact one. */
+    private String marks(String out) throws IOException {
+        return String.join("", column(out, "estimated")).replace("true", "~").replace("false", "=");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "seed=1|~~~=",
+                "game.measure-epochs=2|~~==",
+                "preferences=zipf|~===",
+                "misbehaviour={share: 0.1, cost-factor: 0.5}|~===",
+                "policies={policy: k-closest, ring: false}|=="
+            })
+    void onlyTheMarkedRowsDifferFromAnExactGame(String setting, String marks) throws IOException {
+        assertEquals(run("exact", setting, EXACT).out(), run("fast", setting).out());
+        assertEquals(marks, marks("fast"));
+        assertEquals(marks.replace('~', '='), marks("exact"));
+        for (String file : List.of("summary.csv", "wirings.csv", "rewirings.csv", "paths.csv", "measures.csv")) {
+            assertEquals(-1, Files.mismatch(folder.resolve("exact/" + file), folder.resolve("fast/" + file)), file);
+        }
+        List<String> exact = column("exact", "cost_mean");
+        List<String> fast = column("fast", "cost_mean");
+        for (int row = 0; row < marks.length(); row++) {
+            double ratio = Double.parseDouble(fast.get(row)) / Double.parseDouble(exact.get(row));
+            assertEquals(1, ratio, marks.charAt(row) == '~' ? 0.05 : 0);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "peers=1000, ====",
+        "game.exact-up-to=1000, ~~~~",
+        "peers=20 mode=protocol warmup=0s duration=2m, ==",
+        "peers=20 mode=protocol warmup=0s duration=2m protocol.view=partial game.exact-up-to=9 game.sources=4, ~~"
+    })
+    void smallerRunsAreExactAndLargeOnesAreMarked(String settings, String marks) throws IOException {
+        run("out", settings.split(" "));
+        assertEquals(marks, marks("out"));
+    }
+
+    @Test
+    void anEstimatedCellIsNotReusedForAnExactOne() throws IOException {
+        run("out");
+        Run.egoist("verify", folder.resolve("out").toString()).expect(0);
+        run("out", EXACT);
+        assertEquals("====", marks("out"));
+    }
+
+    @Test
+    void aGameOfAVersionThatEstimatedNoEpochStillVerifies() throws IOException {
+        run("exact", EXACT);
+        run("old");
+        Path manifest = folder.resolve("old/manifest.json");
+        Files.writeString(manifest, Files.readString(manifest).replace("\"build\" : \"", "\"build\" : \"0"));
+        Files.writeString(folder.resolve("old/runs.csv"), Files.readString(folder.resolve("exact/runs.csv")));
+        String series = Files.readString(folder.resolve("exact/timeseries.csv"));
+        String merged = series.replace(",false\n", ",\n");
+        String released = series.replaceAll(",(estimated|false)\n", "\n");
+        for (String stored : List.of(released, merged)) {
+            Files.writeString(folder.resolve("old/timeseries.csv"), stored);
+            Run.egoist("verify", folder.resolve("old").toString()).expect(0);
+        }
+    }
+}
