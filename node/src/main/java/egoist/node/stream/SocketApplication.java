@@ -266,7 +266,7 @@ abstract class SocketApplication implements Application {
             return true;
         } catch (IOException e) {
             // A broken pipe (EPIPE) means that the application had ended its output normally before it disconnected.
-            resetSeenByWriter = !String.valueOf(e.getMessage()).startsWith("Broken pipe");
+            resetSeenByWriter = !BrokenPipe.caused(e);
             return false;
         } finally {
             writing.unlock();

@@ -504,12 +504,11 @@ public final class Legs {
     }
 
     /**
-     * Returns whether a connection attempt failed because nothing listens on the port. The JDK has no exception type
-     * for only this cause.
+     * Returns whether a connection attempt failed because nothing listens on the port. The system's message is in the
+     * user's language, so the type decides. The kernel's timeout has that type too, but a dial gives up long before.
      */
     public static boolean isNotListening(IOException failure) {
-        return failure instanceof ConnectException
-                && String.valueOf(failure.getMessage()).contains("refused");
+        return failure instanceof ConnectException;
     }
 
     /**

@@ -104,6 +104,7 @@ public final class HandshakeFailures {
                 return "certificate";
             }
         }
+        // The JDK writes these messages itself, and does not translate them.
         String text = String.valueOf(e.getMessage());
         if (e instanceof SSLException) {
             boolean alert = text.contains("alert") || text.contains("certificate");
@@ -115,7 +116,8 @@ public final class HandshakeFailures {
         if (e instanceof SocketTimeoutException) {
             return "connect-timeout";
         }
-        if (e instanceof ClosedChannelException || (e instanceof SocketException && text.contains("losed"))) {
+        if (e instanceof ClosedChannelException
+                || (e instanceof SocketException && text.matches("Socket (is )?closed"))) {
             return "handshake-timeout"; // the watchdog closed the connection
         }
         return "handshake-io";
