@@ -309,11 +309,9 @@ public final class LinkTransport implements AutoCloseable {
         String text = (refused ? "it refuses this node: " : "") + e.getMessage();
         if (client) {
             context.reporter().happened(new NodeEvent(NodeEvent.Kind.CONNECT_FAILED, remote, reason, text));
-        } else {
+        } else if (!(e instanceof Sockets.PortCheck)) {
             context.counters().rejected(reason);
-            if (!(e instanceof Sockets.PortCheck)) {
-                context.reporter().rejected(remote, reason, text);
-            }
+            context.reporter().rejected(remote, reason, text);
         }
     }
 

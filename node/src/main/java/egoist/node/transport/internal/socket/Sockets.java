@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -75,7 +76,7 @@ public final class Sockets {
         SSLSocket tls = (SSLSocket)
                 (client
                         ? factory.createSocket(plain, host, plain.getPort(), true)
-                        : factory.createSocket(plain, beginning(plain.getInputStream()), true));
+                        : factory.createSocket(plain, beginning(plain), true));
         tls.setUseClientMode(client);
         SSLParameters parameters = tls.getSSLParameters();
         parameters.setProtocols(PROTOCOLS);
@@ -98,10 +99,10 @@ public final class Sockets {
      * Reads a TLS record header and the handshake type, which must be ClientHello. Returns the consumed bytes for the
      * TLS socket to read again.
      */
-    private static InputStream beginning(InputStream in) throws IOException {
+    private static InputStream beginning(Socket plain) throws IOException {
         byte[] head = new byte[RECORD_HEAD + 1];
         for (int i = 0; i < head.length; i++) {
-            int next = in.read();
+            int next = i == 0 ? firstByte(plain) : plain.getInputStream().read();
             if (next < 0) {
                 throw i == 0 ? new PortCheck() : new EOFException("closed the connection within a handshake");
             }
@@ -112,6 +113,18 @@ public final class Sockets {
             }
         }
         return new ByteArrayInputStream(head);
+    }
+
+    /** Returns -1 also after a reset, with which HAProxy ends its checks. */
+    private static int firstByte(Socket plain) throws IOException {
+        try {
+            return plain.getInputStream().read();
+        } catch (SocketException e) {
+            if (plain.isClosed()) {
+                throw e; // the handshake has timed out
+            }
+            return -1;
+        }
     }
 
     /** Binds an outgoing socket to the node's listening address, unless that is the wildcard. */
