@@ -300,3 +300,89 @@ tests:
       - eval_time: 12m
         alertname: EgoistProblem
         exp_alerts: []
+  # A split, of which Prometheus reaches one side.
+  - interval: 1m
+    input_series:
+      - series: 'egoist_ready{instance="n1.example:61224",job="egoist"}'
+        values: 1x10
+      - series: 'egoist_members{state="alive",instance="n1.example:61224",job="egoist"}'
+        values: 4 4 2x8
+      - series: 'egoist_members_lost{instance="n1.example:61224",job="egoist"}'
+        values: 0 0 2x8
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: EgoistMembersLost
+        exp_alerts:
+          - exp_labels: {instance: "n1.example:61224", job: "egoist"}
+            exp_annotations:
+              summary: "n1.example:61224 has lost members (2): they have crashed, or the overlay is split"
+  # Two pairs that have never met.
+  - interval: 1m
+    input_series:
+      - series: 'egoist_ready{instance="n1.example:61224",job="egoist"}'
+        values: 1x10
+      - series: 'egoist_members{state="alive",instance="n1.example:61224",job="egoist"}'
+        values: 2x10
+      - series: 'egoist_ready{instance="n2.example:61224",job="egoist"}'
+        values: 1x10
+      - series: 'egoist_members{state="alive",instance="n2.example:61224",job="egoist"}'
+        values: 2x10
+      - series: 'egoist_ready{instance="n3.example:61224",job="egoist"}'
+        values: 1x10
+      - series: 'egoist_members{state="alive",instance="n3.example:61224",job="egoist"}'
+        values: 2x10
+      - series: 'egoist_ready{instance="n4.example:61224",job="egoist"}'
+        values: 1x10
+      - series: 'egoist_members{state="alive",instance="n4.example:61224",job="egoist"}'
+        values: 2x10
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: EgoistOverlaySplit
+        exp_alerts:
+          - exp_labels: {job: "egoist"}
+            exp_annotations:
+              summary: "egoist is split: a node knows only 2 of the ready members"
+  # n3 leaves, and is taken off the targets. n4 is a bootstrap node, and n5 is just starting. No rule fires at any time.
+  - interval: 1m
+    input_series:
+      - series: 'egoist_ready{instance="n1.example:61224",job="egoist"}'
+        values: 1x10
+      - series: 'egoist_members{state="alive",instance="n1.example:61224",job="egoist"}'
+        values: 3 3 2x8
+      - series: 'egoist_members{state="left",instance="n1.example:61224",job="egoist"}'
+        values: 0 0 1x8
+      - series: 'egoist_members_lost{instance="n1.example:61224",job="egoist"}'
+        values: 0x10
+      - series: 'egoist_ready{instance="n2.example:61224",job="egoist"}'
+        values: 1x10
+      - series: 'egoist_members{state="alive",instance="n2.example:61224",job="egoist"}'
+        values: 3 3 2x8
+      - series: 'egoist_members{state="left",instance="n2.example:61224",job="egoist"}'
+        values: 0 0 1x8
+      - series: 'egoist_members_lost{instance="n2.example:61224",job="egoist"}'
+        values: 0x10
+      - series: 'up{instance="n3.example:61224",job="egoist"}'
+        values: 1 1 1 0 stale
+      - series: 'egoist_ready{instance="n3.example:61224",job="egoist"}'
+        values: 1 1 1 stale
+      - series: 'egoist_members{state="alive",instance="n3.example:61224",job="egoist"}'
+        values: 3 3 3 stale
+      - series: 'egoist_ready{instance="n4.example:61224",job="egoist"}'
+        values: 1x10
+      - series: 'egoist_bootstrap{instance="n4.example:61224",job="egoist"}'
+        values: 1x10
+      - series: 'egoist_ready{instance="n5.example:61224",job="egoist"}'
+        values: _x7 0x3
+      - series: 'egoist_members{state="alive",instance="n5.example:61224",job="egoist"}'
+        values: _x7 1x3
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: EgoistMembersLost
+        exp_alerts: []
+      - eval_time: 10m
+        alertname: EgoistOverlaySplit
+        exp_alerts: []
+    promql_expr_test:
+      - eval_time: 10m
+        expr: count_over_time(ALERTS{alertstate="firing"}[10m])
+        exp_samples: []

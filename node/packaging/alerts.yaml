@@ -24,6 +24,20 @@ groups:
         for: 3m
         annotations:
           summary: "{{ $labels.instance }}: no path of the overlay leads to {{ $value }} living members"
+      # Each side of a split loses the other. A member that leaves in an orderly way is not lost.
+      - alert: EgoistMembersLost
+        expr: egoist_members_lost > 0
+        for: 5m
+        annotations:
+          summary: "{{ $labels.instance }} has lost members ({{ $value }}): they have crashed, or the overlay is split"
+      # Parts that have never met lose nobody, but know fewer members than are ready. This needs one job for each overlay.
+      - alert: EgoistOverlaySplit
+        expr: >-
+          min by (job) (egoist_members{state="alive"} and on (job, instance) egoist_ready == 1 unless on (job, instance) egoist_bootstrap == 1)
+          < count by (job) (egoist_ready == 1 unless on (job, instance) egoist_bootstrap == 1)
+        for: 5m
+        annotations:
+          summary: "{{ $labels.job }} is split: a node knows only {{ $value }} of the ready members"
       - alert: EgoistNoLinks
         expr: >-
           egoist_neighbors{dir="out"} == 0

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,12 @@ public final class OwnEndpoints {
      * The other nodes whose report of this node's address is older than the last reading of the machine's addresses.
      */
     private final Set<Object> earlier = new HashSet<>();
+
+    /** Where another node has answered. Each detection keeps only the seeds. */
+    private final Set<Endpoint> sharedSeeds = new HashSet<>();
+
+    /** The reported endpoints that an observer has seen as the source of a connection, and has not merely dialled. */
+    private final Set<Endpoint> sources = new HashSet<>();
 
     private List<Endpoint> configured;
     private @Nullable MachineAddresses last;
@@ -110,6 +117,17 @@ public final class OwnEndpoints {
         if (seen.size() > MAX_OBSERVERS) {
             seen.remove(seen.keySet().iterator().next());
         }
+        if (!called) {
+            sources.add(now);
+        }
+        sources.retainAll(seen.values());
+    }
+
+    /** Records that another node has answered at an address, which therefore does not lead to this node alone. */
+    public synchronized void answeredByOther(InetSocketAddress at) {
+        if (isFound()) {
+            sharedSeeds.add(Endpoint.of(MachineAddresses.plain(at.getAddress()), at.getPort()));
+        }
     }
 
     /**
@@ -128,9 +146,16 @@ public final class OwnEndpoints {
     private List<Endpoint> detected(Collection<InetAddress> others) {
         MachineAddresses machine = new MachineAddresses(network, others);
         forgetOutdated(machine);
+        // A seed that leads here is a forwarded port or a load balancer. It comes last until that is known.
+        Predicate<Endpoint> isSeed = one -> others.contains(MachineAddresses.literal(one.host()));
+        Predicate<Endpoint> doubtful =
+                isSeed.and(one -> !sources.contains(one) && !machine.has(MachineAddresses.literal(one.host())));
+        sharedSeeds.removeIf(isSeed.negate());
+        seen.values().removeIf(doubtful.and(sharedSeeds::contains));
         List<Endpoint> voted = voted(machine);
         Set<Endpoint> all = new LinkedHashSet<>();
         voted.stream()
+                .filter(doubtful.negate())
                 .filter(one -> isSeenByMost(one) && !machine.isInwards(MachineAddresses.literal(one.host())))
                 .forEach(all::add);
         machine.best().stream()

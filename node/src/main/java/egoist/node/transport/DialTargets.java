@@ -84,6 +84,9 @@ final class DialTargets {
 
         private long connectedNanos;
 
+        /** The number of dials in a row that this node or a member has answered while this node was not alone. */
+        private int answers;
+
         /** Returns the time since the latest dial began, or -1 while it lasts. */
         long idleNanos(long now) {
             if (dialling) {
@@ -186,6 +189,9 @@ final class DialTargets {
     @Nullable
     FrameLink linkTo(Callee callee) {
         KnownNode node = callee.node() == null ? holder(address(callee)) : callee.node();
+        if (callee.node() == null && node != null && !node.roster() && isTaken(callee, address(callee))) {
+            return null; // only a new connection shows whether a load balancer also leads elsewhere
+        }
         FrameLink link = node == null ? null : links.link(directory.local(node.id()));
         return link == null && callee.node() == null ? links.linkTo(callee.endpoint()) : link;
     }
@@ -209,9 +215,11 @@ final class DialTargets {
         seeds().forEach((seed, entry) -> {
             Callee callee = Callee.at(seed);
             keys.add(key(callee));
-            if (owner(seed, entry) == null) {
+            KnownNode owner = owner(seed, entry);
+            if (owner == null || isDoubtful(owner, seed, entry)) {
                 renewListing(callee, now);
-                if (isMissing(callee, now)) {
+                // A roster names this node to all who ask later, so one request is enough while it lists this node.
+                if (!isListed(address(callee), now)) {
                     targets.add(target(callee, 0, -1, true));
                 }
             }
@@ -227,15 +235,9 @@ final class DialTargets {
         return targets;
     }
 
-    /** Returns whether a seed may lead to members that the peer does not know. */
-    private boolean isMissing(Callee seed, long now) {
-        Address address = address(seed);
-        KnownNode node = holder(address);
-        if (node == null || !node.roster()) {
-            return node == null || !lost.isAlive(node.id());
-        }
-        // A roster names this node to all who ask later, so one request is enough for as long as it lists this node.
-        return !isListed(address, now);
+    /** Returns whether a seed is one of this node's further addresses, which may turn out to be a load balancer's. */
+    private boolean isDoubtful(KnownNode owner, Endpoint seed, Endpoint entry) {
+        return owner.id().equals(directory.self().id()) && !List.of(seed, entry).contains(owner.endpoint());
     }
 
     /** Returns whether a roster at an address still lists this node. */
@@ -286,6 +288,10 @@ final class DialTargets {
     private Target target(Callee callee, long grownNanos, long ageNanos, boolean expected) {
         Address address = address(callee);
         long least = isTaken(callee, address) ? TAKEN_PAUSE_EPOCHS * epochNanos : epochNanos / 2;
+        if (callee.node() == null) {
+            // Replicas that start together behind a load balancer may form several overlays, so the pause begins short.
+            least = Math.min(least, epochNanos / 2 * Math.max(1, address.answers));
+        }
         long pause = Math.max(least, Math.min(grownNanos, MAX_PAUSE_EPOCHS * epochNanos));
         return new Target(callee, address, pause, ageNanos, expected && pause == epochNanos / 2);
     }
@@ -305,6 +311,7 @@ final class DialTargets {
         boolean admitted = answer.kind() == Answer.Kind.MEMBER || answer.kind() == Answer.Kind.SELF;
         address.answer = answer;
         address.holder = id != null && admitted ? directory.record(id) : null;
+        address.answers = admitted && !lost.isAlone() ? address.answers + 1 : 0;
         List<KnownNode> members = directory.others();
         members.removeIf(node -> !key(Callee.of(node)).equals(key(callee)));
         members.forEach(node -> lost.tried(node.id(), answer));

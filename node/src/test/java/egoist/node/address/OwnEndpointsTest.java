@@ -174,4 +174,24 @@ class OwnEndpointsTest {
         Endpoint one = new Endpoint("10.0.0.5", 7001);
         assertEquals("10.0.0.5:7001", now(new OwnEndpoints(one, List.of(), host)));
     }
+
+    @Test
+    void aSeedThatLeadsHereComesLastAndIsDroppedOnceItAlsoLeadsElsewhere() {
+        OwnEndpoints own = found(new Machine().card("eth0", "10.0.0.5").route("", "10.0.0.5"));
+        own.seen("a", at("10.9.0.99", 61223), true);
+        own.answeredByOther(at("10.9.0.99", 7000));
+        assertEquals("10.0.0.5:61223 10.9.0.99:61223", now(own, "10.9.0.99"));
+        own.answeredByOther(at("10.9.0.99", 61223));
+        assertEquals("10.0.0.5:61223", now(own, "10.9.0.99"));
+        own.seen("b", at("10.9.0.99", 61223), true);
+        assertEquals("10.0.0.5:61223", now(own, "10.9.0.99"));
+    }
+
+    @Test
+    void aSeedFromWhichThisNodeConnectsIsItsNat() {
+        OwnEndpoints own = found(new Machine().card("eth0", "10.0.0.5").route("", "10.0.0.5"));
+        own.seen("a", at("203.0.113.7", 40000), false);
+        own.seen("a", at("203.0.113.7", 61223), true);
+        assertEquals("203.0.113.7:61223 10.0.0.5:61223", now(own, "203.0.113.7"));
+    }
 }

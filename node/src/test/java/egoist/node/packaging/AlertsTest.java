@@ -81,7 +81,8 @@ class AlertsTest {
             String scraped = HttpClient.newHttpClient()
                     .send(HttpRequest.newBuilder(metrics).build(), HttpResponse.BodyHandlers.ofString())
                     .body();
-            for (String series : found(PROOFS, "series: '(\\w+\\{.*\\})'")) {
+            for (String ofAnyNode : found(PROOFS, "series: '(\\w+\\{.*\\})'")) {
+                String series = ofAnyNode.replaceFirst("n[0-9]\\.example", "n1.example");
                 assertTrue(series.endsWith(PROMETHEUS_ADDS + "}"), series);
                 String own =
                         series.replace(PROMETHEUS_ADDS, "").replace(",}", "}").replace("{}", "");

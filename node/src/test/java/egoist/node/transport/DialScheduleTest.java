@@ -329,13 +329,18 @@ class DialScheduleTest {
     }
 
     @Test
-    void aHealthyOverlayOnlyFindsOutOnceWhoIsAtAnUnadvertisedAddress() {
+    void anUnadvertisedSeedIsDialledEverMoreRarelyBecauseALoadBalancerMayLeadElsewhere() {
         start(1, 80, 9999);
         alive(1, 2);
         listening.put(80, node(2, false, 1));
         links.connect(directory.local(new GlobalId(1, 1)), node(1, false, 1));
-        assertEquals(List.of(80), dialled(3600));
+        assertEquals(List.of(80, 80, 80, 80), dialled(240));
+        assertEquals(Set.of(80), Set.copyOf(dialled(7200)));
+        assertEquals(6, dialled(3600).size());
         assertEquals(List.of(), told);
+        listening.put(80, node(3, false, 1));
+        dialled(600);
+        assertEquals("reached n3", told.get(0));
     }
 
     @Test

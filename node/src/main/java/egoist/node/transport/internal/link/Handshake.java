@@ -267,6 +267,9 @@ public final class Handshake {
 
     /** Records the address at which the other end, now authenticated, sees this node. */
     private void seen(GlobalId by, Hello hello) {
+        if (dialled && socket.getRemoteSocketAddress() instanceof InetSocketAddress remote) {
+            context.own().answeredByOther(remote);
+        }
         try {
             InetAddress address =
                     InetAddress.getByAddress(hello.getSeenAddress().toByteArray());
