@@ -66,8 +66,7 @@ final class EventStreams implements AutoCloseable {
     }
 
     private void begin(HttpExchange exchange, long seen) throws IOException {
-        exchange.getResponseHeaders().set("Content-Type", "text/event-stream; charset=utf-8");
-        exchange.getResponseHeaders().set("Cache-Control", "no-store");
+        Reply.setStreamHeaders(exchange);
         exchange.getResponseHeaders().set(RUN, run);
         exchange.sendResponseHeaders(200, 0);
         write(

@@ -62,6 +62,12 @@ record Reply(int status, String type, byte[] body) {
         exchange.close();
     }
 
+    /** Sets the headers of server-sent events. */
+    static void setStreamHeaders(HttpExchange exchange) {
+        setHeaders(exchange, "text/event-stream; charset=utf-8");
+        exchange.getResponseHeaders().set("X-Accel-Buffering", "no"); // nginx would hold events back
+    }
+
     /** Sets the media type, and the headers that keep browsers from storing or embedding a response. */
     static void setHeaders(HttpExchange exchange, String type) {
         Headers headers = exchange.getResponseHeaders();

@@ -173,7 +173,7 @@ final class TopicStreams implements AutoCloseable {
     }
 
     private TopicEvents begin(HttpExchange exchange, List<String> filters) throws IOException {
-        Reply.setHeaders(exchange, "text/event-stream; charset=utf-8");
+        Reply.setStreamHeaders(exchange);
         exchange.sendResponseHeaders(200, 0);
         return new TopicEvents(exchange.getResponseBody(), filters, memory::progressed);
     }

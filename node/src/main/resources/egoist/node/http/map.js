@@ -370,7 +370,7 @@
   async function refresh() {
     pending = null;
     try {
-      const [fresh, status, carried, messages] = await Promise.all(["graph", "status", "streams", "topics"].map(page => ask("/v1/" + page)));
+      const [fresh, status, carried, messages] = await Promise.all(["graph", "status", "streams", "topics"].map(page => ask("v1/" + page)));
       streams = carried;
       noteMessages(messages, status.id);
       const known = new Set(fresh.nodes.map(node => node.id));
@@ -413,7 +413,7 @@
   function listen() {
     if (source) source.close();
     element("events").replaceChildren();
-    source = new EventSource("/v1/events?ids=run");
+    source = new EventSource("v1/events?ids=run");
     source.addEventListener("happened", message => note(JSON.parse(message.data)));
     source.onerror = () => {
       if (source.readyState === EventSource.CLOSED) started = null; // the browser has given up, so the next refresh reconnects
