@@ -8,6 +8,7 @@ import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
 import egoist.node.config.NodeFormat;
 import egoist.node.config.internal.ConfigSource;
+import egoist.node.fleet.internal.PackageLayout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -93,6 +94,10 @@ final class ConfigOptions implements ConfigSource {
         if (!sourceChosen) {
             sourceChosen = true;
             source = file() == null && Files.exists(DEFAULT_FILE) && !describesOwnNode() ? DEFAULT_FILE : file();
+            // The container's environment always names its file, but flags and variables may do without one.
+            if (source != null && !file.isGiven() && Files.notExists(source) && PackageLayout.SYSTEM.owns(source)) {
+                source = null;
+            }
         }
         return source;
     }
