@@ -2,6 +2,7 @@ package egoist.node;
 
 import egoist.config.InvalidProgramException;
 import egoist.node.identity.Credentials;
+import egoist.node.internal.Plural;
 import egoist.node.transport.Reporter;
 import egoist.node.view.Announced;
 import egoist.node.view.FlightEvents;
@@ -101,7 +102,7 @@ final class Announcer implements Reporter {
                     NodeEvent.Kind.REWIRED,
                     "",
                     "",
-                    "now linked to " + now.ends(true).size() + " members");
+                    "now linked to " + Plural.of(now.ends(true).size(), "member"));
         }
         boolean wasReady = before.notReady().isEmpty();
         boolean isReady = now.notReady().isEmpty();

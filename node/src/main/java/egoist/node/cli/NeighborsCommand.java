@@ -15,10 +15,11 @@ import tools.jackson.databind.JsonNode;
 @Internal
 @Command(
         name = "neighbors",
+        aliases = "neighbours",
         description = "Prints this node's outgoing and incoming links.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
-        footer = {"  egoist node neighbors", "  egoist node neighbors --format json"})
+        footer = {"  egoist node neighbors", "  egoist node neighbours --format json"})
 public final class NeighborsCommand extends Reading {
     NeighborsCommand() {
         super("/v1/neighbors");

@@ -125,7 +125,8 @@ class NodeCommandTest {
         List<String> lines = out.toString().lines().toList();
         TestCommands.commandLine(Map.of()).getSubcommands().forEach((name, command) -> {
             long listed = lines.stream()
-                    .filter(line -> line.matches("  " + name + " +[A-Z].*\\.") && line.length() <= 80)
+                    .filter(line ->
+                            line.matches("  " + command.getCommandName() + " +[A-Z].*\\.") && line.length() <= 80)
                     .count();
             boolean hidden = command.getCommandSpec().usageMessage().hidden();
             assertEquals(hidden ? 0 : 1, listed, "'" + name + "' needs a line in a group of CommandOverview");

@@ -41,6 +41,7 @@ public final class ManPages {
 
     private static List<CommandLine> visible(CommandLine command) {
         return command.getSubcommands().values().stream()
+                .distinct() // an alias repeats its command
                 .filter(below -> !below.getCommandSpec().usageMessage().hidden())
                 .filter(below -> !below.getCommandName().equals("help"))
                 .toList();

@@ -57,7 +57,8 @@ record RelayGain(int members, int nearer, double meanMicros) {
             return "not known yet: no round trips were measured";
         }
         if (nearer == 0) {
-            return "nothing: the direct route is best to all " + members + " members";
+            return "nothing: the direct route is best to "
+                    + (members == 1 ? "the only other member" : "all " + members + " members");
         }
         return String.format(
                 Locale.ROOT,

@@ -18,11 +18,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
@@ -31,6 +33,9 @@ import org.slf4j.Logger;
  * rejected reload is completed once the configuration is valid.
  */
 public final class Reload implements Orders {
+    /** The blocks whose first setting chooses a model, and whose other settings are that model's parameters. */
+    private static final List<String> CHOICES = List.of("policy.", "metric.", "messages.forwarding.");
+
     private final Supplier<Checked<NodeConfig>> reader;
     private Node node;
     private NodeConfig accepted;
@@ -224,32 +229,18 @@ public final class Reload implements Orders {
         LogSetup.apply(next.log());
         List<String> lines = new ArrayList<>();
         List<String> postponed = new ArrayList<>();
-        for (Setting setting : next.settings()) {
-            Setting before = running.get(setting.path());
-            if (before != null && before.value().equals(setting.value())) {
-                continue;
-            }
-            String was = before == null ? "" : before.value();
-            if (NodeFormat.isReloaded(setting.path())) {
-                running.put(setting.path(), setting);
-                lines.add(setting.path() + " is '" + oneLine(setting.value()) + "', was '" + oneLine(was) + "'");
+        Map<String, Setting> wanted = new LinkedHashMap<>();
+        next.settings().forEach(setting -> wanted.put(setting.path(), setting));
+        for (String path : edits(wanted)) {
+            String was = quoted(running.get(path));
+            Setting setting = wanted.get(path);
+            if (NodeFormat.isReloaded(path)) {
+                running.compute(path, (same, before) -> setting);
+                lines.add(path + " is " + (setting == null ? "not set" : quoted(setting)) + ", was " + was);
                 log.info(lines.get(lines.size() - 1));
             } else {
-                lines.add(setting.path() + " stays '" + was + "': '" + setting.value() + "' needs a restart");
-                postponed.add(lines.get(lines.size() - 1));
-            }
-        }
-        Set<String> present = next.settings().stream().map(Setting::path).collect(Collectors.toSet());
-        for (Setting before : List.copyOf(running.values())) {
-            if (present.contains(before.path())) {
-                continue;
-            }
-            if (NodeFormat.isReloaded(before.path())) {
-                running.remove(before.path());
-                lines.add(before.path() + " is not set, was '" + oneLine(before.value()) + "'");
-                log.info(lines.get(lines.size() - 1));
-            } else {
-                lines.add(before.path() + " stays '" + before.value() + "': removing it needs a restart");
+                String change = setting == null ? "removing it" : quoted(setting);
+                lines.add(path + " stays " + was + ": " + change + " needs a restart");
                 postponed.add(lines.get(lines.size() - 1));
             }
         }
@@ -273,8 +264,25 @@ public final class Reload implements Orders {
         return new Outcome(closedPorts.isEmpty() && secretsRead, List.copyOf(lines));
     }
 
-    private static String oneLine(String value) {
-        return value.strip().replace("\n", "\\n");
+    /** Returns the keys that were changed, added or removed, without the parameters that come and go with a model. */
+    private List<String> edits(Map<String, Setting> wanted) {
+        Set<String> paths = new LinkedHashSet<>(wanted.keySet());
+        paths.addAll(running.keySet());
+        paths.removeIf(path -> wanted.containsKey(path)
+                && running.containsKey(path)
+                && wanted.get(path).value().equals(running.get(path).value()));
+        for (String block : CHOICES) {
+            wanted.keySet().stream()
+                    .filter(path -> path.startsWith(block))
+                    .findFirst()
+                    .filter(paths::contains)
+                    .ifPresent(choice -> paths.removeIf(path -> path.startsWith(block) && !path.equals(choice)));
+        }
+        return List.copyOf(paths);
+    }
+
+    private static String quoted(@Nullable Setting setting) {
+        return "'" + (setting == null ? "" : setting.value().strip().replace("\n", "\\n")) + "'";
     }
 
     /** Reloads the secret files, and returns whether all could be used. */

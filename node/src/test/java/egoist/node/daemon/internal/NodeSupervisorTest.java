@@ -335,4 +335,24 @@ class NodeSupervisorTest {
         assertEquals(1, notes.size(), "it has tried again");
         assertTrue(last.getMessage().contains("'key': no such file"), last::toString);
     }
+
+    @Test
+    void oneEditIsOneProblemAlthoughParametersComeAndGoWithIt() throws Exception {
+        writeKey();
+        NodeSupervisor supervisor = start("n1");
+        Path file = directory.resolve("n1.yaml");
+        String before = Files.readString(file);
+        for (String edit : List.of(
+                "policy: k-random",
+                "policy: hybrid-best-response",
+                "policy: {starts: 3, policy: best-response}",
+                "messages.forwarding: gossip",
+                "metric: load")) {
+            Files.writeString(file, before + "\n" + edit + "\n");
+            supervisor.reload();
+            String problems = status().path("problems").toString();
+            assertEquals(1, causes().size(), problems);
+            assertTrue(problems.contains("needs a restart"), problems);
+        }
+    }
 }
