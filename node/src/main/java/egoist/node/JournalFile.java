@@ -1,33 +1,45 @@
 package egoist.node;
 
 import egoist.journal.JournalPieces;
+import egoist.node.files.internal.WriteQueue;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the journal of a peer's inputs to a rotating set of files. The journal rotates at startup and whenever the
  * current file reaches its size limit: older pieces are renamed as {@link JournalPieces} specifies, and the oldest is
- * deleted. If a write fails, the failure is reported and journaling stops, but the node keeps running.
+ * deleted. If a write fails or the file stalls, that is reported and journaling stops, but the node keeps running.
  */
 final class JournalFile implements AutoCloseable {
     /** The maximum total size of all journal files (pieces), in bytes. */
     static final long MAX_BYTES = 1L << 30;
 
     private static final int PIECES = 4;
+    private static final int MAX_QUEUED_BYTES = 16 << 20;
+    private static final int BATCH_BYTES = 1 << 13;
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+    private static final String STALLED = "writing it takes too long";
 
     private final Path file;
     private final long pieceBytes;
     private final Consumer<String> report;
-    private BufferedWriter writer;
+    private final WriteQueue queue;
+    private final StringBuilder batch = new StringBuilder();
+    private final AtomicBoolean ended = new AtomicBoolean();
+
+    // Only the queue's thread uses these fields.
+    private @Nullable BufferedWriter writer;
     private long written;
-    private boolean ended;
 
     /**
      * Opens a journal.
@@ -40,10 +52,13 @@ final class JournalFile implements AutoCloseable {
         this.pieceBytes = maxBytes / PIECES;
         this.report = report;
         try {
-            this.writer = open(file);
+            // Opening a named pipe waits for its reader, so that is left to the first write.
+            boolean special = Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file);
+            this.writer = special ? null : open(file);
         } catch (IOException e) {
             throw new IOException("the journal " + file + " cannot be written: " + FileTrouble.reason(e), e);
         }
+        this.queue = new WriteQueue("journal", MAX_QUEUED_BYTES, dropped -> end(STALLED));
     }
 
     /** Renames the existing journal files, deletes the oldest, and opens a new one. */
@@ -67,46 +82,69 @@ final class JournalFile implements AutoCloseable {
      * wait for it forever.
      */
     synchronized void line(String text) {
-        attempt(() -> {
-            long bytes = text.length() + 1L;
-            if (written > 0 && written + bytes > pieceBytes) {
-                writer.close();
-                writer = open(file);
-                written = 0;
-            }
-            writer.write(text);
-            writer.write('\n');
-            written += bytes;
-        });
+        batch.append(text).append('\n');
+        if (batch.length() >= BATCH_BYTES) {
+            flush();
+        }
     }
 
-    /** Flushes buffered lines to the operating system, so that they survive a crash of this process. */
+    /** Starts to write the buffered lines, so that they survive a crash of this process. */
     synchronized void flush() {
-        attempt(writer::flush);
+        String lines = batch.toString();
+        batch.setLength(0);
+        if (!lines.isEmpty() && !ended.get() && !queue.add(lines.length(), () -> write(lines))) {
+            end(STALLED);
+            queue.trimTo(0);
+        }
     }
 
-    private interface Writing {
-        void run() throws IOException;
-    }
-
-    private void attempt(Writing writing) {
-        if (ended) {
+    private void write(String lines) {
+        if (ended.get()) {
             return;
         }
         try {
-            writing.run();
+            if (writer == null) {
+                writer = open(file);
+            }
+            for (String text : lines.lines().toList()) {
+                long bytes = text.length() + 1L;
+                if (written > 0 && written + bytes > pieceBytes) {
+                    writer.close();
+                    writer = open(file);
+                    written = 0;
+                }
+                writer.write(text);
+                writer.write('\n');
+                written += bytes;
+            }
+            writer.flush();
         } catch (IOException e) {
-            ended = true;
-            report.accept("the journal " + file + " ends here: " + FileTrouble.reason(e));
+            end(FileTrouble.reason(e));
+        }
+    }
+
+    private void end(String reason) {
+        if (!ended.getAndSet(true)) {
+            report.accept("the journal " + file + " ends here: " + reason);
         }
     }
 
     @Override
     public synchronized void close() {
-        attempt(writer::flush);
-        ended = true;
+        flush();
+        queue.add(0, this::closeWriter);
+        queue.close();
+        if (!ended.get() && !queue.awaitEmpty(CLOSE_TIMEOUT)) {
+            end(STALLED);
+        }
+        ended.set(true);
+    }
+
+    private void closeWriter() {
         try {
-            writer.close();
+            if (writer != null) {
+                writer.close();
+            }
         } catch (IOException e) {
             // A failure to write the remaining lines was already reported.
         }

@@ -5,6 +5,7 @@ import egoist.cli.Program;
 import egoist.node.address.Names;
 import egoist.node.cli.HangUps;
 import egoist.node.cli.NodeCommand;
+import egoist.node.log.internal.LogSetup;
 
 /** Entry point of {@code egoist node}. */
 public final class NodeCli {
@@ -17,8 +18,16 @@ public final class NodeCli {
         if (service) {
             hangUps.listen(); // install early: without a handler, SIGHUP terminates the process
             Names.shortenJavaCache();
+            LogSetup.queueOutput();
+            Thread.currentThread().setUncaughtExceptionHandler((thread, error) -> {
+                thread.getThreadGroup().uncaughtException(thread, error);
+                LogSetup.drain();
+            });
         }
         int code = NodeCommand.commandLineFor(System.getenv(), hangUps, args).execute(args);
+        if (service) {
+            LogSetup.drain();
+        }
         System.exit(service ? code : Program.exitCode(code, ExitCodes.ERROR));
     }
 }

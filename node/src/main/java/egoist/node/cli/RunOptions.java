@@ -45,7 +45,8 @@ final class RunOptions {
             names = NodeLog.ROTATE_OPTION,
             paramLabel = "FILE",
             description =
-                    "The file to which you append the node's output (>>FILE 2>&1). The node rotates it at 10 MiB.")
+                    "The file to which you append the node's output (>>FILE 2>&1). The node rotates it at 10 MiB, and"
+                            + " reopens it if it is moved.")
     private @Nullable Path rotatedLog;
 
     /** Runs the node, or starts it in the background, and returns the exit code. */
@@ -54,6 +55,7 @@ final class RunOptions {
             LogSetup.rotate(rotatedLog); // first, because a service repeats a start that fails
         }
         NodeConfigReader reader = options.reader(); // it keeps the programs that have loaded
+        LogSetup.useJson(!background && reader.logsJson(options.source(), options.given()));
         Supplier<StartConfig> read = () -> StartConfig.read(reader, options.source(), options.given());
         StartConfig first = read.get();
         NodeConfig config = first.config();

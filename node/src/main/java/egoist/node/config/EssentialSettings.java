@@ -3,6 +3,7 @@ package egoist.node.config;
 import egoist.config.Nearest;
 import egoist.config.internal.YamlEditor;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -31,27 +32,27 @@ final class EssentialSettings {
         return path.split("\\.", 2)[0];
     }
 
-    /** Returns a file's text without the other settings. */
-    static String of(String text) {
+    /** Returns a file's text with only the wanted settings. */
+    static String of(String text, Predicate<String> wanted) {
         StringBuilder kept = new StringBuilder();
         boolean essential = true;
         for (String line : text.lines().toList()) {
             Matcher key = TOP_LEVEL_KEY.matcher(line);
             if (key.lookingAt()) {
-                essential = includes(key.group(1));
+                essential = wanted.test(key.group(1));
             }
             kept.append(essential ? line : "").append('\n');
         }
-        return withoutInlineSettings(kept.toString());
+        return withoutInlineSettings(kept.toString(), wanted);
     }
 
     /** Removes the settings that do not begin a line, as in a file that is indented or written as JSON. */
-    private static String withoutInlineSettings(String text) {
+    private static String withoutInlineSettings(String text, Predicate<String> wanted) {
         try {
             YamlEditor editor = new YamlEditor(text);
             NodeFormat.settings().stream()
                     .map(NodeFormat.Setting::path)
-                    .filter(path -> !includes(path))
+                    .filter(wanted.negate())
                     .forEach(editor::remove);
             return editor.text();
         } catch (IllegalArgumentException e) {

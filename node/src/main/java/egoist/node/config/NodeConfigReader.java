@@ -22,6 +22,7 @@ import egoist.program.internal.NodePrograms;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.parameter.Parameters;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -90,12 +91,34 @@ public final class NodeConfigReader {
      * their defaults, whatever errors they contain.
      */
     public Checked<NodeConfig> readEssential(Path file, List<GivenSetting> flags) {
+        return bind(readOnly(EssentialSettings::includes, file, flags));
+    }
+
+    /** Returns whether the log is JSON. The errors of other settings and the output of programs need that format too. */
+    public boolean logsJson(@Nullable Path file, List<GivenSetting> flags) {
+        Predicate<String> wanted = List.of("log", "log.format")::contains;
+        List<GivenSetting> given =
+                flags.stream().filter(flag -> wanted.test(key(flag))).toList();
+        // A pipe can be read only once.
+        Checked<Section> read = file != null && Files.isRegularFile(file)
+                ? readOnly(wanted, file, given)
+                : reader.readGiven(overrides(given, wanted));
+        Section root = read.value();
+        return root != null && root.section("log").parameters().choice("format").equals("json");
+    }
+
+    /** A {@code --set} has its key in its text. */
+    private static String key(GivenSetting flag) {
+        return flag.path().isEmpty() ? flag.source().text().split("=", 2)[0].strip() : flag.path();
+    }
+
+    private Checked<Section> readOnly(Predicate<String> wanted, Path file, List<GivenSetting> flags) {
         Checked<Source> source = Source.read(file);
         return source.value() == null
                 ? Checked.failed(source.problems())
-                : bind(reader.readGiven(
-                        Source.file(file, EssentialSettings.of(source.value().text())),
-                        overrides(flags, EssentialSettings::includes)));
+                : reader.readGiven(
+                        Source.file(file, EssentialSettings.of(source.value().text(), wanted)),
+                        overrides(flags, wanted));
     }
 
     private List<GivenSetting> overrides(List<GivenSetting> flags, Predicate<String> variables) {
@@ -117,9 +140,17 @@ public final class NodeConfigReader {
         known.add("EGOIST_PYTHON");
         NodeFormat.settings().forEach(setting -> known.add(setting.variable()));
         return environment.keySet().stream()
-                .filter(name -> name.startsWith("EGOIST_") && !known.contains(name))
+                .filter(name -> name.startsWith("EGOIST_") && !known.contains(name) && !describesService(name))
                 .sorted()
                 .toList();
+    }
+
+    /** Returns whether Kubernetes has set a variable, as it does for a service called {@code egoist} or {@code egoist-seeds}. */
+    private boolean describesService(String variable) {
+        return environment.keySet().stream()
+                .filter(name -> name.endsWith("_SERVICE_HOST"))
+                .map(name -> name.replaceFirst("SERVICE_HOST$", ""))
+                .anyMatch(prefix -> variable.startsWith(prefix + "SERVICE_") || variable.startsWith(prefix + "PORT"));
     }
 
     private static Checked<NodeConfig> bind(Checked<Section> section) {

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeConfigReaderTest {
     @TempDir
@@ -275,5 +277,27 @@ class NodeConfigReaderTest {
         Exception error =
                 assertThrows(IllegalArgumentException.class, () -> MessageSettings.DEFAULT.withForwarding(rule));
         assertTrue(String.valueOf(error.getMessage()).contains("propagation"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"EGOIST_", "EGOIST_SEEDS_", "EGOIST_API_", "EGOIST_SERVICE_"})
+    void theVariablesOfAKubernetesServiceAreNoTypos(String service) {
+        Map<String, String> variables = new HashMap<>(Map.of("EGOIST_LISTN", "x", "EGOIST_MQTT_PORT", "1883"));
+        List.of("SERVICE_HOST", "SERVICE_PORT", "SERVICE_PORT_LINKS", "PORT", "PORT_61223_UDP", "PORT_61223_TCP_ADDR")
+                .forEach(name -> variables.put(service + name, "x"));
+        assertEquals(List.of("EGOIST_LISTN", "EGOIST_MQTT_PORT"), new NodeConfigReader(variables).strayVariables());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"log.format: json\nk: [", "k: x\nlog:\n  level: y\n  format: json", "{k: x, log: {format: json}}"
+            })
+    void theFormatOfTheLogIsKnownDespiteOtherErrors(String text) throws IOException {
+        Path file = Files.writeString(directory.resolve("log.yaml"), text);
+        NodeConfigReader reader = new NodeConfigReader(Map.of("EGOIST_K", "x"));
+        assertTrue(reader.logsJson(file, GivenSetting.sets(List.of("k=x"))));
+        assertFalse(reader.logsJson(file, GivenSetting.sets(List.of("log.format=text"))));
+        assertTrue(reader.logsJson(null, GivenSetting.sets(List.of("log.format=json"))));
+        assertTrue(new NodeConfigReader(Map.of("EGOIST_LOG_FORMAT", "json")).logsJson(null, List.of()));
     }
 }

@@ -162,5 +162,6 @@ public final class ServiceRun {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        LogSetup.drain();
     }
 }

@@ -6,19 +6,49 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.EncoderBase;
-import egoist.node.FileTrouble;
 import egoist.node.config.NodeConfig;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /** Configures logging to standard error, as plain text or as one JSON object per line. */
 public final class LogSetup {
+    private static final String QUEUE = "queue";
+
     private LogSetup() {}
+
+    /** Sends the log and the standard streams through a queue, so that no thread of this process waits for their reader. */
+    public static void queueOutput() {
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
+            QueuedLog log = new QueuedLog(System.out, System.err, encoder(context, false), encoder(context, true));
+            log.setName(QUEUE);
+            attach(context, log);
+            System.setOut(new PrintStream(log.out, true, Charset.defaultCharset()));
+            System.setErr(new PrintStream(log.err, true, Charset.defaultCharset()));
+        }
+    }
+
+    private static Optional<QueuedLog> queued() {
+        return LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME) instanceof Logger root
+                        && root.getAppender(QUEUE) instanceof QueuedLog log
+                ? Optional.of(log)
+                : Optional.empty();
+    }
+
+    /** Gives the queued output a few seconds to be written. Must be called before the process ends. */
+    public static void drain() {
+        queued().ifPresent(QueuedLog::drain);
+    }
+
+    /** Sets the format of the queued output. */
+    public static void useJson(boolean json) {
+        queued().ifPresent(log -> log.useJson(json));
+    }
 
     /** Sets the lowest level that is logged. */
     public static void level(String level) {
@@ -35,31 +65,35 @@ public final class LogSetup {
 
     /** Rotates the file to which the standard streams are appended, whether the node, a script or a plugin fills it. */
     public static void rotate(Path file) {
-        NodeLog log = new NodeLog(file);
-        try {
-            log.rotateIfFull(); // the error of a failed start does not pass the streams below
-        } catch (IOException e) {
-            System.err.println("egoist node: the log could not be rotated: " + FileTrouble.text(e));
-        }
-        System.setOut(new PrintStream(new RotatingOutput(log, System.out), true, Charset.defaultCharset()));
-        System.setErr(new PrintStream(new RotatingOutput(log, System.err), true, Charset.defaultCharset()));
+        queued().ifPresent(log -> log.rotate(file));
     }
 
     private static void apply(LoggerContext context, NodeConfig.Log log) {
-        EncoderBase<ILoggingEvent> encoder = log.json() ? json() : text();
-        encoder.setContext(context);
-        encoder.start();
-        ConsoleAppender<ILoggingEvent> appender = new ConsoleAppender<>();
+        useJson(log.json());
+        if (queued().isEmpty()) {
+            ConsoleAppender<ILoggingEvent> appender = new ConsoleAppender<>();
+            appender.setTarget("System.err");
+            appender.setEncoder(encoder(context, log.json()));
+            attach(context, appender);
+        }
+        level(log.level());
+        context.getLogger(AccessLog.LOGGER).setLevel(log.access() ? Level.INFO : Level.OFF);
+    }
+
+    private static void attach(LoggerContext context, Appender<ILoggingEvent> appender) {
         appender.setContext(context);
-        appender.setTarget("System.err");
-        appender.setEncoder(encoder);
         appender.start();
-        Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
+        Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         root.detachAndStopAllAppenders();
         root.addAppender(appender);
         root.setLevel(Level.WARN);
-        level(log.level());
-        context.getLogger(AccessLog.LOGGER).setLevel(log.access() ? Level.INFO : Level.OFF);
+    }
+
+    static EncoderBase<ILoggingEvent> encoder(LoggerContext context, boolean json) {
+        EncoderBase<ILoggingEvent> encoder = json ? json() : text();
+        encoder.setContext(context);
+        encoder.start();
+        return encoder;
     }
 
     private static EncoderBase<ILoggingEvent> json() {

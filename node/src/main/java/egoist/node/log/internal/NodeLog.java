@@ -9,7 +9,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The file to which the output of a background node or a service is appended. */
 public final class NodeLog {
@@ -60,10 +63,25 @@ public final class NodeLog {
 
     /** Returns the error message with which a node has stopped, or else its last line. */
     public String lastMessage() throws IOException {
-        String text = "\n" + recent().strip();
+        String text = "\n"
+                + recent().lines()
+                        .map(NodeLog::printed)
+                        .collect(Collectors.joining("\n"))
+                        .strip();
         String prefix = "\negoist node: ";
         int error = text.lastIndexOf(prefix);
         return text.substring(error >= 0 ? error + prefix.length() : text.lastIndexOf('\n') + 1);
+    }
+
+    /** Returns what was printed to standard error if a line of a JSON log holds that, and otherwise the line. */
+    private static String printed(String line) {
+        try {
+            return line.contains("\"loggerName\":\"stderr\"")
+                    ? JsonMapper.shared().readTree(line).path("message").asString(line)
+                    : line;
+        } catch (JacksonException e) {
+            return line;
+        }
     }
 
     private String recent() throws IOException {

@@ -1,53 +1,70 @@
 package egoist.node.log.internal;
 
 import egoist.node.FileTrouble;
+import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
-/** A standard stream that is appended to the log. It rotates the log between two lines, so that no line is lost or cut. */
-final class RotatingOutput extends OutputStream {
-    /** Output without line breaks is cut after this length, because it would otherwise fill the disk. */
-    private static final int MAX_LINE_BYTES = 1 << 20;
-
-    /** Also the lock, which both standard streams share. */
+/**
+ * Maintains the file to which the standard streams are appended: rotates it when it is full, and reopens it when another
+ * program has moved it. Only the thread that writes the log uses this.
+ */
+final class RotatingOutput {
     private final NodeLog log;
+    /** Formats a warning as a line of the log. */
+    private final Function<String, byte[]> warning;
 
-    private final PrintStream out;
-    private long lineBytes;
+    private @Nullable Object openKey;
+    private @Nullable PrintStream reopened;
     private boolean failing;
 
-    RotatingOutput(NodeLog log, PrintStream out) {
+    RotatingOutput(NodeLog log, Function<String, byte[]> warning) {
         this.log = log;
-        this.out = out;
+        this.warning = warning;
+        this.openKey = fileKey();
     }
 
-    @Override
-    public void write(int value) {
-        write(new byte[] {(byte) value}, 0, 1);
-    }
-
-    @Override
-    public void write(byte[] bytes, int offset, int length) {
-        synchronized (log) {
-            if (lineBytes == 0 || lineBytes > MAX_LINE_BYTES) {
-                rotate();
-            }
-            out.write(bytes, offset, length);
-            out.flush();
-            lineBytes = length > 0 && bytes[offset + length - 1] == '\n' ? 0 : lineBytes + length;
-        }
-    }
-
-    private void rotate() {
+    /** Returns the stream for the next line, which is the standard stream until the file has been moved. */
+    PrintStream prepare(PrintStream standard) {
         try {
+            if (!Objects.equals(openKey, fileKey())) {
+                reopen();
+            }
             log.rotateIfFull();
             failing = false;
         } catch (IOException e) {
             if (!failing) {
-                out.println("egoist node: the log could not be rotated: " + FileTrouble.text(e));
+                Objects.requireNonNullElse(reopened, standard)
+                        .writeBytes(warning.apply("the log could not be rotated: " + FileTrouble.text(e)));
             }
             failing = true;
+        }
+        return Objects.requireNonNullElse(reopened, standard);
+    }
+
+    private void reopen() throws IOException {
+        log.create();
+        Object key = fileKey(); // first, so that a move during this method is noticed at the next line
+        FileOutputStream file = new FileOutputStream(log.file().toFile(), true);
+        if (reopened != null) {
+            reopened.close();
+        }
+        reopened = new PrintStream(file, false, Charset.defaultCharset());
+        openKey = key;
+    }
+
+    /** Returns the identity of the file that has the log's name, or null if there is none. */
+    private @Nullable Object fileKey() {
+        try {
+            return Files.readAttributes(log.file(), BasicFileAttributes.class).fileKey();
+        } catch (IOException e) {
+            return null;
         }
     }
 }

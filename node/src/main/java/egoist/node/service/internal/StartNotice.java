@@ -27,8 +27,13 @@ public final class StartNotice {
             String tool = Executables.find(TOOL, System.getenv("PATH") + ":/usr/bin:/bin")
                     .map(Path::toString)
                     .orElse(TOOL);
-            Process notify = new ProcessBuilder(tool, "--ready").inheritIO().start();
+            Process notify = new ProcessBuilder(tool, "--ready")
+                    .redirectErrorStream(true)
+                    .start();
             if (!notify.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) || notify.exitValue() != 0) {
+                if (!notify.isAlive()) {
+                    notify.inputReader().lines().forEach(log::warn);
+                }
                 log.warn("systemd-notify failed: systemd may consider the start failed and stop this node");
             }
         } catch (IOException e) {

@@ -1,6 +1,7 @@
 package egoist.node.log.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -9,28 +10,63 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RotatingOutputTest {
+    @TempDir
+    private Path folder;
+
+    private static RotatingOutput rotating(Path file) {
+        return new RotatingOutput(new NodeLog(file), text -> (text + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static PrintStream appended(Path file) throws IOException {
+        return new PrintStream(new FileOutputStream(file.toFile(), true), true, StandardCharsets.UTF_8);
+    }
+
     @ParameterizedTest
-    @CsvSource({"10, next", "2000000, end~next"})
-    void anyOutputRotatesTheLogAndOnlyAHugeLineIsCut(int length, String rest, @TempDir Path folder) throws IOException {
+    @ValueSource(strings = {"create", "nocreate", "copytruncate"})
+    void theLogGoesOnAfterEachModeOfLogrotateAndKeepsItsLimit(String mode) throws IOException {
         Path file = folder.resolve("node.log");
-        try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw");
-                PrintStream appended =
-                        new PrintStream(new FileOutputStream(file.toFile(), true), true, StandardCharsets.UTF_8)) {
-            sparse.setLength(NodeLog.MAX_BYTES - 1);
-            PrintStream out =
-                    new PrintStream(new RotatingOutput(new NodeLog(file), appended), true, StandardCharsets.UTF_8);
-            out.write(new byte[length]);
-            out.print("end\n");
-            out.print("next");
+        try (PrintStream standard = appended(file)) {
+            RotatingOutput output = rotating(file);
+            for (String day : List.of("monday", "tuesday", "wednesday")) {
+                output.prepare(standard).print(day);
+                Path old = folder.resolve(day);
+                assertEquals(
+                        day,
+                        Files.readString(mode.equals("copytruncate") ? Files.copy(file, old) : Files.move(file, old)));
+                if (!mode.equals("nocreate")) {
+                    Files.writeString(file, "");
+                }
+            }
+            try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
+                sparse.setLength(NodeLog.MAX_BYTES - 1);
+            }
+            output.prepare(standard).print("end\n");
+            output.prepare(standard).print("next");
         }
-        assertEquals(rest.replace('~', '\n'), Files.readString(file));
-        assertEquals(
-                NodeLog.MAX_BYTES - 1 + length + "end\nnext".length(),
-                Files.size(folder.resolve("node.log.1")) + Files.size(file));
+        assertEquals("next", Files.readString(file));
+        assertEquals(NodeLog.MAX_BYTES + 3, Files.size(folder.resolve("node.log.1")));
+    }
+
+    @Test
+    void theOldFileIsKeptWithOneWarningWhileTheNewOneCannotBeOpened() throws IOException {
+        Path file = folder.resolve("node.log");
+        try (PrintStream standard = appended(file)) {
+            RotatingOutput output = rotating(file);
+            Path old = Files.move(file, folder.resolve("old"));
+            Files.createDirectory(file);
+            output.prepare(standard).print("a");
+            output.prepare(standard).print("b");
+            Files.delete(file);
+            output.prepare(standard).print("c");
+            assertTrue(Files.readString(old).matches("the log could not be rotated: .*\nab"), Files.readString(old));
+            assertEquals("c", Files.readString(file));
+        }
     }
 }

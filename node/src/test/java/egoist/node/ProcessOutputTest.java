@@ -1,0 +1,89 @@
+package egoist.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.node.client.internal.NodePresence;
+import egoist.node.log.internal.NodeLog;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Tests the output of a node's own process. */
+@Tag("slow")
+@Timeout(600)
+class ProcessOutputTest {
+    @TempDir
+    private Path folder;
+
+    private ProcessBuilder node(String settings) throws IOException {
+        Files.writeString(
+                folder.resolve("node.yaml"),
+                "listen: 127.0.0.1:0\napi.listen: 127.0.0.1:0\nsecurity.insecure: true\nprotocol.drain: 0s\n"
+                        + settings);
+        return new ProcessBuilder(ClassPath.nodeCommand("start"))
+                .directory(folder.toFile())
+                .redirectErrorStream(true);
+    }
+
+    private void awaitApi(Process node) throws Exception {
+        Await.until(
+                "the API",
+                () -> NodePresence.apiAddress(folder.resolve("egoist-data")).isPresent(),
+                () -> node);
+    }
+
+    private static void terminate(Process node) throws InterruptedException {
+        node.toHandle().destroy(); // unlike Process.destroy, this leaves the pipe open
+        assertTrue(node.waitFor(Await.DEADLINE_MILLIS, TimeUnit.MILLISECONDS), "SIGTERM does not end it");
+    }
+
+    @Test
+    void aNodeStartsAndEndsAlthoughNobodyReadsItsOutput() throws Exception {
+        ProcessBuilder builder = node("");
+        List<String> command = new ArrayList<>(List.of("sh", "-c", "head -c 2000000 /dev/zero & exec \"$@\"", "sh"));
+        command.addAll(builder.command());
+        Process node = builder.command(command).start();
+        try {
+            awaitApi(node);
+            terminate(node);
+        } finally {
+            node.destroyForcibly();
+        }
+    }
+
+    @Test
+    void everyLineOfAJsonLogIsJsonFromAFailedStartToTheEnd() throws Exception {
+        NodeLog log = new NodeLog(folder.resolve("node.log"));
+        ProcessBuilder.Redirect file =
+                ProcessBuilder.Redirect.appendTo(log.file().toFile());
+        assertEquals(
+                2,
+                node("log.format: json\nk: many\n").redirectOutput(file).start().waitFor());
+        assertTrue(log.lastMessage().matches("(?s)the configuration is invalid\n.*gives details"), log.lastMessage());
+
+        ProcessBuilder builder = node("log.format: json\n").redirectOutput(file);
+        builder.environment().put("EGOIST_LISTN", "x");
+        Process node = builder.start();
+        try {
+            Await.until("the start", log::showsStart, () -> node);
+            terminate(node);
+        } finally {
+            node.destroyForcibly();
+        }
+        String messages = Files.readAllLines(log.file()).stream()
+                .filter(line -> !line.matches("(NOTE: )?Picked up .*|WARNING: .*|")) // from the JVM itself
+                .map(line -> JsonMapper.shared().readTree(line).path("message").asString())
+                .toList()
+                .toString();
+        assertTrue(messages.matches("(?s).*EGOIST_LISTN.*advertised as.*left.*"), messages);
+    }
+}
