@@ -223,10 +223,10 @@ class LiveOverlayTest {
         }
     }
 
-    /** With the metric bandwidth, packet trains replace pings, and the receiver reports the estimate back. */
+    /** Trains and their reports pass real sockets. {@code ShapedLinesTest} compares the estimates with known rates. */
     @Test
     @Tag("slow")
-    void bandwidthIsMeasuredByChirps() throws Exception {
+    void bandwidthIsMeasuredByTrains() throws Exception {
         PeerRecipe wide = new PeerRecipe(
                 1, "best-response", Map.of(), "bandwidth", LocalOverlay.fast(1).protocol());
         try (LocalOverlay overlay = new LocalOverlay(directory, wide)) {

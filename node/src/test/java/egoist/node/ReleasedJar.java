@@ -13,13 +13,13 @@ import java.nio.file.StandardOpenOption;
  * Builds the node jar of a released version once from the Git history. {@code -Degoist.released.COMMIT=JAR} supplies a
  * prebuilt one.
  */
-final class ReleasedJar {
+public final class ReleasedJar {
     /** The release with which tests compare the speed of this version. */
     static final String LATEST = "1feff4f7";
 
     private ReleasedJar() {}
 
-    static String of(String commit) throws IOException, InterruptedException {
+    public static String of(String commit) throws IOException, InterruptedException {
         String given = System.getProperty("egoist.released." + commit);
         if (given != null) {
             return given;

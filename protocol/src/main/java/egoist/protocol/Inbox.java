@@ -93,7 +93,11 @@ final class Inbox implements MessageHandler {
 
     @Override
     public void onChirpReport(int from, ChirpReport message) {
-        prober.onAnswer(from, message.sentMicros(), message.loadThousandths(), message.estimateKbps(), false);
+        if (message.sentMicros() == ChirpReport.FROM_DRIVER) {
+            prober.onEstimate(from, message.estimateKbps());
+        } else {
+            prober.onAnswer(from, message.sentMicros(), message.loadThousandths(), message.estimateKbps(), false);
+        }
     }
 
     @Override

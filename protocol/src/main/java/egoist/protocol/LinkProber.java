@@ -24,6 +24,9 @@ final class LinkProber {
     /** Each period, 1/{@code SILENT_SHARE} of the dead and of the distant members are pinged in case they answer. */
     private static final int SILENT_SHARE = 8;
 
+    /** A driver's estimate that differs from the cost by more than this share restarts the moving average. */
+    private static final double CHANGED_SHARE = 0.2;
+
     private final PeerConfig.Probing config;
     private final Environment environment;
     private final RandomGenerator random;
@@ -446,6 +449,16 @@ final class LinkProber {
         boolean predictable = predictsPings && !open && foreseen.allows(roundTrip);
         if (predictable && costs.get(from) != Smoothing.NONE && membership.regular(from)) {
             environment.regular(from);
+        }
+    }
+
+    /** Handles a bandwidth that the driver estimated. It is free of outliers, but does not show that the member lives. */
+    void onEstimate(int to, int kbps) {
+        boolean answers = membership.known(to) && !membership.dead(to) && !lostOnce.get(to);
+        if (metric.probe() == Metric.Probe.CHIRP && kbps > 0 && answers) {
+            int sample = metric.cost(new LinkSample(0, loadThousandths(), 0, kbps));
+            boolean changed = Math.abs((long) sample - cost(to)) > CHANGED_SHARE * sample;
+            news.measured(to, sample, store(to, sample, changed));
         }
     }
 

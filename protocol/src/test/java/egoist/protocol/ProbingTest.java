@@ -4,11 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.protocol.message.Announcement;
+import egoist.protocol.message.ChirpReport;
 import egoist.protocol.message.JoinReply;
 import egoist.protocol.message.LinkAccept;
 import egoist.protocol.message.Ping;
 import egoist.protocol.message.Pong;
+import egoist.protocol.metric.BandwidthMetric;
+import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.BestResponse;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -66,6 +70,25 @@ class ProbingTest {
         }
         int most = perSecond.values().stream().mapToInt(n -> n).max().orElseThrow();
         assertTrue(most <= 2 * (others / 35 + 1), most + " pings in one second");
+    }
+
+    @Test
+    void aDriversEstimateNeedsNoChirpAndKeepsNoSilentMemberAlive() {
+        RecordingEnvironment world = RecordingEnvironment.of(
+                0, Configs.of(3, new BestResponse(), new BandwidthMetric(), "boot-delay", "1h"));
+        world.peer().start();
+        world.peer().receive(Bootstrap.ID, new JoinReply(new int[] {1}));
+        assertEquals(40_000, costAfterEstimate(world, 40_000));
+        assertEquals(41_000, costAfterEstimate(world, 44_000), "a small change is smoothed");
+        assertEquals(5000, costAfterEstimate(world, 5000));
+        world.run(120);
+        assertEquals(PathAlgebra.NO_LINK, costAfterEstimate(world, 5000));
+        assertEquals(PathAlgebra.NO_LINK, costAfterEstimate(world(1), 5000), "the metric is delay");
+    }
+
+    private static int costAfterEstimate(RecordingEnvironment world, int kbps) {
+        world.peer().receive(1, new ChirpReport(ChirpReport.FROM_DRIVER, kbps, 0));
+        return world.peer().linkCost(1);
     }
 
     @Test

@@ -8,13 +8,14 @@ import egoist.node.transport.internal.member.KnownNode;
 import egoist.node.transport.internal.member.Sightings;
 import egoist.node.transport.internal.peer.InboundFrames;
 import egoist.node.transport.internal.peer.OwnRecord;
-import egoist.node.transport.internal.probe.Chirper;
+import egoist.node.transport.internal.probe.BandwidthMeter;
 import egoist.node.transport.internal.probe.Pinger;
 import egoist.node.wire.CallMe;
 import egoist.node.wire.CertificateRenewal;
 import egoist.node.wire.RelayedLetter;
 import egoist.node.wire.StreamPing;
 import egoist.node.wire.StreamPong;
+import egoist.protocol.message.ChirpReport;
 import egoist.protocol.message.Letter;
 import java.security.GeneralSecurityException;
 import java.util.function.Consumer;
@@ -25,7 +26,7 @@ record LinkFrameDispatch(
         LinkTransport links,
         Sightings sightings,
         Pinger pinger,
-        Chirper chirper,
+        BandwidthMeter meter,
         OwnRecord own,
         SecretFiles secrets,
         RenewalExchange renewals,
@@ -46,8 +47,8 @@ record LinkFrameDispatch(
     }
 
     @Override
-    public void bandwidthReported(int local, int kbps) {
-        chirper.reported(local, kbps);
+    public void bandwidthReported(int local, ChirpReport report) {
+        meter.reported(local, report);
     }
 
     @Override

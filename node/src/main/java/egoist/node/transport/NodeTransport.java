@@ -31,9 +31,10 @@ import egoist.node.transport.internal.peer.MessageSender;
 import egoist.node.transport.internal.peer.OwnRecord;
 import egoist.node.transport.internal.peer.RenewedRecords;
 import egoist.node.transport.internal.peer.Snapshots;
-import egoist.node.transport.internal.probe.Chirper;
+import egoist.node.transport.internal.probe.BandwidthMeter;
 import egoist.node.transport.internal.probe.Pinger;
 import egoist.node.transport.internal.probe.ProbeSocket;
+import egoist.node.transport.internal.probe.TrainReceiver;
 import egoist.node.view.Access;
 import egoist.node.view.LinkHealth;
 import egoist.node.view.LostMember;
@@ -42,6 +43,7 @@ import egoist.node.view.Refusal;
 import egoist.node.view.Seed;
 import egoist.protocol.Bootstrap;
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.message.Chirp;
 import egoist.protocol.message.Letter;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.Ping;
@@ -69,7 +71,7 @@ public class NodeTransport implements AutoCloseable {
     private final ProbeSocket probes;
     private final ProbeKeys keys;
     private final Pinger pinger;
-    private final Chirper chirper;
+    private final BandwidthMeter meter;
     private final Outbound outbound;
     private final MessageSender messages;
     private final ProbeSender probeSender;
@@ -185,8 +187,8 @@ public class NodeTransport implements AutoCloseable {
         pinger.neverDial(healing::isAbsent);
         reaching.expectFailures(lost::isKnownToBeAway);
         this.messages = new MessageSender(context, direct, outbound, gate, snapshots, healing.schedule()::findContact);
-        this.chirper = new Chirper(context, probes, delivery);
-        this.probeSender = new ProbeSender(context, reach, probes, pinger, chirper, outbound, messages);
+        this.meter = new BandwidthMeter(context, probes, delivery);
+        this.probeSender = new ProbeSender(context, reach, probes, pinger, messages);
         this.letters = new LetterTransport(
                 context.directory(),
                 keys,
@@ -202,7 +204,7 @@ public class NodeTransport implements AutoCloseable {
                 links,
                 sightings,
                 pinger,
-                chirper,
+                meter,
                 own,
                 secrets,
                 renewals,
@@ -217,7 +219,7 @@ public class NodeTransport implements AutoCloseable {
             gate.forget(before);
             context.addresses().forget(before);
             pinger.forget(local);
-            chirper.forget(local);
+            meter.forget(local);
             keys.forget(before);
             reach.forget(before);
             callReceiver.forget(before);
@@ -315,8 +317,11 @@ public class NodeTransport implements AutoCloseable {
     public void start() {
         links.start();
         legs.datagrams().connect(probes);
+        TrainReceiver trains =
+                new TrainReceiver((chirp, from) -> delivery.message(from, chirp), context.counters()::rejected);
         probes.start(new ProbeDispatch(
-                context, outbound, revocations, pinger, chirper, callReceiver, delivery, this::learned));
+                context, outbound, revocations, pinger, meter, trains, callReceiver, delivery, this::learned));
+        meter.start();
         housekeeper.start();
     }
 
@@ -334,7 +339,9 @@ public class NodeTransport implements AutoCloseable {
             return;
         }
         switch (message.kind()) {
-            case PING, PONG, CHIRP, PATH_ECHO -> probeSender.send(to, message);
+            case PING, PONG, PATH_ECHO -> probeSender.send(to, message);
+            // Trains cost too much to detect failures with. The meter sends them when its budget allows.
+            case CHIRP -> send(to, new Ping(((Chirp) message).sentMicros()));
             default -> messages.send(to, message);
         }
     }
@@ -520,6 +527,7 @@ public class NodeTransport implements AutoCloseable {
         closed = true;
         links.close();
         legs.close();
+        meter.close();
         probes.close();
         context.deadlines().close();
         context.addresses().close();

@@ -5,9 +5,10 @@ import egoist.node.transport.internal.frame.Outbound;
 import egoist.node.transport.internal.frame.ProbeRecord;
 import egoist.node.transport.internal.link.LinkContext;
 import egoist.node.transport.internal.member.KnownNode;
-import egoist.node.transport.internal.probe.Chirper;
+import egoist.node.transport.internal.probe.BandwidthMeter;
 import egoist.node.transport.internal.probe.Pinger;
 import egoist.node.transport.internal.probe.ProbeSocket;
+import egoist.node.transport.internal.probe.TrainReceiver;
 import egoist.protocol.message.PathEcho;
 import java.net.InetSocketAddress;
 import java.util.function.Consumer;
@@ -22,7 +23,8 @@ record ProbeDispatch(
         Outbound outbound,
         RevocationExchange revocations,
         Pinger pinger,
-        Chirper chirper,
+        BandwidthMeter meter,
+        TrainReceiver trains,
         CallReceiver callReceiver,
         Delivery delivery,
         Consumer<KnownNode> learned)
@@ -41,7 +43,10 @@ record ProbeDispatch(
                 pinger.pinged(local, at, probe, atNanos);
             }
             case ProbeRecord.KEEP_MAPPING -> pinger.heardFrom(local, from, at);
-            case ProbeRecord.PONG -> pinger.ponged(local, from, probe, atNanos);
+            case ProbeRecord.PONG -> {
+                pinger.ponged(local, from, probe, atNanos);
+                meter.answered(local);
+            }
             case ProbeRecord.PATH_ECHO -> delivery.message(local, new PathEcho(probe.nonce()));
             case ProbeRecord.CALL_FOR_LINK, ProbeRecord.CALL_FOR_LEG -> {
                 String refusal = callReceiver.takeAuthentic(from, probe);
@@ -49,7 +54,7 @@ record ProbeDispatch(
                     context.refuse(from.id().toString(), refusal, "a call-back request was dropped");
                 }
             }
-            default -> chirper.arrived(local, probe, atNanos, bytes);
+            default -> trains.arrived(local, probe, atNanos, bytes);
         }
     }
 

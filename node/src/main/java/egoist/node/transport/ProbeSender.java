@@ -1,16 +1,12 @@
 package egoist.node.transport;
 
 import egoist.node.identity.GlobalId;
-import egoist.node.transport.internal.frame.LinkFrames;
-import egoist.node.transport.internal.frame.Outbound;
 import egoist.node.transport.internal.frame.ProbeRecord;
 import egoist.node.transport.internal.link.LinkContext;
 import egoist.node.transport.internal.member.KnownNode;
 import egoist.node.transport.internal.peer.MessageSender;
-import egoist.node.transport.internal.probe.Chirper;
 import egoist.node.transport.internal.probe.Pinger;
 import egoist.node.transport.internal.probe.ProbeSocket;
-import egoist.protocol.message.Chirp;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.PathEcho;
 import egoist.protocol.message.Ping;
@@ -22,28 +18,17 @@ final class ProbeSender {
     private final Reach reach;
     private final ProbeSocket probes;
     private final Pinger pinger;
-    private final Chirper chirper;
-    private final Outbound outbound;
     private final MessageSender messages;
 
-    ProbeSender(
-            LinkContext context,
-            Reach reach,
-            ProbeSocket probes,
-            Pinger pinger,
-            Chirper chirper,
-            Outbound outbound,
-            MessageSender messages) {
+    ProbeSender(LinkContext context, Reach reach, ProbeSocket probes, Pinger pinger, MessageSender messages) {
         this.context = context;
         this.reach = reach;
         this.probes = probes;
         this.pinger = pinger;
-        this.chirper = chirper;
-        this.outbound = outbound;
         this.messages = messages;
     }
 
-    /** Sends a ping, a pong, a bandwidth probe or a path echo. Must be called on the peer's thread. */
+    /** Sends a ping, a pong or a path echo. Must be called on the peer's thread. */
     void send(int to, Message message) {
         KnownNode node = context.directory().record(to);
         if (node == null) {
@@ -51,15 +36,11 @@ final class ProbeSender {
         } else if (reach.isUnproven(node)) {
             if (message instanceof Ping ping) {
                 pinger.pingOnConnection(to, ping);
-            } else if (message instanceof Chirp) {
-                outbound.sendFrame(to, LinkFrames.ping(0, 0));
             }
         } else if (message instanceof Ping ping) {
             pinger.ping(to, node, ping);
         } else if (message instanceof Pong pong) {
             pinger.pong(to, node, pong);
-        } else if (message instanceof Chirp chirp) {
-            chirper.send(to, node, chirp);
         } else if (message instanceof PathEcho echo) {
             echo(to, node, echo);
         }

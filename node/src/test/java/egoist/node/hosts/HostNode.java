@@ -74,6 +74,13 @@ final class HostNode implements AutoCloseable {
         return this;
     }
 
+    /** Makes the node run from the jar of another version. */
+    HostNode from(String jar) {
+        command.removeIf(word -> word.startsWith("-XX:SharedArchiveFile"));
+        command.set(command.indexOf("-cp") + 1, jar);
+        return this;
+    }
+
     HostNode withVariable(String variable, String value) {
         environment.put(variable, value);
         return this;

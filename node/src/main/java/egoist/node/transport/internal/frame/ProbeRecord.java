@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param from the sender
  * @param nonce in a ping and its pong, a random number; in a chirp, the numbers of the train and the packet; in an
  *     echo, the nonce of the path probe
- * @param t1 the sender's time in microseconds; a pong repeats the ping's
+ * @param t1 the sender's time in microseconds; a pong repeats the ping's; in a train, the packet's label
  * @param t2 in a pong, the load in thousandths (high half) and the microseconds between ping and pong (low half)
  */
 public record ProbeRecord(byte type, GlobalId from, long nonce, long t1, long t2) {

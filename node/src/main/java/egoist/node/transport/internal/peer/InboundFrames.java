@@ -83,8 +83,8 @@ public final class InboundFrames implements Connection.FrameReceiver {
         /** Called with the local ids of the live members that a reply to a join request lists. */
         default void listed(int[] members) {}
 
-        /** Called when a node reports the available bandwidth from this node to it. */
-        default void bandwidthReported(int local, int kbps) {}
+        /** Called when a node reports the rate at which a train of this node arrived. */
+        default void bandwidthReported(int local, ChirpReport report) {}
 
         /** Called when a node accepts a link of this one, or refuses or closes it for its policy or its limit. */
         default void answered(KnownNode node, boolean accepts) {}
@@ -235,12 +235,10 @@ public final class InboundFrames implements Connection.FrameReceiver {
             int[] members = NamedPeers.withoutPlaceholders(reply.members());
             hooks.listed(members);
             delivery.message(sender, new JoinReply(members));
+        } else if (message instanceof ChirpReport report) {
+            hooks.bandwidthReported(from.local(), report);
         } else {
-            if (message instanceof ChirpReport report) {
-                hooks.bandwidthReported(from.local(), report.estimateKbps());
-
-            } else if (message instanceof LinkAccept
-                    || (message instanceof Nack no && no.reason() == Nack.Reason.FULL)) {
+            if (message instanceof LinkAccept || (message instanceof Nack no && no.reason() == Nack.Reason.FULL)) {
                 hooks.answered(from.node(), message instanceof LinkAccept);
             }
             delivery.message(sender, message);

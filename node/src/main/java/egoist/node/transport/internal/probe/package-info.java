@@ -1,6 +1,6 @@
 /**
- * Measures delay ({@code Pinger}) and bandwidth ({@code Chirper}) on the node's UDP socket ({@code ProbeSocket}), which
- * UDP forwards share.
+ * Measures delay ({@code Pinger}) and bandwidth ({@code BandwidthMeter}) on the node's UDP socket ({@code ProbeSocket}),
+ * which UDP forwards share.
  */
 @NullMarked
 package egoist.node.transport.internal.probe;

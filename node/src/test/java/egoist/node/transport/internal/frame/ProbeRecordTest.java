@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.node.identity.GlobalId;
-import egoist.node.transport.internal.probe.Chirper;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the encoding of probes and frames, and the bandwidth estimate from chirps. */
+/** Tests the encoding of probes and frames. */
 class ProbeRecordTest {
     private static final int TAG = ProbeRecord.tag("test");
 
@@ -73,43 +72,6 @@ class ProbeRecordTest {
                 assertTrue(e.getMessage() != null, "seed " + seed);
             }
         }
-    }
-
-    @Test
-    void chirpsFindWhereQueueingBegins() {
-        int packets = 24;
-        for (long capacityKbps : new long[] {5_000, 20_000, 100_000}) {
-            long[] sent = new long[packets];
-            long[] arrived = new long[packets];
-            double gap = 8_000_000;
-            long serviceNanos = 1000L * 8 * 1_000_000 / capacityKbps;
-            for (int i = 1; i < packets; i++) {
-                sent[i] = sent[i - 1] + (long) gap;
-                gap *= 0.72;
-            }
-            for (int i = 0; i < packets; i++) {
-                arrived[i] = Math.max(sent[i] + 20_000_000, i == 0 ? 0 : arrived[i - 1] + serviceNanos);
-            }
-            int kbps = Chirper.estimateKbps(sent, arrived, packets, 1000);
-            assertTrue(
-                    kbps > capacityKbps * 0.55 && kbps < capacityKbps * 1.8,
-                    "estimated " + kbps + " for " + capacityKbps);
-        }
-        assertEquals(0, Chirper.estimateKbps(new long[3], new long[3], 3, 1000));
-    }
-
-    @Test
-    void aTrainUsesAtMostTwoPercentOfTheAvailableBandwidth() {
-        for (int kbps : new int[] {20, 100, 1_000, 10_000, 1_000_000}) {
-            for (long seconds : new long[] {1, 5, 35, 120}) {
-                int bytes = Chirper.packetBytes(kbps, seconds * 1_000_000_000L);
-                assertTrue(bytes >= ProbeRecord.BYTES && bytes <= 1000, bytes + " bytes");
-                boolean least = bytes == ProbeRecord.BYTES;
-                double share = 24 * 8.0 * bytes / (kbps * 1000.0 * seconds);
-                assertTrue(least || share <= 0.02, share + " of " + kbps + " kbit/s every " + seconds + " s");
-            }
-        }
-        assertEquals(1000, Chirper.packetBytes(10_000, 35_000_000_000L));
     }
 
     @Test

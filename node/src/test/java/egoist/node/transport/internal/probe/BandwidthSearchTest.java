@@ -1,0 +1,105 @@
+package egoist.node.transport.internal.probe;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import egoist.node.identity.GlobalId;
+import egoist.node.transport.internal.frame.ProbeRecord;
+import egoist.protocol.message.Chirp;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Compares estimates with the known rates of modelled lines. */
+class BandwidthSearchTest {
+    private static final GlobalId SENDER = new GlobalId(1, 2);
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(textBlock = """
+        # line,                      queue, loss, other, stall, older, least, most
+        idle,                        1000,  0,    0,     0,     false, 0.9,   1
+        short queue,                 3,     0,    0,     0,     false, 0.9,   1
+        loss,                        1000,  0.02, 0,     0,     false, 0.75,  1
+        late thread,                 1000,  0,    0,     3,     false, 0.9,   1
+        half used,                   1000,  0,    0.5,   0,     false, 0.35,  0.6
+        half used and short queue,   8,     0,    0.5,   0,     false, 0.4,   0.7
+        full,                        100,   0,    1,     0,     false, 0.01,  0.4
+        idle to 0.11,                1000,  0,    0,     0,     true,  0.9,   1
+        loss to 0.11,                1000,  0.02, 0,     0,     true,  0.75,  1
+        half used to 0.11,           1000,  0,    0.5,   0,     true,  0.15,  0.7
+        short queue to 0.11,         8,     0,    0,     0,     true,  0.9,   1
+        """)
+    void theEstimateIsTheUnusedShareOfTheLine(
+            String name, int queue, double loss, double other, int stall, boolean older, double least, double most) {
+        for (int seed = 0; seed < 100; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            int kbps = (int) (5000 * Math.pow(16, random.nextDouble()));
+            ModelLine line = new ModelLine(kbps, seed);
+            line.bucketBytes = new int[] {1600, 16_000, 32_768}[seed % 3];
+            line.queuePackets = queue;
+            line.loss = loss;
+            line.otherShare = other;
+            line.stallNanos = stall * 1_000_000L;
+            line.olderReceiver = older;
+            double share = (double) medianOfThree(line) / kbps;
+            assertTrue(share >= least && share <= most, "seed " + seed + ": " + share + " of " + kbps + " kbit/s");
+        }
+    }
+
+    private static int medianOfThree(ModelLine line) {
+        long[] now = {0};
+        BandwidthTable table = new BandwidthTable(() -> now[0] += 3_600_000_000_000L, new SplittableRandom(1));
+        for (int i = 0; i < 3; i++) {
+            table.answered(1);
+            BandwidthTable.Path path = table.next().orElseThrow();
+            BandwidthSearch search = path.search();
+            table.measured(path, search, line.run(search));
+        }
+        return table.kbps(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {256, 1000, 5000, 80_000, 500_000})
+    void oneSearchFindsALineWhateverItExpects(int kbps) {
+        for (int expected : new int[] {1000, 5000, 1_000_000}) {
+            ModelLine line = new ModelLine(kbps, 1);
+            line.queuePackets = 30;
+            BandwidthSearch search = new BandwidthSearch(expected);
+            line.run(search);
+            assertEquals(kbps, search.availableKbps(), 0.1 * kbps, "expected " + expected);
+        }
+    }
+
+    @Test
+    void aReportCountsOnlyForItsTrainAndUpToItsRate() {
+        Train train = new Train(7, 9000);
+        long label = train.packet(SENDER, train.packets()).t1();
+        assertEquals(OptionalInt.of(9000), train.arrivalKbps(label, Integer.MAX_VALUE));
+        assertEquals(OptionalInt.empty(), new Train(8, 9000).arrivalKbps(label, 4000));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5000, 20_000, 100_000})
+    void theChirpOfAnOlderNodeIsAnswered(int kbps) {
+        List<Chirp> reports = new ArrayList<>();
+        TrainReceiver receiver = new TrainReceiver((chirp, to) -> reports.add(chirp), why -> fail(why));
+        long startMicros = 1_800_000_000_000_000L;
+        long sent = 0;
+        long arrived = Long.MIN_VALUE;
+        for (int i = 0; i < 24; i++) {
+            arrived = Math.max(sent * 1000, arrived + 8_000_000_000L / kbps);
+            ProbeRecord packet = new ProbeRecord(ProbeRecord.CHIRP, SENDER, startMicros << 8 | i, startMicros, sent);
+            receiver.arrived(1, packet, arrived, 1000);
+            sent += (long) (8000 * Math.pow(0.72, i));
+        }
+        assertEquals(
+                List.of(startMicros), reports.stream().map(Chirp::sentMicros).toList());
+        assertEquals(kbps, reports.get(0).estimateKbps(), 0.45 * kbps);
+    }
+}
