@@ -45,7 +45,9 @@ final class LocalOverlay implements AutoCloseable {
     private final Path directory;
     private final IntFunction<Endpoint> allocator;
     private final Map<Integer, Endpoint> endpoints = new ConcurrentHashMap<>();
-    final PeerRecipe recipe;
+    /** The configuration of the nodes that are started next. */
+    PeerRecipe recipe;
+
     final List<Node> nodes = new ArrayList<>();
     final List<String> log = Collections.synchronizedList(new ArrayList<>());
     private final Map<Endpoint, Integer> index = new ConcurrentHashMap<>();
