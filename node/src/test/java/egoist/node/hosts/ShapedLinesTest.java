@@ -102,7 +102,7 @@ class ShapedLinesTest {
             }
         }
         hosts.host("sink", "10.2.0.9/24");
-        run(30);
+        run(lossPercent > 0 || used > 0 ? 110 : 30); // a noisy line needs the median of three measurements
         for (int i = 0; i < mbps.length; i++) {
             JsonNode links = announcedLinks(nodes.get(i));
             System.out.printf("%s, %d Mbit/s: %s kbit/s%n", line, mbps[i], links.findValues("cost"));
