@@ -3,10 +3,11 @@ package egoist.node.doctor.internal;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.policy.WiringPolicy;
+import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
-/** Advises on a node's k, and on the direction in which it uses its links. */
+/** Advises on a node's policy and k, and on the direction in which it uses its links. */
 public final class DegreeNotes {
     /** The settings of a new overlay. Version 0.6 reads this form of the policy too. */
     public static final String BOTH_WAYS_POLICY = "{policy: best-response, links: both-ways}";
@@ -38,6 +39,17 @@ public final class DegreeNotes {
     }
 
     public static List<String> of(PeerRecipe recipe) {
+        List<String> notes = new ArrayList<>(oddDegree(recipe));
+        // Only a warning, because released versions accept the policy in their settings.
+        if (recipe.own() == null && recipe.policy().equals("short-random-rings")) {
+            notes.add(
+                    "short-random-rings needs the link costs of all pairs, and a node measures only its own,"
+                            + " so its links will not form the rings of a simulation; choose another policy, such as close-random");
+        }
+        return notes;
+    }
+
+    private static List<String> oddDegree(PeerRecipe recipe) {
         PeerConfig config = recipe.config();
         int k = recipe.degree();
         if (!isBothWays(recipe) || k % 2 == 0) {

@@ -42,6 +42,12 @@ class DegreeNotesTest {
     }
 
     @Test
+    void aPolicyThatNeedsTheCostsOfAllPairsIsAcceptedWithANote() {
+        assertTrue(notes(4, "short-random-rings").get(0).contains("will not form the rings of a simulation"));
+        assertEquals(2, notes(5, "short-random-rings").size());
+    }
+
+    @Test
     void blockedTcpGetsNoAdviceOnSettings() {
         for (int links = 0; links <= 1; links++) {
             JsonNode status = JsonMapper.shared().readTree("""

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * of short ones by comparing mean latencies.
  *
  * <p>A real node does not know the costs of all pairs. There the short ring is the preorder walk of the minimum spanning tree of
- * the announced links, which is much longer, and further short rings are the same walk with longer strides.
+ * the announced links, which is much longer, and further short rings are the same walk with longer strides. Each node also
+ * numbers the members in its own order, so nodes do not agree on any ring.
  */
 public final class ShortAndRandomRings implements WiringPolicy {
     private final double shortShare;
@@ -88,7 +89,7 @@ public final class ShortAndRandomRings implements WiringPolicy {
     }
 
     /**
-     * Returns a peer's position on the given random ring. The position is a hash, so all peers compute the same value.
+     * Returns a peer's position on the given random ring. The position is a hash, so simulated peers compute the same value.
      */
     private static long hash(int peer, int ring) {
         return SplitMix64.mix((peer + 1L) * 0x9E3779B97F4A7C15L + (ring + 1L) * 0xD1B54A32D192ED03L);

@@ -65,7 +65,9 @@ final class RivalProfiles {
                                 "the baseline of DGRO (Wu et al., 2024, arXiv 2410.11142)",
                                 Knowledge.ALL_COSTS,
                                 "It is based on the paper's abstract; DGRO itself builds its rings by machine learning. The simulator builds"
-                                        + " the short rings from the link costs at the start. A node knows only the announced links, so its ring is longer.")
+                                        + " the short rings from the link costs at the start."
+                                        + " A node knows only the announced links and numbers the members in its own order, so its links form no common rings."
+                                        + " It accepts the policy with a warning, and mode `live` refuses it.")
                         .style(13),
                 profile("perigee-vanilla", PERIGEE, Knowledge.DELIVERIES, ROUNDS)
                         .style(15)
