@@ -42,10 +42,12 @@ import picocli.CommandLine.TypeConversionException;
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
+            "  egoist sim compare results/study",
+            "  egoist sim compare results/study --by stretch:p95",
             "  egoist sim compare results/before results/after",
             "  egoist sim compare results/rivals --against best-response",
             "  egoist sim compare results/rivals --against best-response --fail-on better",
-            "  egoist sim compare results/rules --against messages.forwarding=gossip --measure messages-p90-ms",
+            "  egoist sim compare results/rules --against messages.forwarding=gossip --by messages-p90-ms",
             "  egoist sim compare results/modes --against protocol --tolerance 0.03",
             "  egoist sim compare results/adoption --group adopters --against others --figure path-cost",
             "  egoist sim compare results/a results/b --figure links --tolerance 0.01"
@@ -65,7 +67,7 @@ final class CompareCommand implements Callable<Integer> {
             index = "1",
             arity = "0..1",
             paramLabel = "DIR_B",
-            description = "folder of the run to judge; omit it with --against")
+            description = "folder of the run to judge; omit it to compare within one run")
     private @Nullable Path after;
 
     @Mixin
@@ -106,7 +108,7 @@ final class CompareCommand implements Callable<Integer> {
     @Mixin
     private FormatArgument output = new FormatArgument();
 
-    @Option(names = "--details", description = "also print the legend and the whole notes")
+    @Option(names = "--details", description = "also print the legend and all notes")
     private boolean details;
 
     @Spec
@@ -146,17 +148,13 @@ final class CompareCommand implements Callable<Integer> {
 
     private int compare(ResultFolder first, @Nullable ResultFolder second, boolean differences) {
         Answer answer = second == null
-                ? asked.answer(
-                        first,
-                        question -> differences && !ranking
-                                ? Answer.ofDifferences(first, question, level, tolerance)
-                                : Answer.of(first, question, level, tolerance),
-                        differences)
+                ? answer(first, differences)
                 : asked.answer(
                         Answer.storedQuestion(first).isPresent()
                                         || Answer.storedQuestion(second).isEmpty()
                                 ? first
                                 : second,
+                        Question.DEFAULT,
                         question -> Answer.between(first, second, question, level, tolerance),
                         true);
         if (differences
@@ -191,13 +189,29 @@ final class CompareCommand implements Callable<Integer> {
         return ExitCodes.OK;
     }
 
+    private Answer answer(ResultFolder run, boolean differences) {
+        if (!asked.given() && Answer.storedQuestion(run).isEmpty()) {
+            return Answer.byDefault(run, level, tolerance)
+                    .orElseThrow(() ->
+                            new UserError("in " + before + ", there is no value of cost; name a measure with --by"));
+        }
+        // Scripts rely on the exit code of --against, so it tests the cost even where the default question does not.
+        return asked.answer(
+                run,
+                asked.against == null ? Question.defaultIn(run.manifest()) : Question.DEFAULT,
+                question -> differences && !ranking
+                        ? Answer.ofDifferences(run, question, level, tolerance)
+                        : Answer.of(run, question, level, tolerance),
+                differences);
+    }
+
     /** Two runs, and a bare policy, mode or group, get the table of differences. Anything else gets a ranking. */
     private boolean asksForDifferences(ResultFolder run) {
         String against = asked.against;
         boolean hasQuestion = asked.among != null
                 || asked.where != null
                 || Answer.storedQuestion(run).isPresent();
-        if (after != null ? against != null || asked.among != null : !asked.given() && !hasQuestion && !ranking) {
+        if (after != null && (against != null || asked.among != null)) {
             throw new UserError("give two folders, or one folder and --against POLICY or --among AXIS");
         }
         if (against == null || asked.among != null || asked.where != null) {
@@ -228,7 +242,7 @@ final class CompareCommand implements Callable<Integer> {
         }
         out.flush();
         PrintWriter err = spec.commandLine().getErr();
-        err.print(forPeople ? "" : table.notes(false, Terminal.columns(err)));
+        err.print(forPeople ? "" : table.notes(details, Terminal.columns(err)));
         int alone = answer.changes().onlyA().size() + answer.changes().onlyB().size();
         if (after != null && alone > 0 && (ranking || format == ResultTable.Format.CSV)) {
             Terminal.say(

@@ -298,7 +298,7 @@ final class MergeCommand implements Callable<Integer> {
                     output.format(),
                     spec.commandLine().getOut(),
                     messages);
-            messages.printNotes(folder, details.isBrief(output.format()));
+            messages.printNotes(folder, details.isBrief());
             messages.failedMeasures(folder.failedMeasures());
             messages.check(Assertions.check(sweep.base(), new ResultFolder(out)));
             messages.report(folder);

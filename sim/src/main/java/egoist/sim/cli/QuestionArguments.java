@@ -35,10 +35,10 @@ import picocli.CommandLine.TypeConversionException;
 /** The options that ask a question of finished results. Each replaces a key of the scenario's {@code compare}. */
 final class QuestionArguments {
     @Option(
-            names = "--measure",
-            paramLabel = "MEASURE",
+            names = {"--by", "--measure"},
+            paramLabel = "NAME",
             description =
-                    "compare by a measure of measures.csv; its subject follows a colon, like propagation-p90-ms:without-size")
+                    "the figure or measure that decides, as in a scenario's 'compare.by', like path-cost or stretch:p95")
     @Nullable
     String measure;
 
@@ -80,7 +80,7 @@ final class QuestionArguments {
 
     @Option(
             names = "--more-is-better",
-            description = "higher values of --measure are better, even if the measure declares the opposite")
+            description = "higher values of --by are better, even if the measure declares the opposite")
     boolean moreIsBetter;
 
     boolean given() {
@@ -91,7 +91,11 @@ final class QuestionArguments {
     /** Answers the options' question, or else that of the run, if it has one. */
     Optional<Answer> answer(ResultFolder folder, PrintWriter err) {
         return given()
-                ? Optional.of(answer(folder, asked -> Answer.of(folder, asked, Ranking.LEVEL, 0), false))
+                ? Optional.of(answer(
+                        folder,
+                        Question.defaultIn(folder.manifest()),
+                        asked -> Answer.of(folder, asked, Ranking.LEVEL, 0),
+                        false))
                 : Answer.stored(folder, note -> {
                     Terminal.say(err, "note: " + note);
                     err.flush();
@@ -102,9 +106,10 @@ final class QuestionArguments {
      * Answers the question of a run, as the options change it. If the results cannot satisfy a part that no option names, it is
      * left out with a note.
      *
+     * @param unstated the question of a run that states none
      * @param orByCost whether that also holds for the scenario's measure
      */
-    Answer answer(ResultFolder folder, Function<Question, Answer> ask, boolean orByCost) {
+    Answer answer(ResultFolder folder, Question unstated, Function<Question, Answer> ask, boolean orByCost) {
         Map<String, Boolean> optional = new HashMap<>(Map.of(
                 "by",
                 orByCost && measure == null && figure == null,
@@ -117,7 +122,7 @@ final class QuestionArguments {
         optional.values().removeIf(may -> !may);
         List<Note> notes = new ArrayList<>();
         try {
-            return Answer.asFarAsPossible(ask, question(folder, notes), optional.keySet())
+            return Answer.asFarAsPossible(ask, question(folder, unstated, notes), optional.keySet())
                     .noting(notes);
         } catch (Question.InvalidException e) {
             String run = e.run().orElse(FolderNames.shown(folder).toString());
@@ -125,8 +130,8 @@ final class QuestionArguments {
         }
     }
 
-    private Question question(ResultFolder folder, List<Note> notes) {
-        Question stored = Answer.storedQuestion(folder).orElse(Question.DEFAULT);
+    private Question question(ResultFolder folder, Question unstated, List<Note> notes) {
+        Question stored = Answer.storedQuestion(folder).orElse(unstated);
         String by = measure != null ? measure : figure != null ? figure.name() : stored.by();
         String axis = Objects.requireNonNullElse(among, stored.among());
         String value = against;

@@ -401,7 +401,7 @@ final class RunCommand implements Callable<Integer> {
             // The summary of the run comes first, so that a terminal ends with the answer.
             messages.close(job.sweep, folder, run, watch.seconds(), failFast, interrupted);
             details.print(folder, run.reference(), job.asked.policyNotes(job.sweep), output.format(), out, messages);
-            messages.printNotes(folder, details.isBrief(output.format()));
+            messages.printNotes(folder, details.isBrief());
             boolean holds = messages.check(Assertions.check(job.sweep.base(), new ResultFolder(job.directory)));
             messages.report(folder);
             int outcome = interrupted ? ExitCodes.INTERRUPTED : outcome(job.grid, folder, run.complete(), messages);

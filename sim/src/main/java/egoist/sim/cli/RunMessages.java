@@ -13,7 +13,6 @@ import egoist.sim.report.html.HtmlReport;
 import egoist.sim.report.internal.CommaNotes;
 import egoist.sim.report.internal.GroupNotes;
 import egoist.sim.result.internal.Note;
-import egoist.sim.result.internal.NoteTexts;
 import egoist.sim.run.DryRun;
 import egoist.sim.run.RunFolder;
 import egoist.sim.run.Stopwatch;
@@ -181,7 +180,7 @@ final class RunMessages {
      * @param brief whether to print only the warnings
      */
     void printNotes(RunFolder folder, boolean brief) {
-        for (Note note : NoteTexts.notesOf(folder.notes())) {
+        for (Note note : folder.typedNotes()) {
             if (note.kind().isWarning()) {
                 Terminal.say(err, "warning: " + (liveSideBySide ? LiveNotes.sideBySide(note) : note.text()));
                 err.flush();

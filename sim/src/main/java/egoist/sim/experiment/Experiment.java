@@ -36,7 +36,6 @@ import egoist.sim.realtime.internal.Hosts;
 import egoist.sim.realtime.internal.Journals;
 import egoist.sim.realtime.internal.LiveCell;
 import egoist.sim.result.internal.Note;
-import egoist.sim.result.internal.NoteTexts;
 import egoist.sim.scenario.Mode;
 import egoist.sim.scenario.Scenario;
 import java.io.IOException;
@@ -271,11 +270,16 @@ public final class Experiment implements CellRun {
 
     /** Returns notes on the final links and the traffic of a cell that is running. */
     public List<String> notes(Replication run) {
+        return Note.texts(typedNotes(run));
+    }
+
+    /** Returns the {@link #notes} with their kinds. */
+    public List<Note> typedNotes(Replication run) {
         Scenario scenario = grid.scenario(run.cell());
         List<Note> notes = new ArrayList<>(ExceededLimits.notes(scenario, groups(run.cell()), run));
         ExceededBudget.note(scenario, run).ifPresent(notes::add);
         notes.addAll(LinkNotes.of(scenario, run, () -> worlds.of(run.cell())));
-        return new NoteTexts(notes);
+        return notes;
     }
 
     private @Nullable Replication play(

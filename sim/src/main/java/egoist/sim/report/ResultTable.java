@@ -71,7 +71,7 @@ public final class ResultTable {
             }
             case CSV -> ResultFiles.summary(axes(rows), rows);
             case JSON -> json(rows, notes.isEmpty() ? Map.of() : Map.of("notes", notes));
-            case MARKDOWN -> markdown(rows, Answer.verdicts(rows, answered)) + AnswerTable.belowMarkdown(notes);
+            case MARKDOWN -> markdown(rows, answered) + AnswerTable.belowMarkdown(notes);
         };
     }
 
@@ -81,12 +81,12 @@ public final class ResultTable {
         List<String> all = Stream.concat(ResultNotes.of(rows).stream(), notes.stream())
                 .distinct()
                 .toList();
-        return TerminalTable.of(rows, all, Answer.verdicts(rows, answered), columns);
+        return TerminalTable.of(rows, all, answered, columns);
     }
 
     /** Formats the rows for a pipe, without notes. */
     public static String bare(List<Summary.Row> rows, List<Answer.Setting> answered) {
-        return TerminalTable.of(rows, Answer.verdicts(rows, answered)).text(Terminal.NONE);
+        return TerminalTable.of(rows, answered).text(Terminal.NONE);
     }
 
     static List<String> axes(List<Summary.Row> rows) {
@@ -115,7 +115,8 @@ public final class ResultTable {
         return row.metric() + (unit.isEmpty() ? "" : " (" + unit + ")");
     }
 
-    private static String markdown(List<Summary.Row> rows, Map<Treatment, Verdict> verdicts) {
+    private static String markdown(List<Summary.Row> rows, List<Answer.Setting> answered) {
+        Map<Treatment, Verdict> verdicts = Answer.verdicts(rows, answered);
         Table<Summary.Row> table = new Table<>(rows);
         table.addAxes(axes(rows), Summary.Row::point);
         table.add("metric", ResultTable::metric);
@@ -138,6 +139,7 @@ public final class ResultTable {
         table.add("no path %", row -> Numbers.fixed(100 * row.value(ResultColumn.UNREACHABLE_SHARE), 3));
         table.add("links", row -> Numbers.fixed(row.value(ResultColumn.DIRECTED_LINKS), 0));
         table.add("verdict on cost", row -> Verdict.in(verdicts, row).word());
+        AnswerTable.extend(table, answered);
         return table.markdown();
     }
 

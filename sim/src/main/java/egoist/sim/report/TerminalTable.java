@@ -1,5 +1,7 @@
 package egoist.sim.report;
 
+import egoist.sim.report.compare.internal.Answer;
+import egoist.sim.report.compare.internal.AnswerTable;
 import egoist.sim.report.compare.internal.Ranking;
 import egoist.sim.report.compare.internal.Verdict;
 import egoist.sim.report.internal.Paragraphs;
@@ -21,34 +23,42 @@ final class TerminalTable {
     private final List<Summary.Row> rows;
     private final Table<Summary.Row> table;
     private final Map<Treatment, Verdict> verdicts;
+
+    /** Whether the verdicts are on the paths that exist, instead of the cost. */
+    private final boolean onPaths;
+
     private final List<String> caption = new ArrayList<>();
     private final List<String> legend = new ArrayList<>();
 
     /** The lines of the legend for terms that do not explain themselves. */
     private final List<String> terms = new ArrayList<>();
 
-    private TerminalTable(List<Summary.Row> rows, Map<Treatment, Verdict> verdicts) {
+    private TerminalTable(List<Summary.Row> rows, List<Answer.Setting> answered) {
         this.rows = rows;
         this.table = new Table<>(rows);
-        this.verdicts = verdicts;
+        this.onPaths = answered.stream()
+                .anyMatch(setting ->
+                        ResultColumn.PATH_COST.isCalled(setting.outcome().name()));
+        this.verdicts = Answer.verdicts(rows, answered);
     }
 
     /** Returns the table, its legend and the notes, ending in a newline. */
-    static String of(List<Summary.Row> rows, List<String> notes, Map<Treatment, Verdict> verdicts, int columns) {
-        TerminalTable table = of(rows, verdicts);
+    static String of(List<Summary.Row> rows, List<String> notes, List<Answer.Setting> answered, int columns) {
+        TerminalTable table = of(rows, answered);
         return Paragraphs.fitted(List.of(table.caption()), columns)
                 + table.table.terminal(columns)
                 + Paragraphs.fitted(table.legend, columns)
                 + (notes.isEmpty() ? "" : "\n" + Paragraphs.fitted(notes, columns));
     }
 
-    static TerminalTable of(List<Summary.Row> rows, Map<Treatment, Verdict> verdicts) {
-        TerminalTable table = new TerminalTable(rows, verdicts);
+    static TerminalTable of(List<Summary.Row> rows, List<Answer.Setting> answered) {
+        TerminalTable table = new TerminalTable(rows, answered);
 
         table.addSettings();
         table.addCosts();
         table.addChanges();
         table.addVerdicts();
+        table.legend.addAll(AnswerTable.extend(table.table, answered));
         return table;
     }
 
@@ -112,7 +122,7 @@ final class TerminalTable {
         if (!meanings.isEmpty()) {
             table.addLeft("verdict", row -> Verdict.in(verdicts, row).word());
             legend.addAll(0, meanings);
-            legend.add(0, "verdict: on the " + ResultTable.costHeader(rows) + " alone");
+            legend.add(0, "verdict: on the " + (onPaths ? "existing paths" : ResultTable.costHeader(rows) + " alone"));
         }
     }
 
@@ -145,7 +155,9 @@ final class TerminalTable {
         long wide = rows.stream()
                 .filter(row -> Treatment.widerIsBetter(row.metric()))
                 .count();
-        if (wide == 0 || wide == rows.size()) {
+        if (onPaths && rows.stream().anyMatch(ResultNotes::isDisconnected)) {
+            caption.add("ranked by paths only");
+        } else if (wide == 0 || wide == rows.size()) {
             caption.add(wide > 0 ? "higher is better" : "lower cost is better");
         }
         if (rows.stream().anyMatch(row -> row.cost().count() > 1)) {

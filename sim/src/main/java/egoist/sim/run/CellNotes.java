@@ -3,7 +3,6 @@ package egoist.sim.run;
 import egoist.sim.experiment.Cell;
 import egoist.sim.result.internal.Note;
 import egoist.sim.result.internal.NoteKind;
-import egoist.sim.result.internal.NoteTexts;
 import egoist.sim.sweep.Point;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -28,8 +27,8 @@ final class CellNotes {
 
     private final Map<Group, Set<Note>> notes = new HashMap<>();
 
-    void add(Cell cell, List<String> ofCell) {
-        for (Note stored : NoteTexts.notesOf(ofCell)) {
+    void add(Cell cell, List<Note> ofCell) {
+        for (Note stored : ofCell) {
             Note note = stored.scope().policies().isEmpty() ? stored : stored.onPolicies(List.of(cell.label()));
             boolean onlyText = note.equals(NoteKind.OTHER.note(note.text()));
             Group group = new Group(

@@ -20,7 +20,6 @@ import egoist.sim.report.results.internal.ObservationTable;
 import egoist.sim.report.results.internal.RunPeriod;
 import egoist.sim.result.internal.Note;
 import egoist.sim.result.internal.NoteKind;
-import egoist.sim.result.internal.NoteTexts;
 import egoist.sim.result.internal.OwnOutcome;
 import egoist.sim.result.internal.Question;
 import egoist.sim.result.internal.StoredNotes;
@@ -185,8 +184,8 @@ public final class Manifest {
     }
 
     /** Returns the notes, without duplicates. */
-    List<String> notes() {
-        return new NoteTexts(notes);
+    List<Note> notes() {
+        return List.copyOf(notes);
     }
 
     /** Writes the manifest atomically. */
@@ -210,6 +209,7 @@ public final class Manifest {
         document.put("churn", recorded ? "" : ChurnText.of(sweep.scenarios().values()));
         document.put("axes", sweep.axes());
         sweep.question().ifPresent(question -> document.put(Question.KEY, question.values()));
+        document.put(Question.DEFAULT_FIGURE, DefaultQuestion.of(sweep).by());
         if (!sweep.axes().contains(Mode.KEY)) {
             document.put(
                     FolderModes.FIELD,
@@ -248,7 +248,7 @@ public final class Manifest {
         document.put("cells", cells);
         document.put("wall_seconds", Math.round(seconds * 100) / 100.0);
         document.put("data", data(sweep));
-        document.put("notes", List.copyOf(notes()));
+        document.put("notes", Note.texts(notes));
         document.put(StoredNotes.FIELD, limits.stream().map(StoredNotes::entry).toList());
         // Records become maps, because Jackson cannot inspect a class beside the older annotations that Spark loads.
         document.put(

@@ -237,6 +237,11 @@ public final class RunFolder implements AutoCloseable {
 
     /** Returns the notes for readers of the results. */
     public List<String> notes() {
+        return Note.texts(typedNotes());
+    }
+
+    /** Returns the {@link #notes} with their kinds. */
+    public List<Note> typedNotes() {
         return manifest.notes();
     }
 
@@ -268,7 +273,7 @@ public final class RunFolder implements AutoCloseable {
     }
 
     Question question() {
-        return sweep.question().orElse(Question.DEFAULT);
+        return sweep.question().orElseGet(() -> DefaultQuestion.of(sweep));
     }
 
     public Path directory() {
@@ -423,7 +428,7 @@ public final class RunFolder implements AutoCloseable {
         if (placed.add(new World(point, cell.peers(), cell.seed()))) {
             files.writePeers(point, cell.seed(), record.places());
         }
-        cellNotes.add(cell, record.notes());
+        cellNotes.add(cell, record.typedNotes());
         if (!cell.listsFullMesh()
                 && grid.links(cell) >= cell.peers() - 1
                 && record.rows().rows().getOrDefault("wirings.csv", List.of()).isEmpty()) {

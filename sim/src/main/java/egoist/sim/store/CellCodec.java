@@ -14,7 +14,6 @@ import egoist.sim.report.CellRows;
 import egoist.sim.report.internal.PackedRows;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Note;
-import egoist.sim.result.internal.NoteTexts;
 import egoist.sim.result.internal.StoredNotes;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
@@ -62,7 +61,7 @@ public final class CellCodec {
             run.measures().forEach(each -> out.writeRecord("measure", each.name(), each.at(), exact(each.value())));
             record.rows().rows().forEach((file, rows) -> rows.forEach(row -> out.writeRecord(line("row", file, row))));
             record.places().forEach(place -> out.writeRecord(line("peer", "", place)));
-            for (Note note : NoteTexts.notesOf(record.notes())) {
+            for (Note note : record.typedNotes()) {
                 out.writeRecord("note", note.text(), JsonMapper.shared().writeValueAsString(StoredNotes.entry(note)));
             }
             out.writeRecord(END);

@@ -15,7 +15,6 @@ import egoist.sim.report.ResultFiles;
 import egoist.sim.report.internal.PackedRows;
 import egoist.sim.result.internal.Note;
 import egoist.sim.result.internal.NoteKind;
-import egoist.sim.result.internal.NoteTexts;
 import egoist.sim.result.internal.RecordNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +38,16 @@ public record CellRecord(Replication figures, CellRows rows, List<List<String>> 
     public CellRecord {
         places = places instanceof PackedRows ? Collections.unmodifiableList(places) : List.copyOf(places);
         notes = new NoteTexts(NoteTexts.notesOf(notes));
+    }
+
+    /** Returns the {@link #notes} with their kinds. */
+    public List<Note> typedNotes() {
+        return NoteTexts.notesOf(notes);
+    }
+
+    /** Returns a copy with further measures. */
+    public CellRecord with(List<Measured> measures) {
+        return new CellRecord(figures.with(measures), rows.with(measures), places, notes);
     }
 
     /** Returns the names under which the cell's policies have recorded numbers. */
@@ -76,7 +85,7 @@ public record CellRecord(Replication figures, CellRows rows, List<List<String>> 
         double[] popularity = experiment.popularity(replication.cell());
         Membership groups = experiment.groups(replication.cell());
         List<Note> notes = new ArrayList<>(notes(replication, world));
-        notes.addAll(NoteTexts.notesOf(experiment.notes(replication)));
+        notes.addAll(experiment.typedNotes(replication));
         return new CellRecord(
                 replication.withoutDetail(),
                 CellRows.of(replication),

@@ -109,6 +109,11 @@ class AnswerPropertiesTest {
                 Answer.Entry own = entry(answer(results.asAxis(folder)), "v0");
                 assertEquals(harmless, own.competes(), "seed " + seed + " with " + seeds + " seeds");
                 assertTrue(!harmless || seeds < 4 || own.verdict() == Verdict.BEST, "seed " + seed);
+                String sentence = new AnswerSummary(answer(folder)).sentences().get(0);
+                assertEquals(
+                        own.excused(),
+                        sentence.matches(".*v0 loses more messages than v1: 0\\.\\d+ % against 0 %.*"),
+                        sentence);
                 excused += own.excused() ? 1 : 0;
             }
         }
@@ -249,7 +254,7 @@ class AnswerPropertiesTest {
             String terminal = Run.egoist("compare", results, "--details").out().replaceAll("\\s+", " ");
             String markdown =
                     Run.egoist("compare", results, "--format=markdown").out();
-            Run csv = Run.egoist("compare", results, "--format=csv", "--ranking");
+            Run csv = Run.egoist("compare", results, "--format=csv", "--ranking", "--details");
             String latex = LatexTable.of(answer(folder));
             String report = HtmlReport.of(new ResultFolder(folder));
             String where = "seed " + seed + ": " + terminal;
@@ -296,7 +301,7 @@ class AnswerPropertiesTest {
                 assertTrue(
                         csv.out()
                                 .lines()
-                                .anyMatch(line -> line.endsWith("," + name)
+                                .anyMatch(line -> line.endsWith("," + name + ",")
                                         && line.contains("," + exact + ",")
                                         && line.contains("," + verdict + ",")),
                         where);

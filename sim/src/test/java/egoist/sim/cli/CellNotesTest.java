@@ -55,7 +55,7 @@ class CellNotesTest {
         forms.add(LatexTable.of(new ResultFolder(folder.resolve("out"))));
         for (String form : forms) {
             String text = form.replaceAll("\\s+", " ");
-            assertTrue(text.contains("one sent over 5") && text.contains("two sent over 5"), form);
+            assertTrue(text.contains("each of one, two sent over 5"), form);
         }
     }
 

@@ -139,7 +139,7 @@ class FairComparisonsTest {
                 "k=[4, 5]",
                 "seeds=1",
                 "policies=[{policy: close-random, most-links: 5}]");
-        result.assertSays("at k = 5 the limit of 5 links fills every peer of close-random");
+        result.assertSays("at k = 5 the limit on links fills every peer of close-random");
         assertFalse(result.text.contains("at k = 4 the limit"), result.text);
     }
 
@@ -147,8 +147,8 @@ class FairComparisonsTest {
     void rulesThatCannotActWithTwoLinksAreNamed() throws IOException {
         Result result = run("two-links-leave-no-rule", "k=[4, 8]", "game.epochs=1", "seeds=1");
         result.assertSays(
-                "k = 4 is too small for scramble-1-block to work as designed; set 'k: 6'. A peer that opens 2 links keeps no scored link");
-        result.assertSays("k = 4 is too small for perigee-subset");
+                "k = 4 is too small for each of perigee-subset, perigee-vanilla, scramble-1-block, scramble-100-blocks to work as designed; set 'k: 6'");
+        result.assertSays("scramble-100-blocks: k = 4. A peer that opens 2 links keeps no scored link");
         assertFalse(result.text.contains("k = 8 is too small"), result.text);
         assertTrue(Files.readString(result.files.directory().resolve("report.html"))
                 .contains("keeps no scored link"));
@@ -187,16 +187,21 @@ class FairComparisonsTest {
     }
 
     @Test
-    void theTableFitsATerminalAndNamesTheWinner() throws IOException {
+    void theTableNamesTheWinnerWithinAHundredColumns() throws IOException {
         Result result = run(
                 "rewired-counts-the-start",
                 "k=2",
                 "seeds=10",
                 "peers=20",
                 "policies=[k-random, k-closest, k-regular, best-response, full-mesh]");
+        // A pipe gets further columns after the verdict.
         assertEquals(
                 List.of(),
-                result.text.lines().filter(line -> line.length() > 100).toList());
+                result.text
+                        .lines()
+                        .filter(line ->
+                                line.matches("[|+].*") ? line.indexOf("| change %") >= 100 : line.length() > 100)
+                        .toList());
         result.assertSays("| best-response * |");
         result.assertSays("* best: significantly better than every other policy");
         assertEquals(
@@ -222,7 +227,7 @@ class FairComparisonsTest {
         result.assertSays("cost with penalty");
         result.assertSays("The cost includes a penalty of");
 
-        assertFalse(result.text.contains("*"), result.text);
+        result.assertSays("best-response has the shortest paths");
         String out = result.files.directory().toString();
         assertTrue(Run.egoist("compare", out, "--against", "close-random").err().contains("includes a penalty"));
         assertTrue(Run.egoist("compare", out, "--against", "close-random", "--figure", "path-cost")

@@ -84,7 +84,7 @@ class GuidesTest {
         for (ManualPage.Block block : prepare("write-a-scenario.md", 2).blocks()) {
             assertShown(block, run(block.command(), block.command().contains(" validate ") ? 2 : 0));
         }
-        String output = run("egoist sim compare results/threshold --against eps=0.1 --figure efficiency", 3);
+        String output = run("egoist sim compare results/threshold --against eps=0.1 --by efficiency", 3);
         assertTrue(output.contains("note: the exit code is 3, because"), output);
     }
 

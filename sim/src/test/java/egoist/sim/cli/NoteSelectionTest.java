@@ -129,6 +129,29 @@ class NoteSelectionTest {
     }
 
     @Test
+    void aNoteOnSeveralPoliciesKeepsWhatDiffers() {
+        Note small = NoteKind.SMALL_DEGREE
+                .note("k = ", 2, " is too small for " + Note.POLICY)
+                .atDegrees(List.of(2));
+        List<Note> merged = Note.merged(List.of(
+                small.onPolicies(List.of("a")).advising(Remedy.set("k", 10)),
+                small.onPolicies(List.of("b")).advising(Remedy.set("k", 6)),
+                NoteKind.LOST_LINKS
+                        .note(Note.POLICY + " loses ", 7, " %")
+                        .onPolicies(List.of("a"))
+                        .advising("wait"),
+                NoteKind.LOST_LINKS
+                        .note(Note.POLICY + " loses ", 9, " %")
+                        .onPolicies(List.of("b"))
+                        .advising("skip")));
+        assertEquals(
+                List.of(
+                        "k = 2 is too small for each of a, b; set 'k: 10'",
+                        "each of a, b loses 7 to 9 %; wait (a), and skip (b). For a: 7 %. For b: 9 %."),
+                Note.texts(merged));
+    }
+
+    @Test
     void aStoredNoteComesBackWhole() {
         for (NoteKind kind : NoteKind.values()) {
             Note note = kind.note("at k = ", 3, " Mao et al. 2020 loses")

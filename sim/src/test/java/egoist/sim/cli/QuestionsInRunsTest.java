@@ -122,7 +122,7 @@ class QuestionsInRunsTest {
         assertTrue(asked.out().contains("\nWith k = 2, ") && asked.out().lines().count() < 30, asked.out());
         String report = Files.readString(folder.resolve("out/report.html"));
         assertTrue(report.contains("Time until 67 % have a message, by size"));
-        assertTrue(report.contains("Of 2 settings, size = 1 "));
+        assertTrue(report.matches("(?s).*\"sentence\":\"[^\"]*size = 1 (has|leads).*"));
         assertFalse(report.contains("Cost by group against size"), "the size does not change the links");
         assertFalse(report.contains("Ratio to best response"), "the only policy's ratio to itself");
 

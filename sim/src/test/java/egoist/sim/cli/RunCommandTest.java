@@ -106,7 +106,7 @@ class RunCommandTest {
         assertTrue(
                 fine.err()
                         .matches(
-                                "note: the gap .*\n(  .*\n)*note: a ring that keeps all peers connected takes up to .*\n(  .*\n)*note: a peer knows.*\n(  .*\n)*"),
+                                "note: the gap .*\n(  .*\n)*note: a ring that keeps all peers connected takes up to .*\n(  .*\n)*"),
                 fine.err());
         assertTrue(fine.out().lines().skip(1).allMatch(line -> line.contains(",4,20,delay,3,")), fine.out());
         Run wrong = run(folder.resolve("b"), "--set", "peers=ten", "--set", "polices=k-random");

@@ -111,7 +111,7 @@ class ShortAnswerTest {
         for (String note : List.of(
                 "% of its links, because two peers",
                 "a ring that keeps all peers connected takes up to",
-                "k = 2, 3, 4 is too small for perigee-subset to")) {
+                "k = 2, 3, 4 is too small for each of gossipsub, perigee-subset to")) {
             assertTrue(notes.contains(note), note + " in " + notes);
         }
         assertTrue(notes.indexOf("a ring that keeps all peers connected takes") < notes.indexOf("is too small"), notes);
@@ -138,7 +138,10 @@ class ShortAnswerTest {
                         + "k: 2\npolicies: [{policy: k-closest, ring: false}, best-response]\nsweep: {penalty: [1, 2, 3, 4, 5]}")
                 .expect(0)
                 .out());
-        assertTrue(out.endsWith("Of 5 settings, best-response is the only one that can be ranked in 5."), out);
+        assertTrue(
+                out.matches(
+                        ".*Of 5 settings, best-response is the only one that can be ranked in 5. In 5 settings.* With k-closest .* is delivered."),
+                out);
     }
 
     @Test
@@ -200,7 +203,7 @@ class ShortAnswerTest {
                         .matches(".*\\| k-closest \\|[^*]*\\| delivers less .*rewards missing paths with k-closest.*"),
                 run.out());
         assertFalse(LatexTable.of(new ResultFolder(folder.resolve("r"))).contains("textbf{k-closest}"));
-        assertTrue(Files.readString(folder.resolve("r/report.html")).contains("\"unranked\":\"delivers less\""));
+        assertTrue(Files.readString(folder.resolve("r/report.html")).contains("\"verdict\":\"delivers less\""));
         String study = folder + "/study.yaml";
         Run.egoist("run", study, "--shard=1/1", "--out", folder + "/part").expect(3);
         assertTrue(Run.egoist("merge", folder + "/part", "--out", folder + "/merged")

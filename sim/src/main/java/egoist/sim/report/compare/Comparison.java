@@ -9,7 +9,7 @@ import egoist.sim.report.compare.internal.ModeChoice;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
-import egoist.sim.result.internal.NoteTexts;
+import egoist.sim.result.internal.Note;
 import egoist.sim.result.internal.Question;
 import egoist.sim.scenario.Mode;
 import java.util.List;
@@ -111,7 +111,7 @@ public record Comparison(
 
     /** Returns notes on which modes {@link #of} compares for two runs, and on settings that make them hard to compare. */
     public static List<String> notes(ResultFolder a, ResultFolder b) {
-        return new NoteTexts(ModeChoice.notes(a, b));
+        return Note.texts(ModeChoice.notes(a, b));
     }
 
     /** Compares each policy in the other modes of a run (B) with the same policy in one mode (A). */

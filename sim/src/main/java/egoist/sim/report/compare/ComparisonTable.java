@@ -98,7 +98,7 @@ public final class ComparisonTable {
             case TABLE ->
                 text(tests, names, format, answer.cutOffSides(), columns)
                         + (details
-                                ? whole.notes(false, columns)
+                                ? whole.notes(true, columns)
                                 : BriefNotes.of(new AnswerNotes(answer).brief(), columns));
             case MARKDOWN ->
                 text(tests, names, format, answer.cutOffSides(), columns)

@@ -26,7 +26,9 @@ final class AnswerData {
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("heading", text.heading());
         data.put("caption", text.caption());
-        data.put("winners", answer.settings().size() > 1 ? new AnswerSummary(answer).winners() : "");
+        AnswerSummary summary = new AnswerSummary(answer);
+        data.put("overview", summary.needsOverview() ? summary.overview() : "");
+        data.put("grid", summary.needsOverview() ? table.grid() : Map.of());
         data.put("headings", table.table(List.of(), List.of()).headings());
         data.put("legend", table.legend());
         data.put(
@@ -52,8 +54,6 @@ final class AnswerData {
         ReachCurves.styles(answer, folder).forEach((name, style) -> styles.put(name, ReportData.style(name, style)));
         data.put("styles", styles);
         data.put("ofPolicies", answer.question().among().equals(Question.POLICY));
-        data.put(
-                "ofCosts", answer.outcome().isCalled("cost") || answer.outcome().isCalled("path-cost"));
         return data;
     }
 

@@ -3,6 +3,7 @@ package egoist.sim.report.html;
 import egoist.program.Sha256;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.report.compare.internal.Answer;
+import egoist.sim.report.compare.internal.Ranking;
 import egoist.sim.report.results.ResultFolder;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,7 +41,6 @@ public final class HtmlReport {
         "topology.js",
         "degrees.js",
         "sweep.js",
-        "trends.js",
         "modes.js",
         "trade-off.js",
         "answer.js",
@@ -69,7 +69,7 @@ public final class HtmlReport {
         return write(directory, Answer.stored(ResultFolder.open(directory), note -> {}));
     }
 
-    /** Writes a report that begins with the given answer, instead of that to the run's own question. */
+    /** Writes a report that begins with the given answer, or else with that to the default question. */
     public static Path write(Path directory, Optional<Answer> answer) throws IOException {
         Path file = directory.resolve(FILE);
         Files.writeString(file, of(ResultFolder.open(directory), answer), StandardCharsets.UTF_8);
@@ -81,9 +81,9 @@ public final class HtmlReport {
         return of(folder, Answer.stored(folder, note -> {}));
     }
 
-    private static String of(ResultFolder folder, Optional<Answer> answer) {
-        Map<String, Object> data =
-                ReportData.of(folder, answer.map(Answer::rankingOfCosts).orElse(List.of()));
+    private static String of(ResultFolder folder, Optional<Answer> asked) {
+        Optional<Answer> answer = asked.or(() -> Answer.byDefault(folder, Ranking.LEVEL, 0));
+        Map<String, Object> data = ReportData.of(folder, answer);
         answer.ifPresent(given -> data.put("answer", AnswerData.of(given, folder)));
         data.put("notes", NoteData.of(folder, answer));
         Map<String, String> parts = new LinkedHashMap<>();

@@ -5,7 +5,6 @@ import egoist.sim.report.compare.internal.AnswerNotes;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.internal.FolderModes;
 import egoist.sim.result.internal.Note;
-import egoist.sim.result.internal.NoteTexts;
 import egoist.sim.result.internal.StoredNotes;
 import egoist.sim.scenario.SpeedUp;
 import java.util.LinkedHashSet;
@@ -21,22 +20,20 @@ import tools.jackson.databind.JsonNode;
 final class NoteData {
     private NoteData() {}
 
-    static Map<String, List<String>> of(ResultFolder folder, Optional<Answer> asked) {
+    static Map<String, List<String>> of(ResultFolder folder, Optional<Answer> answer) {
         JsonNode manifest = folder.manifest();
-        Optional<Answer> answer = asked.or(() -> Answer.byCost(folder));
         List<Note> stored = StoredNotes.in(manifest, List.of());
         Set<String> open = new LinkedHashSet<>();
         Set<String> folded = new LinkedHashSet<>();
         if (answer.isPresent()) {
-            AnswerNotes notes =
-                    asked.map(AnswerNotes::new).orElseGet(() -> AnswerNotes.withoutQuestion(answer.get(), folder));
+            AnswerNotes notes = new AnswerNotes(answer.get());
             open.addAll(notes.texts(false));
-            folded.addAll(new NoteTexts(notes.further()));
+            folded.addAll(Note.texts(notes.further()));
             // The charts also show the cells that the question leaves out.
-            folded.addAll(new NoteTexts(Note.merged(
+            folded.addAll(Note.texts(Note.merged(
                     stored.stream().filter(note -> !covers(answer.get(), note)).toList())));
         } else {
-            open.addAll(new NoteTexts(Answer.limitsWithoutAnswer(folder)));
+            open.addAll(Note.texts(Answer.limitsWithoutAnswer(folder)));
         }
         SpeedUp speedUp = new SpeedUp(manifest.path("speed_up").asDouble(1));
         if (speedUp.shortens()) {

@@ -1,12 +1,9 @@
 package egoist.sim.report.html;
 
 import egoist.cli.Version;
-import egoist.sim.policy.internal.PolicyProfile;
-import egoist.sim.policy.internal.PolicyProfile.Trait;
 import egoist.sim.report.Decimals;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.Summary;
-import egoist.sim.report.compare.Standing;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.Verdict;
 import egoist.sim.report.figure.Figure;
@@ -32,7 +29,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -45,14 +44,8 @@ final class ReportData {
 
     private ReportData() {}
 
-    /** @param answered the settings whose costs the answer has ranked */
-    static Map<String, Object> of(ResultFolder folder, List<Answer.Setting> answered) {
+    static Map<String, Object> of(ResultFolder folder, Optional<Answer> answer) {
         List<Summary.Row> summary = folder.summary();
-        Optional<Answer> byCost = Answer.byCost(folder);
-        Map<Treatment, Standing> standings =
-                Standing.in(byCost.map(Answer::settings).orElse(List.of()));
-        standings.putAll(Standing.in(answered));
-
         TopologyData topology = TopologyData.of(folder);
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("meta", meta(folder));
@@ -75,12 +68,16 @@ final class ReportData {
                 Origins.data(
                         folder.manifest(),
                         summary.stream().mapToInt(Summary.Row::peers).max().orElse(0)));
-        Map<Treatment, Verdict> verdicts =
-                Answer.verdicts(summary, byCost.map(Answer::settings).orElse(List.of()));
+        Map<Treatment, Answer.Entry> entries =
+                Answer.byTreatment(answer.map(Answer::rankingOfCosts).orElse(List.of()));
+        Set<Treatment> leaders = answer.stream()
+                .flatMap(each -> each.settings().stream())
+                .map(setting -> setting.leader().treatment())
+                .collect(Collectors.toSet());
         data.put(
                 "summary",
                 summary.stream()
-                        .map(row -> row(row, standings, Verdict.in(verdicts, row)))
+                        .map(row -> row(row, entries.get(Verdict.treatment(row)), leaders))
                         .toList());
         data.put(
                 "groups",
@@ -157,9 +154,7 @@ final class ReportData {
         return decimals;
     }
 
-    private static Map<String, Object> row(Summary.Row row, Map<Treatment, Standing> standings, Verdict verdict) {
-        Standing standing =
-                standings.get(new Treatment(row.policy(), row.degree(), row.peers(), row.metric(), row.point()));
+    private static Map<String, Object> row(Summary.Row row, Answer.@Nullable Entry entry, Set<Treatment> leaders) {
         Map<String, Object> map = new LinkedHashMap<>();
         map.put("policy", row.policy());
         map.put("k", row.degree());
@@ -176,10 +171,9 @@ final class ReportData {
             map.put(column.name(), number(value.mean()));
             map.put(column.name() + "Half", number(value.halfWidth()));
         });
-        map.put("bound", PolicyProfile.orOwn(row.policy()).has(Trait.BOUND));
-        map.put("unranked", verdict == Verdict.INCOMPLETE || verdict == Verdict.DELIVERS_LESS ? verdict.word() : "");
         map.put("penalized", Figures.hasPenalty(List.of(row)));
-        map.put("standing", standing == null ? "" : standing.name().toLowerCase(Locale.ROOT));
+        map.put("leads", leaders.contains(Verdict.treatment(row)));
+        map.put("verdict", entry == null ? "" : entry.verdict().word());
         return map;
     }
 

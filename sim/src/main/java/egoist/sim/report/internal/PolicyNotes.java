@@ -17,7 +17,6 @@ import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.policy.internal.PolicyProfile.Trait;
 import egoist.sim.result.internal.Note;
 import egoist.sim.result.internal.NoteKind;
-import egoist.sim.result.internal.NoteTexts;
 import egoist.sim.result.internal.Question;
 import egoist.sim.result.internal.Remedy;
 import egoist.sim.scenario.Scenario;
@@ -96,15 +95,15 @@ public final class PolicyNotes {
     }
 
     private static List<String> of(Scenario scenario) {
-        List<String> notes = new ArrayList<>(new NoteTexts(unequalTerms(scenario)));
+        List<String> notes = new ArrayList<>(Note.texts(unequalTerms(scenario)));
         for (Scenario.Chosen<WiringPolicy> policy : scenario.everyPolicy()) {
             String note = profile(policy).note().apply(policy.selection().values());
             if (!note.isEmpty()) {
                 notes.add(policy.label() + " " + note);
             }
-            notes.addAll(new NoteTexts(warnings(scenario, policy)));
+            notes.addAll(Note.texts(warnings(scenario, policy)));
         }
-        notes.addAll(new NoteTexts(relayLimits(scenario)));
+        notes.addAll(Note.texts(relayLimits(scenario)));
         notes.addAll(BaselineNotes.of(scenario));
         if (weighted(scenario)) {
             notes.add("Peers are weighted as targets, as sources of messages and in the shares of propagation, so 90 %"
@@ -200,7 +199,7 @@ public final class PolicyNotes {
             if (!scenario.simulated()
                     && policy.made().mostInLinks(degree) < InLinkLimit.inGame(policy.made(), degree)) {
                 notes.add(NoteKind.NO_EFFECT
-                        .note("mode game does not use mostInLinks of " + policy.label())
+                        .note("mode game does not use mostInLinks of " + Note.POLICY)
                         .advising("mostLinks limits links in every mode"));
             }
             if (limit != TwoWayLinks.ANY_LINKS && limit <= k) {
@@ -208,9 +207,10 @@ public final class PolicyNotes {
                         .note(
                                 "at k = ",
                                 k,
-                                " the limit of " + limit + " links fills every peer of " + policy.label()
+                                " the limit on links fills every peer of " + Note.POLICY
                                         + ", so links can hardly move from their random start")
                         .advising(lowerDegree(policy.made(), k, peers))
+                        .withDetail("The limit is " + limit + " links.")
                         .atDegrees(List.of(k)));
             }
             if (limit != TwoWayLinks.ANY_LINKS
@@ -226,7 +226,7 @@ public final class PolicyNotes {
                     .forEach(opened -> policy.made()
                             .degreeWarning(opened)
                             .ifPresent(warning -> notes.add(NoteKind.SMALL_DEGREE
-                                    .note("k = ", k, " is too small for " + policy.label() + " to work as designed")
+                                    .note("k = ", k, " is too small for " + Note.POLICY + " to work as designed")
                                     .advising(higherDegree(policy.made(), k, peers))
                                     .atDegrees(List.of(k))
                                     .withDetail("A peer that opens " + opened + (opened == 1 ? " link " : " links ")
@@ -264,7 +264,7 @@ public final class PolicyNotes {
             long epoch = scenario.protocol().micros("epoch");
             if (epoch > 0 && scenario.timing().decisionMicros() >= epoch) {
                 notes.add(NoteKind.SLOW_DECISION
-                        .note(policy.label()
+                        .note(Note.POLICY
                                 + " misses rounds and letters, because each round takes the time of 'decision'")
                         .advising(Remedy.set("decision", Durations.text(epoch / 10))
                                 .followedBy(", well within an epoch")));
@@ -284,7 +284,7 @@ public final class PolicyNotes {
             notes.add(NoteKind.FAST_CLOCK
                     .note("the speed-up makes the network's delays look "
                             + Shape.number(scenario.speedUp().factor()) + " times as long to "
-                            + (readsClock ? "the clock and " : "") + "any timers of " + policy.label())
+                            + (readsClock ? "the clock and " : "") + "any timers of " + Note.POLICY)
                     .advising("remove 'speed-up' if the policy measures delays or has timeouts"));
         }
     }
@@ -295,7 +295,7 @@ public final class PolicyNotes {
         Reads reads = DeclaredPolicy.declaration(policy.made(), degree);
         if (reads.scoresDeliveries() && policy.made().linkUse() == WiringPolicy.LinkUse.ONE_WAY) {
             notes.add(NoteKind.POLICY_INPUT
-                    .note(policy.label()
+                    .note(Note.POLICY
                             + " scores deliveries but has one-way links, so a neighbour forwards nothing to it unless"
                             + " that neighbour also links back")
                     .advising("it can use its links both ways"));
@@ -305,7 +305,7 @@ public final class PolicyNotes {
                 && policy.made().inLinkRule() != null) {
             notes.add(
                     NoteKind.POLICY_INPUT.note(
-                            policy.label()
+                            Note.POLICY
                                     + " finds no cost for a new requester in partner_costs; with partial views, a peer measures a link only after it has accepted it"));
         }
     }
@@ -326,8 +326,10 @@ public final class PolicyNotes {
         WiringPolicy made = policy.made();
         int most = opened + InLinkLimit.withFullView(made, opened);
         if (most > made.mostLinks(opened)) {
-            notes.add(NoteKind.EXCEEDED_LIMIT.note("in mode protocol, peers of " + policy.label() + " can have " + most
-                    + " links, which exceeds their limit; with fewer, no newcomer would find room"));
+            notes.add(NoteKind.EXCEEDED_LIMIT.note(
+                    "in mode protocol, peers of " + Note.POLICY + " can have ",
+                    most,
+                    " links, which exceeds their limit; with fewer, no newcomer would find room"));
         }
     }
 

@@ -37,7 +37,10 @@ public final class LatexTable {
     /** Returns the table, with one row per policy and setting. Settings that do not vary get no column. */
     public static String of(ResultFolder folder) {
         List<Summary.Row> rows = folder.summary();
-        Optional<Answer> byCost = Answer.byCost(folder);
+        Optional<Answer> byCost = Answer.ofStudy(folder, note -> {})
+                .filter(answer -> !answer.rankingOfCosts().isEmpty()
+                        && answer.question().where().isEmpty())
+                .or(() -> Answer.byCost(folder));
         Map<Treatment, Verdict> verdicts =
                 Answer.verdicts(rows, byCost.map(Answer::settings).orElse(List.of()));
         List<String> dimensions = SweepMap.dimensions(rows);

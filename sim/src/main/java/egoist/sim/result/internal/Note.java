@@ -1,15 +1,16 @@
 package egoist.sim.result.internal;
 
 import egoist.sim.measure.internal.MeasureLabels;
-import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Something that limits what results can say. Code selects and merges notes by their kind and their scope, and never by their text.
@@ -65,8 +66,12 @@ public record Note(NoteKind kind, Statement statement, Remedy remedy, String det
         return summary() + (detail.isEmpty() ? "" : ". " + detail);
     }
 
+    public static List<String> texts(Collection<Note> notes) {
+        return notes.stream().map(Note::text).toList();
+    }
+
     private String named(String words) {
-        return words.replace(POLICY, String.join(", ", scope.policies));
+        return words.replace(POLICY, (scope.policies.size() > 1 ? "each of " : "") + String.join(", ", scope.policies));
     }
 
     /** Lists values of k, and gives other numbers as a range. */
@@ -134,19 +139,64 @@ public record Note(NoteKind kind, Statement statement, Remedy remedy, String det
         return new Note(kind, statement, remedy, detail, other);
     }
 
-    /** Merges the notes that differ only in their number, their detail, their figures and their cells. */
+    /** Merges the notes that state the same of different policies, cells or figures, or with different numbers. */
     public static List<Note> merged(Collection<Note> notes) {
-        Map<List<Object>, List<Note>> alike = new LinkedHashMap<>();
-        for (Note note : notes) {
-            List<Object> key = List.of(
-                    note.kind,
-                    note.named(note.statement.before),
-                    note.named(note.statement.after),
-                    note.remedy,
-                    note.scope.axis);
-            alike.computeIfAbsent(key, absent -> new ArrayList<>()).add(note);
+        List<Note> ofEachPolicy = groups(notes, note -> List.of(note.template(), note.subjects(), note.remedy))
+                .map(Note::asOne)
+                .toList();
+        return groups(ofEachPolicy, note -> note.subjects().isEmpty() ? note : note.template())
+                .map(Note::ofAllPolicies)
+                .toList();
+    }
+
+    private List<Object> template() {
+        return List.of(kind, statement.before, statement.after, scope.axis);
+    }
+
+    /** Returns the policies that {@link #POLICY} stands for; empty if the statement lacks it. */
+    private String subjects() {
+        return (statement.before + statement.after).contains(POLICY) ? String.join(", ", scope.policies) : "";
+    }
+
+    private static Stream<List<Note>> groups(Collection<Note> notes, Function<Note, Object> key) {
+        return notes.stream()
+                .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream();
+    }
+
+    /** Merges the notes on several policies. The detail keeps what differs between them. */
+    private static Note ofAllPolicies(List<Note> alike) {
+        Note all = asOne(alike);
+        String differences = groups(alike, note -> List.of(note.numbers(), note.detail))
+                .map(same ->
+                        same.size() == alike.size() ? all.detail : asOne(same).ownPart())
+                .collect(Collectors.joining(" "));
+        return new Note(all.kind, all.statement, commonRemedy(alike), differences, all.scope);
+    }
+
+    private String ownPart() {
+        String amount =
+                (scope.degrees.isEmpty() ? "" : "k = ") + numbers() + (statement.after.startsWith(" %") ? " %" : "");
+        return ("For " + subjects() + ": " + (statement.numbers.isEmpty() ? "" : amount + ". ") + detail).strip();
+    }
+
+    /** Returns the k that suits all policies, or else each remedy with its policies. */
+    private static Remedy commonRemedy(List<Note> alike) {
+        List<Remedy> remedies = alike.stream().map(Note::remedy).distinct().toList();
+        if (remedies.stream()
+                .allMatch(each -> each.settings().getOrDefault("k", "").matches("\\d{1,9}"))) {
+            Comparator<Remedy> byDegree =
+                    Comparator.comparing(each -> Integer.valueOf(each.settings().get("k")));
+            return Collections.max(remedies, alike.get(0).kind == NoteKind.FULL_PEERS ? byDegree.reversed() : byDegree);
         }
-        return alike.values().stream().map(Note::asOne).toList();
+        return remedies.size() == 1
+                ? remedies.get(0)
+                : groups(alike, Note::remedy)
+                        .map(Note::asOne)
+                        .map(same -> same.remedy.followedBy(" (" + same.subjects() + ")"))
+                        .reduce(Remedy::and)
+                        .orElseThrow();
     }
 
     private static Note asOne(List<Note> alike) {

@@ -47,7 +47,10 @@ public record Question(String by, String among, String against, String group, St
     /** The value of an application without a label on the axis of applications. No label has parentheses. */
     private static final String NO_LABEL = "(no label)";
 
-    /** The question of a scenario that states none. */
+    /** The manifest's field with the figure that decides if the scenario states no question. */
+    public static final String DEFAULT_FIGURE = "default_figure";
+
+    /** The question whose keys all have their defaults. */
     public static final Question DEFAULT = new Question("cost", POLICY, "", "", "", false);
 
     /** The keys of the block. */
@@ -114,6 +117,11 @@ public record Question(String by, String among, String against, String group, St
         return Optional.of(manifest.path(KEY))
                 .filter(JsonNode::isObject)
                 .map(stored -> of(key -> stored.path(key).asString("")));
+    }
+
+    /** Returns the question of a run that states none. Up to 0.11, that was always about the cost. */
+    public static Question defaultIn(JsonNode manifest) {
+        return DEFAULT.with("by", manifest.path(DEFAULT_FIGURE).asString(DEFAULT.by));
     }
 
     /** Returns the text of each key. */

@@ -26,6 +26,13 @@ public record Remedy(String text, Map<String, String> settings) {
         return adding(" and ", key, value);
     }
 
+    /** Returns a remedy that also advises another. */
+    public Remedy and(Remedy other) {
+        Map<String, String> both = new TreeMap<>(settings);
+        both.putAll(other.settings);
+        return new Remedy(text + ", and " + other.text, both);
+    }
+
     /** Returns a copy that continues with some words and a quoted setting. */
     public Remedy adding(String words, String key, Object value) {
         Map<String, String> more = new TreeMap<>(settings);

@@ -156,11 +156,7 @@ public record CellMeasures(Grid grid, Cell cell, Path folder) {
                 }
             }
         }
-        return new Stored(
-                new CellRecord(
-                        record.figures().with(values), record.rows().with(values), record.places(), record.notes()),
-                outcomes,
-                errors);
+        return new Stored(record.with(values), outcomes, errors);
     }
 
     private JsonNode read(Selection selection) throws IOException {

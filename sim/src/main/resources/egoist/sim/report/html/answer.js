@@ -1,9 +1,6 @@
 /* The answer to the study's question: for each setting a sentence, and a table that is also a bar chart. */
-/* global below, byId, data, echarts, linesOption, make, paperListeners, reach, tradeOffOption */
+/* global below, byId, data, echarts, linesOption, make, paperListeners, reach, tableElement, tradeOffOption */
 /* exported showAnswer */
-
-/** The number of settings that are shown without a click. */
-const OPEN_SETTINGS = 6;
 
 const typeset = words => words.replace(/\+- ?/, '±\u00a0').replace(/(\d) (%|ms\b)/g, '$1\u00a0$2');
 
@@ -38,29 +35,37 @@ function answerChart(chart, option) {
   return [heading, make('p', { class: 'quiet' }, chart.caption), plot];
 }
 
-function answerFigure(setting) {
+function answerFigure(setting, notes) {
   const heads = data.answer.headings.map((name, i) => make('th', { scope: 'col', colspan: i === 1 ? 2 : false }, name));
   return make('figure', {},
     make('figcaption', {}, ...(setting.label ? [make('b', {}, setting.label + ': ')] : []), typeset(setting.sentence)),
     make('div', { class: 'scroll', tabindex: '0', role: 'region', 'aria-label': data.answer.heading + ' ' + setting.label },
       make('table', {}, make('thead', {}, make('tr', {}, ...heads)), make('tbody', {}, ...setting.rows.map(answerRow)))),
-    ...answerChart(setting.reach, linesOption), ...answerChart(setting.chart, tradeOffOption),
-    // The notes apply to all settings. Above the first one, they would push it off the screen of a phone.
-    ...(setting === data.answer.settings[0] ? data.notes.open : []).map(note => make('p', { class: 'note' }, make('b', {}, 'Note: '), typeset(note))));
+    ...notes, ...answerChart(setting.reach, linesOption), ...answerChart(setting.chart, tradeOffOption));
+}
+
+/** Returns the table of a sweep over one axis, with a column for each setting. */
+function gridFigure({ cells, legend }, notes) {
+  return make('figure', {},
+    make('div', { class: 'scroll', tabindex: '0', role: 'region', 'aria-label': data.answer.heading }, tableElement(cells.map(row => row.map(typeset)))),
+    make('p', { class: 'quiet' }, typeset(legend)), ...notes);
 }
 
 function showAnswer() {
   if (!data.answer) return;
-  const { heading, caption, winners, settings, legend } = data.answer, rest = settings.slice(OPEN_SETTINGS);
-  const more = make('details', {}, make('summary', {}, 'Further settings: ' + rest.length));
-  more.addEventListener('toggle', () => { more.append(...rest.map(answerFigure)); reach(); }, { once: true });
+  const { heading, caption, overview, grid, settings, legend } = data.answer;
+  const open = settings.slice(0, grid.cells ? 0 : overview ? 1 : settings.length), rest = settings.slice(open.length);
+  // The notes apply to all settings. Above the first table, they would push it off the screen of a phone.
+  const notes = data.notes.open.map(note => make('p', { class: 'note' }, make('b', {}, 'Note: '), typeset(note)));
+  const more = make('details', {}, make('summary', {}, (open.length ? 'Further settings: ' : 'Each setting with its tests: ') + rest.length));
+  more.addEventListener('toggle', () => { more.append(...rest.map(setting => answerFigure(setting, []))); reach(); }, { once: true });
   byId('answer').append(make('h2', { id: 'answer-title' }, typeset(heading)),
-    ...(winners ? [make('p', { class: 'lead' }, typeset(winners))] : []), make('p', { class: 'quiet' }, caption),
-    ...settings.slice(0, OPEN_SETTINGS).map(answerFigure), ...(rest.length ? [more] : []),
-    make('ul', { class: 'quiet' }, ...legend.map(line => make('li', {}, typeset(line)))));
+    ...(overview ? [make('p', { class: 'lead' }, typeset(overview))] : []), make('p', { class: 'quiet' }, caption),
+    ...(grid.cells ? [gridFigure(grid, notes)] : []), ...open.map((setting, i) => answerFigure(setting, i ? [] : notes)), ...(rest.length ? [more] : []));
+  (open.length ? byId('answer') : more).append(make('ul', { class: 'quiet' }, ...legend.map(line => make('li', {}, typeset(line)))));
   byId('answer').hidden = false;
-  byId('short').textContent = 'Cost';
-  document.querySelector('main').prepend(byId('topology'));
+  // The charts of a single setting add little to its table.
+  if (settings.length === 1) document.querySelector('main').prepend(byId('topology'));
   // A long description would push the answer off the first screen of a phone.
   byId('answer').append(byId('description'));
 }

@@ -1,4 +1,4 @@
-/* The page: choices, sentences, the summary table, and all figures of what was chosen. */
+/* The page: choices, notes, the summary table, and all figures of what was chosen. */
 
 const distinct = key => [...new Set(data.summary.map(row => row[key]))];
 const choices = { point: distinct('point'), metric: distinct('metric'), n: distinct('n').sort((a, b) => a - b), k: distinct('k').sort((a, b) => a - b) };
@@ -15,10 +15,9 @@ function rowsOf(setting) {
   return data.summary.filter(row => Object.entries(setting).every(([key, value]) => row[key] === value));
 }
 
-/** The rows of a metric, n and k, best first; meshes, which break the limit of k links, last. */
+/** The rows of a setting, starting with the answer's leader. */
 function ranked(setting) {
-  const sign = wider(setting.metric) ? -1 : 1;
-  return rowsOf(setting).filter(row => row.cost !== null).sort((a, b) => !a.standing - !b.standing || sign * (a.cost - b.cost));
+  return rowsOf(setting).sort((a, b) => b.leads - a.leads);
 }
 
 /** Takes the number of peers or links that there is at the chosen point: data files have as many nodes as they have. */
@@ -36,47 +35,10 @@ function isChosen(figure) {
     && Object.entries(figure.at).every(([name, value]) => at[name] === value);
 }
 
-/** Whether a row has the best mean of its setting, and all other policies are significantly worse. */
-const isWinner = row => row.standing === 'best' && !rowsOf({ point: row.point, metric: row.metric, n: row.n, k: row.k, standing: 'close' }).length;
-const hasRivals = row => rowsOf({ point: row.point, metric: row.metric, n: row.n, k: row.k }).some(other => other !== row && other.standing);
-const standingOf = row => !hasRivals(row) ? '' : row.standing === 'best' && !isWinner(row) ? 'leading' : row.standing;
-
-function sentence(setting) {
-  const unit = unitOf(setting.metric), rows = ranked(setting), limited = rows.filter(row => row.standing);
-  const where = 'With ' + setting.n + ' peers and ' + setting.k + (setting.k === 1 ? ' link' : ' links') + ' each, ';
-  if (!rows.length) return where + 'there are no results.';
-  const best = rows[0], second = limited[1], cost = row => withHalf(row.cost, row.half) + (unit ? ' ' + unit : '');
-  const quantity = wider(setting.metric) ? 'bandwidth' : rows.some(row => row.penalized) ? 'cost with penalty' : 'cost';
-  let line = where + best.policy + (!second ? ' gives ' : isWinner(best) ? ' has the best ' + quantity + ', ' : ' has the best mean ' + quantity + ', ') + cost(best);
-  if (second) {
-    const gap = Math.abs(100 * (second.cost / best.cost - 1)).toFixed(1);
-    line += '; next is ' + second.policy + ' at ' + cost(second) + ', '
-      + (second.cost === best.cost ? 'a tie' : gap === '0.0' ? 'about the same' : (best.cost ? gap + '\u00a0% ' : '') + (wider(setting.metric) ? 'less' : 'more'))
-      + (second.standing === 'worse' ? '' : best.seeds < 2 ? ' (one seed allows no test)' : ' (not significant with these seeds), so there is no clear winner');
-  }
-  const mesh = rows.find(row => row.bound);
-  if (mesh && mesh !== best) line += '. A full mesh would give ' + cost(mesh);
-  const unranked = rows.filter(row => row.unranked).map(row => ' ' + row.policy + ' is not ranked: ' + row.unranked + '.').join('');
-  return line + '.' + unranked + penaltySentence(limited.length ? limited : rows, unit);
-}
-
-/** Splits costs that include a penalty into their two parts, for the first two policies. */
-function penaltySentence(rows, unit) {
-  if (!rows.some(row => row.penalized)) return '';
-  const parts = rows.slice(0, 2).filter(row => row['path-cost'] !== null).map(row => row.policy + ' has '
-    + withHalf(row['path-cost'], row['path-costHalf']) + (unit ? ' ' + unit : '') + ' on existing paths and '
-    + text(100 * row['unreachable-share'], 2) + '\u00a0% of pairs without one');
-  return ' These costs include a penalty for each pair without a path' + (parts.length ? ': ' + parts.join('; ') : '') + '.';
-}
-
-function showHeadline() {
+function showNotes() {
   const notes = (data.answer ? [] : data.notes.open).map(note => make('p', { class: 'quiet' }, 'Note: ' + note));
   const folded = data.notes.folded.map(note => make('li', {}, note));
   if (folded.length) notes.push(make('details', {}, make('summary', {}, 'Further notes: ' + folded.length), make('ul', { class: 'quiet' }, ...folded)));
-  const trends = trendsOf(chosen);
-  const ranking = costsAreAnswered() ? []
-    : [...(trends.length || data.modes.names.length > 1 ? [make('h3', {}, 'At ' + chosen.point)] : []), make('p', {}, sentence(chosen))];
-  byId('headline').replaceChildren(...trends, ...ranking);
   byId('notes').replaceChildren(...notes);
 }
 
@@ -93,16 +55,11 @@ const columns = [
   ['seeds', () => 'seeds']
 ];
 const halfOf = (row, key) => key === 'cost' ? row.half : row[key + 'Half'];
-const marks = {
-  best: ['★', 'best at this k among the policies limited to k links'],
-  leading: ['☆', 'best mean at this k, but not significantly ahead of all others'],
-  worse: ['▼', 'significantly worse than the best at this k (paired t-tests, p < 0.05 with Holm\'s correction)'],
-  moving: ['↻', 'some cells were still rewiring at the end']
-};
 
 /** What there is to say of a row, beside its policy. */
 function marksOf(row) {
-  return [marks[standingOf(row)], row.unranked && [row.unranked, 'not ranked'], row.unconverged && [marks.moving[0] + row.unconverged, row.unconverged + ' of ' + row.seeds + ' cells were still rewiring at the end']]
+  return [row.verdict && [row.verdict, 'verdict of the answer: ' + row.verdict],
+    row.unconverged && ['↻' + row.unconverged, row.unconverged + ' of ' + row.seeds + ' cells were still rewiring at the end']]
     .filter(Boolean).map(([sign, title]) => make('span', { class: 'mark', title, 'aria-label': title }, sign));
 }
 
@@ -127,13 +84,12 @@ function showSummary() {
   const heads = used.map(([key, name]) => make('th', { scope: 'col', colspan: spread.has(key) ? 2 : false,
     'aria-sort': order.key === key ? (order.down ? 'descending' : 'ascending') : false },
     make('button', { type: 'button', 'data-sort': key, onclick: () => sortBy(key) }, name(chosen.metric) + (order.key === key ? (order.down ? ' ▾' : ' ▴') : ''))));
-  const body = rows.map(row => make('tr', { class: standingOf(row) },
+  const body = rows.map(row => make('tr', { class: row.verdict === 'best' && 'best' },
     ...used.flatMap(([key]) => cellsOf(row, key, spread.has(key)))));
   const mode = data.modes.names.length > 1 && rows.length ? ' of mode ' + rows[0].at.mode : '';
   byId('summary-title').textContent = 'Summary' + mode;
   byId('summary').replaceChildren(make('table', {}, make('thead', {}, make('tr', {}, ...heads)), make('tbody', {}, ...body)));
-  const told = Object.entries(marks).filter(([name]) => rows.some(row => name === 'moving' ? row.unconverged : standingOf(row) === name));
-  byId('summary-note').textContent = told.map(([, [sign, title]]) => sign + ' ' + title).join('; ') + (told.length ? '. ' : '')
+  byId('summary-note').textContent = (rows.some(row => row.unconverged) ? '↻ counts the cells that were still rewiring at the end. ' : '')
     + 'Means over the seeds ± half the 95 % confidence interval' + (used.some(([key]) => key === 'ratio') ? '; ratios are paired, seed by seed, in the same network.' : '.')
     + (wider(chosen.metric) ? ' For bandwidth, more is better.' : '');
   reach();
@@ -165,7 +121,6 @@ function sortBy(key) {
 
 function showAll() {
   settle();
-  showHeadline();
   showModes(chosen);
   showGroups();
   showSummary();
@@ -241,6 +196,7 @@ byId('first-plots').append(...plots.slice(0, FIRST_PLOTS).map(slot => slot.eleme
 byId('plots').append(...plots.slice(FIRST_PLOTS).map(slot => slot.element));
 showFrame();
 showAnswer();
+showNotes();
 showOrigins();
 showChoices();
 setPaper();

@@ -68,9 +68,9 @@ class MapInReportTest {
     }
 
     private static void check(ChromeDriver browser) {
-        assertEquals(List.of("topology", "", 2L, true), browser.executeScript("""
+        assertEquals(List.of("topology", 2L, true), browser.executeScript("""
             const bars = [...document.querySelectorAll('#answer tbody tr')].map(row => row.style.getPropertyValue('--bar'));
-            return [document.querySelector('main section').id, byId('headline').textContent, new Set(bars).size,
+            return [document.querySelector('main section').id, new Set(bars).size,
               data.answer.settings[0].rows.every((row, i) => bars[i] === policyOf(row.name).color)];
             """));
         assertEquals(List.of("h", false, true, 20L, true, 0L), browser.executeScript("""

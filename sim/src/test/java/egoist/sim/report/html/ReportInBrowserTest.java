@@ -240,7 +240,8 @@ class ReportInBrowserTest {
         assertTrue(browser.findElement(By.cssSelector("#figure-paths h3"))
                 .getText()
                 .contains("k = 4"));
-        assertTrue(browser.findElement(By.id("headline")).getText().contains("4 links"));
+        assertEquals(
+                "4", browser.findElement(By.cssSelector("#summary tbody td")).getText());
     }
 
     @ParameterizedTest
@@ -249,53 +250,31 @@ class ReportInBrowserTest {
         load(sweepPage, scheme, 1280);
         theHeatMapShowsTheSummary();
         if (scheme.equals("light")) {
-            theOverviewFollowsEachAxis();
+            theAnswerAndItsTableComeFirst();
             noAxisLabelLiesOutsideItsValues();
             everyAxisOfASweepHasItsChoiceAndEveryPointItsFigures();
         } else {
-            onlyAPolicyWithRivalsIsCalledBest();
+            theSummaryRepeatsTheVerdictsOfTheAnswer();
         }
         assertEquals(
                 List.of("-3.000e-12", "0.0042", "0.00"),
                 run("return [even(-3e-12, 9), even(0.0042, 0), even(1e-15, 2, 7)]"));
     }
 
-    /** A recording, for example, has only one policy. */
-    private static void onlyAPolicyWithRivalsIsCalledBest() {
-        run("data.summary.forEach(row => Object.assign(row, {cost: 50, half: null}))");
-        String tie = (String) run("return sentence(chosen)");
-        assertTrue(tie.contains("ms, a tie"), tie);
-        assertEquals("BR gives 50 ms. A full mesh would give 50 ms.", overviewWithout("k-random"));
-        assertEquals(0L, run("return document.querySelectorAll('#summary .best, #summary .leading').length"));
-        assertEquals("full-mesh gives 50 ms.", overviewWithout("BR"));
-        run("data.summary.forEach(row => row.penalized = true)");
-        assertTrue(((String) run("return sentence(chosen)")).contains("include a penalty"));
+    private static void theSummaryRepeatsTheVerdictsOfTheAnswer() {
+        assertEquals(List.of(true, true, true), run("""
+                const { rows } = data.answer.settings.find(setting => setting.label === 'k = ' + chosen.k + ', ' + chosen.point);
+                return [...document.querySelectorAll('#summary tbody th')].map(cell => cell.querySelector('.mark').textContent
+                  === rows.find(row => cell.textContent.startsWith(row.name)).cells[2]);
+                """));
     }
 
-    private static Object overviewWithout(String policy) {
-        return browser.executeScript("""
-                data.summary = data.summary.filter(row => row.policy !== arguments[0]);
-                showSummary();
-                return sentence(chosen).split('each, ')[1].replace(/\\s/g, ' ');
-                """, policy);
-    }
-
-    private static void theOverviewFollowsEachAxis() {
-        assertEquals(
-                List.of("Along game.epochs", "Along eps", "At game.epochs = 2, eps = 0"),
-                run("return [...document.querySelectorAll('#headline h3')].map(h => h.textContent)"));
-        String overview = (String) run("return document.getElementById('headline').textContent");
-        String expected = (String) run("""
-                const cost = eps => data.summary.filter(row => row.policy === 'BR' && row.k === chosen.k
-                  && row.point === 'game.epochs = 2, eps = ' + eps).map(row => withHalf(row.cost, row.half) + '\\u00a0ms at ' + eps);
-                return 'BR: the cost goes from ' + cost('0') + ' to ' + cost('0.5');
-                """);
-        assertTrue(overview.contains(expected), expected + " is not in " + overview);
-        assertTrue(overview.contains("full-mesh: the cost stays at"), overview);
-        assertEquals("goes from 10 at 0% to 8 at 100% (−20 %), with a peak of 12 at 50%", run("""
-                        const points = [['0%', 10], ['50%', 12], ['100%', 8]].map(([at, mean]) => ({ at, mean, half: null }));
-                        return course(points, true, '').replace('\\u00a0', ' ');
-                        """));
+    private static void theAnswerAndItsTableComeFirst() {
+        String lead = browser.findElement(By.cssSelector("#answer .lead")).getText();
+        assertTrue(lead.contains("Of 16 settings, BR "), lead);
+        assertEquals(true, run("""
+                return document.querySelector('#answer table').getBoundingClientRect().bottom + scrollY < innerHeight;
+                """));
     }
 
     /** The axis of shares from 0 to 100 % has a margin of 3 % on both sides, whose ends must get no label. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import egoist.sim.cli.Run;
+import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.results.ResultFolder;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -68,7 +69,10 @@ class SweptReportTest {
 
     private static JsonNode data(Path directory) {
         return new JsonMapper()
-                .readTree(new JsonMapper().writeValueAsString(ReportData.of(ResultFolder.open(directory), List.of())));
+                .readTree(new JsonMapper()
+                        .writeValueAsString(ReportData.of(
+                                ResultFolder.open(directory),
+                                Answer.ofStudy(ResultFolder.open(directory), note -> {}))));
     }
 
     @Test
@@ -108,7 +112,7 @@ class SweptReportTest {
         assertTrue(figure.path("caption").asString().contains("more is better"));
         for (JsonNode row : data.path("summary")) {
             if (row.path("metric").asString().equals("bandwidth")
-                    && row.path("standing").asString().equals("best")) {
+                    && row.path("leads").asBoolean()) {
                 for (JsonNode other : data.path("summary")) {
                     assertTrue(
                             !other.path("point").equals(row.path("point"))
@@ -128,8 +132,8 @@ class SweptReportTest {
                 assertTrue(row.path(half).isNumber(), half + " of " + row);
             }
             assertTrue(
-                    Set.of("best", "close", "worse")
-                            .contains(row.path("standing").asString()),
+                    Set.of("best", "unclear", "worse")
+                            .contains(row.path("verdict").asString()),
                     row.toString());
         }
         for (JsonNode figure : data.path("figures")) {

@@ -16,7 +16,7 @@ import egoist.sim.realtime.internal.DistortedHosts;
 import egoist.sim.realtime.internal.Distortion;
 import egoist.sim.realtime.internal.DistortionCause;
 import egoist.sim.realtime.internal.Host;
-import egoist.sim.result.internal.NoteTexts;
+import egoist.sim.result.internal.Note;
 import egoist.sim.scenario.ScenarioReader;
 import egoist.sim.scenario.Sweep;
 import java.io.IOException;
@@ -167,9 +167,12 @@ class LivePlanTest {
         assertEquals(List.of(), LiveNotes.of(List.of(simulated), grid()));
         assertFalse(LiveNotes.of(List.of(simulated, good), grid()).stream()
                 .anyMatch(note -> note.kind().isWarning()));
-        List<String> notes = new NoteTexts(LiveNotes.of(List.of(simulated, good, bad), grid()));
+        List<String> notes = Note.texts(LiveNotes.of(List.of(simulated, good, bad), grid()));
         assertTrue(notes.get(0).contains("at most 2.00 ms and 4.0 % (bound 3 %)"), notes.get(0));
-        assertTrue(NoteTexts.notesOf(notes).get(1).kind().isWarning());
+        assertTrue(LiveNotes.of(List.of(simulated, good, bad), grid())
+                .get(1)
+                .kind()
+                .isWarning());
         assertEquals(
                 "distorted: " + bad.cell()
                         + ". Delays were 4.0 % off. Stop other programs, or use fewer peers, and repeat the run with --force",
@@ -177,7 +180,7 @@ class LivePlanTest {
         assertEquals(List.of(), LiveNotes.limits(List.of(simulated, good)));
         assertEquals(
                 List.of("1 of 2 live cells is distorted; see late-timers-ms and delay-error in measures.csv"),
-                new NoteTexts(LiveNotes.limits(List.of(simulated, good, bad))));
+                Note.texts(LiveNotes.limits(List.of(simulated, good, bad))));
     }
 
     @ParameterizedTest

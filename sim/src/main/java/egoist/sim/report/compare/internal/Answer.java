@@ -10,7 +10,6 @@ import egoist.sim.report.results.internal.Trend;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Note;
 import egoist.sim.result.internal.NoteKind;
-import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.Question;
 import egoist.sim.sweep.Condition;
 import java.util.ArrayList;
@@ -37,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param changes the tests against the question's reference, or against the leaders if it has none
  * @param common the values that all settings share
  * @param limits what limits the answer, apart from what its entries show
+ * @param isDefault whether neither the scenario nor an option has stated the question
  */
 public record Answer(
         Question question,
@@ -45,16 +45,22 @@ public record Answer(
         Changes changes,
         double level,
         double tolerance,
-        List<Note> limits) {
+        List<Note> limits,
+        boolean isDefault) {
     /**
      * The treatments that differ only along the compared axis.
      *
      * @param at the values of the other axes
      * @param entries the competitors from best to worst, followed by the others
      */
-    public record Setting(Map<String, String> at, List<Entry> entries) {
+    public record Setting(Map<String, String> at, ResultColumn outcome, List<Entry> entries) {
+        /** Returns the first entry, which competes unless none does. */
+        public Entry leader() {
+            return entries.get(0);
+        }
+
         public String metric() {
-            return entries.get(0).treatment().metric();
+            return leader().treatment().metric();
         }
 
         /** Returns the entries that cast a doubt on the lead, from best to worst. */
@@ -167,7 +173,7 @@ public record Answer(
 
     private static Answer of(
             ResultFolder folder, Question question, double level, double tolerance, boolean differences) {
-        ObservationTable observations = read(folder, question);
+        ObservationTable observations = ObservationTable.of(folder, true);
         List<Candidate> candidates = selected(observations, question);
         return of(candidates, question, pairedJudge(observations, question, level, tolerance), true, differences)
                 .noting(ShownLimits.of(folder, observations, candidates, question.among()));
@@ -191,7 +197,7 @@ public record Answer(
         limits.addAll(ModeChoice.notes(a, b));
         for (boolean first : new boolean[] {true, false}) {
             String name = first ? nameA : nameB + (nameB.equals(nameA) ? " again" : "");
-            ObservationTable observations = read(first ? a : b, ofEach);
+            ObservationTable observations = ObservationTable.of(first ? a : b, true);
             List<Candidate> own = ModeChoice.only(
                             first ? ModeChoice.of(a, b) : ModeChoice.of(b, a),
                             selectedIn(first ? a : b, observations, ofEach))
@@ -219,22 +225,30 @@ public record Answer(
                 .noting(limits);
     }
 
-    private static ObservationTable read(ResultFolder folder, Question question) {
-        return ObservationTable.of(
-                folder,
-                question.readsGroups(folder.axes())
-                        // The worst path is a measure.
-                        || folder.runs().stream().anyMatch(run -> run.value(ResultColumn.UNREACHABLE_SHARE) > 0)
-                        || Outcomes.figure(question.by())
-                                .filter(figure -> !figure.equals(ResultColumn.PATH_COST))
-                                .isEmpty());
+    /** Returns the answer that every output of a run presents; empty if the results can answer no question. */
+    public static Optional<Answer> ofStudy(ResultFolder folder, Consumer<String> notes) {
+        return stored(folder, notes).or(() -> byDefault(folder, Ranking.LEVEL, 0));
     }
 
-    /** Returns the answer of a run without a question, which ranks the policies by their cost; empty if no cell has a cost. */
+    /** Answers the default question of a run; empty if no cell has a cost. */
+    public static Optional<Answer> byDefault(ResultFolder folder, double level, double tolerance) {
+        Question question =
+                has(folder, ResultColumn.PATH_COST) ? Question.defaultIn(folder.manifest()) : Question.DEFAULT;
+        return has(folder, ResultColumn.COST)
+                ? Optional.of(of(folder, question, level, tolerance)
+                        .with(AnswerText.hint(folder).stream().toList(), true))
+                : Optional.empty();
+    }
+
+    /** Ranks the policies by their cost, whatever the run's question is; empty if no cell has a cost. */
     public static Optional<Answer> byCost(ResultFolder folder) {
-        return folder.runs().stream().allMatch(run -> Double.isNaN(run.value(ResultColumn.COST)))
-                ? Optional.empty()
-                : Optional.of(of(folder, Question.DEFAULT, Ranking.LEVEL, 0));
+        return has(folder, ResultColumn.COST)
+                ? Optional.of(of(folder, Question.DEFAULT, Ranking.LEVEL, 0))
+                : Optional.empty();
+    }
+
+    private static boolean has(ResultFolder folder, ResultColumn figure) {
+        return folder.runs().stream().anyMatch(run -> !Double.isNaN(run.value(figure)));
     }
 
     /** Returns what limits results that have no answer. */
@@ -320,11 +334,12 @@ public record Answer(
                             lead.over(each, rows, axis.value(each.treatment()).equals(question.against())),
                             lead.doubts(each)))
                     .toList();
-            settings.add(new Setting(at, entries));
+            settings.add(new Setting(at, judge.outcome(), entries));
         });
         Map<String, String> common = new LinkedHashMap<>(settings.get(0).at);
         settings.forEach(setting -> common.entrySet().retainAll(setting.at.entrySet()));
-        return new Answer(question, settings, common, changes, judge.level(), judge.tolerance(), List.copyOf(limits));
+        return new Answer(
+                question, settings, common, changes, judge.level(), judge.tolerance(), List.copyOf(limits), false);
     }
 
     /**
@@ -352,6 +367,10 @@ public record Answer(
 
     /** Returns a copy with further limits. */
     public Answer noting(List<Note> notes) {
+        return with(notes, isDefault);
+    }
+
+    private Answer with(List<Note> notes, boolean byDefault) {
         return new Answer(
                 question,
                 settings,
@@ -359,7 +378,8 @@ public record Answer(
                 changes,
                 level,
                 tolerance,
-                Stream.concat(limits.stream(), notes.stream()).distinct().toList());
+                Stream.concat(limits.stream(), notes.stream()).distinct().toList(),
+                byDefault);
     }
 
     /** Returns whether a value is significantly worse than the reference, or cannot win although the reference can. */
@@ -435,9 +455,21 @@ public record Answer(
                 .collect(Collectors.toMap(Entry::treatment, Entry::verdict, (own, given) -> given));
     }
 
-    /** Returns the settings if this answer ranks policies by their cost. A table of costs beside it must then show the same verdicts. */
+    /** Returns the entries of some settings. */
+    public static Map<Treatment, Entry> byTreatment(List<Setting> settings) {
+        return settings.stream()
+                .flatMap(setting -> setting.entries.stream())
+                .collect(Collectors.toMap(Entry::treatment, entry -> entry));
+    }
+
+    /**
+     * Returns the settings if this answer ranks policies by their cost, or all policies by that of their paths. A table
+     * of costs beside it must then show the same verdicts.
+     */
     public List<Setting> rankingOfCosts() {
-        boolean same = ResultColumn.COST.isCalled(question.by())
+        boolean same = (ResultColumn.COST.isCalled(question.by())
+                        || (ResultColumn.PATH_COST.isCalled(question.by())
+                                && question.where().isEmpty()))
                 && question.among().equals(Question.POLICY)
                 && question.group().isEmpty()
                 && !question.moreIsBetter();

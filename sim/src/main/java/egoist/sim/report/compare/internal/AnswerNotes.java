@@ -1,20 +1,16 @@
 package egoist.sim.report.compare.internal;
 
-import egoist.sim.report.results.ResultFolder;
-import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.FolderModes;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Note;
-import egoist.sim.result.internal.NoteKind;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.Question;
 import egoist.sim.result.internal.StoredNotes;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -22,7 +18,7 @@ import java.util.stream.Stream;
  * shown figure does not mean what it says. The others are left to {@code --details} and to a folded section of the report.
  */
 public final class AnswerNotes {
-    /** The field of JSON output with the {@link #data}. */
+    /** The field of JSON output with an object for each note. */
     public static final String FIELD = "note_data";
 
     /** Shares of missing paths count as equal if they differ by at most this many percentage points. */
@@ -32,34 +28,21 @@ public final class AnswerNotes {
     private static final double SLIGHT_PENALTY = 0.01;
 
     private final Answer answer;
-    private final Map<Treatment, Answer.Setting> settings = new HashMap<>();
     private final List<Note> mattering = new ArrayList<>();
     private final List<Note> further = new ArrayList<>();
 
-    /** Selects the notes for an answer that is shown alone. */
     public AnswerNotes(Answer answer) {
-        this(answer, false);
-    }
-
-    private AnswerNotes(Answer answer, boolean besideMeasures) {
         this.answer = answer;
-        answer.settings()
-                .forEach(setting -> setting.entries().forEach(entry -> settings.put(entry.treatment(), setting)));
         for (Note note : Note.merged(answer.limits())) {
+            // A run without a question of its own shows all its measures.
             boolean isShown =
-                    besideMeasures || note.scope().includes(answer.outcome().name());
+                    answer.isDefault() || note.scope().includes(answer.outcome().name());
             (isShown && matters(note) ? mattering : further).add(note);
         }
-        mattering.addAll(new ValueNotes(answer, this::matters).all());
-        further.addAll(new ValueNotes(answer, (kind, entry) -> !matters(kind, entry)).all());
+        new ValueNotes(answer).all().forEach(note -> (matters(note) ? mattering : further).add(note));
         SeedsNeeded.note(answer).ifPresent(mattering::add);
         mattering.sort(Comparator.comparing(Note::kind));
         further.sort(Comparator.comparing(Note::kind));
-    }
-
-    /** Selects the notes for a run without a question, which shows all its measures beside the ranking by cost. */
-    public static AnswerNotes withoutQuestion(Answer byCost, ResultFolder folder) {
-        return new AnswerNotes(byCost.noting(AnswerText.hint(folder).stream().toList()), true);
     }
 
     /** Returns the notes that matter. */
@@ -84,21 +67,31 @@ public final class AnswerNotes {
                 .toList();
     }
 
-    /** Returns all notes as data for JSON. */
-    public List<Map<String, Object>> data() {
-        return Stream.concat(mattering.stream(), further.stream())
+    /** Returns the fields of JSON output that hold all notes. */
+    Map<String, Object> json() {
+        return json(mattering, further);
+    }
+
+    /** Returns those fields for any notes. */
+    public static Map<String, Object> json(List<Note> mattering, List<Note> further) {
+        List<Note> all = Stream.concat(mattering.stream(), further.stream()).toList();
+        List<Map<String, Object>> data = all.stream()
                 .map(note -> {
                     Map<String, Object> fields = StoredNotes.fields(note);
                     fields.put("matters", mattering.contains(note));
                     return fields;
                 })
                 .toList();
+        return new TreeMap<>(Map.of("notes", Note.texts(all), FIELD, data));
     }
 
-    /** Judges a note of the run on a figure that is shown. */
+    /** Judges a note on a figure that is shown. */
     private boolean matters(Note note) {
         return switch (note.kind()) {
-            case KNOWLEDGE, TWO_WAY_LINKS, SMALL_RING -> false;
+            case KNOWLEDGE, TWO_WAY_LINKS, SMALL_RING, EXCUSED -> false;
+            case NO_PATH ->
+                !ResultColumn.UNREACHABLE_SHARE.isCalled(answer.outcome().name())
+                        && answer.settings().stream().anyMatch(AnswerNotes::missingPathsMatter);
             // Built-in figures leave out the warm-up. If the start still shows in one, it has not settled.
             case FIRST_LINKS -> Outcomes.find(answer.outcome().name()).isEmpty();
             case FEWER_LINKS, LOST_LINKS, NO_ROOM -> !winsDespite(note);
@@ -109,18 +102,6 @@ public final class AnswerNotes {
                 !comparesPaths()
                         || answer.entries()
                                 .anyMatch(entry -> entry.mean().count() < 2 || entry.verdict() == Verdict.UNCLEAR);
-            default -> true;
-        };
-    }
-
-    /** Judges a note on one of the compared values. */
-    private boolean matters(NoteKind kind, Answer.Entry entry) {
-        Answer.Setting setting = Objects.requireNonNull(settings.get(entry.treatment()));
-        return switch (kind) {
-            case NO_PATH ->
-                !ResultColumn.UNREACHABLE_SHARE.isCalled(answer.outcome().name()) && missingPathsMatter(entry, setting);
-            case UNSETTLED -> trendMatters(entry, setting);
-            case EXCUSED -> false;
             default -> true;
         };
     }
@@ -156,6 +137,10 @@ public final class AnswerNotes {
                                 && note.scope().policies().equals(List.of(leader.name())));
     }
 
+    private static boolean missingPathsMatter(Answer.Setting setting) {
+        return setting.entries().stream().anyMatch(entry -> missingPathsMatter(entry, setting));
+    }
+
     private static boolean missingPathsMatter(Answer.Entry entry, Answer.Setting setting) {
         Candidate.Paths paths = entry.candidate().paths();
         boolean unequal = setting.entries().stream()
@@ -167,23 +152,5 @@ public final class AnswerNotes {
                 || paths.missingPercent() > Judge.LARGE_SHORTFALL
                 || (entry.candidate().mean(Beside.NO_PATH) > 0 && !slight)
                 || entry.doubts().contains(Doubt.BEST_PATHS);
-    }
-
-    /** A trend is harmless if it widens the winner's lead, or if it leaves the leader alone and the answer does not quote its figure. */
-    private boolean trendMatters(Answer.Entry entry, Answer.Setting setting) {
-        if (!entry.doubts().isEmpty()
-                || !entry.trend().figure().isCalled(answer.outcome().name())) {
-            return true;
-        }
-        if (entry.verdict() == Verdict.BEST) {
-            return !improves(entry) || !setting.casting(Doubt.REVERSED).isEmpty();
-        }
-        return !answer.question().against().isEmpty() || setting.entries().indexOf(entry) < 2;
-    }
-
-    /** The mean over the seeds may improve while some seeds get worse, so no seed may end worse than its own mean. */
-    private boolean improves(Answer.Entry entry) {
-        int sign = Outcomes.moreIsBetter(answer.outcome(), entry.treatment().metric()) ? 1 : -1;
-        return sign * entry.trend().change() >= 0 && entry.trend().measured().shiftsOnly(sign);
     }
 }

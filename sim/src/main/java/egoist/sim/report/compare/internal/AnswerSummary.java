@@ -1,7 +1,7 @@
 package egoist.sim.report.compare.internal;
 
-import egoist.cli.internal.Terminal;
 import egoist.sim.report.internal.Paragraphs;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,87 +21,105 @@ public final class AnswerSummary {
         this.single = new AnswerText(answer);
     }
 
-    /**
-     * Returns the lines with which a run ends: the summary if it fits into the given number, or else the count of winners. A terminal
-     * gets that count for every sweep with rivals, and not the smallest lead.
-     */
+    /** Returns the lines with which a run ends: the sentences if they fit into the given number, or else the overview. */
     String closing(int room, int columns) {
         String summary = Paragraphs.fitted(sentences(), columns);
-        boolean piped = columns == Terminal.NONE;
-        boolean unrivalled =
-                answer.settings().stream().allMatch(setting -> setting.entries().size() == 1);
-        return answer.settings().size() == 1
-                        || ((piped || unrivalled) && summary.lines().count() <= room)
+        return answer.settings().size() == 1 || summary.lines().count() <= room
                 ? summary
-                : Paragraphs.fitted(List.of(piped ? winners() : leaders() + firstDoubts()), columns);
+                : Paragraphs.fitted(List.of(overview()), columns);
     }
 
-    /** Returns the sentences of a few settings, or the count of winners if there are many. */
+    /** Returns whether the settings are too many for a sentence each. */
+    public boolean needsOverview() {
+        return answer.settings().size() > MAX_SENTENCES;
+    }
+
+    /** Returns the sentences of a few settings, or the overview of many. */
     public List<String> sentences() {
-        return answer.settings().size() > MAX_SENTENCES
-                ? List.of(winners())
+        return needsOverview()
+                ? List.of(overview())
                 : answer.settings().stream()
                         .map(setting -> (single.label(setting).isEmpty() ? "" : "With " + single.label(setting) + ", ")
                                 + single.sentence(setting))
                         .toList();
     }
 
-    /** Returns a sentence that counts the settings in which each value leads. */
-    public String winners() {
-        return leaders() + smallestLead() + firstDoubts();
+    /** Counts the settings in which each value leads, or gives the range of a value that has no rival. */
+    public String overview() {
+        boolean unrivalled = answer.settings().stream()
+                .allMatch(setting -> setting.entries().stream()
+                        .skip(1)
+                        .allMatch(entry -> entry.verdict().isOfMesh()));
+        String ranges = unrivalled ? ranges() : "";
+        return (ranges.isEmpty() ? leaders() : ranges) + doubts();
+    }
+
+    /** Returns a sentence for each value and metric, because the metrics have different units. */
+    private String ranges() {
+        return answer.settings().stream()
+                .filter(setting -> setting.leader().mean().count() > 0)
+                .collect(Collectors.groupingBy(
+                        setting -> List.of(setting.leader().name(), setting.metric()),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .values()
+                .stream()
+                .map(this::range)
+                .collect(Collectors.joining(" "));
+    }
+
+    private String range(List<Answer.Setting> settings) {
+        Comparator<Answer.Setting> byMean =
+                Comparator.comparingDouble(setting -> setting.leader().mean().mean());
+        Answer.Setting low = Collections.min(settings, byMean);
+        Answer.Setting high = Collections.max(settings, byMean);
+        return single.name(low.leader()) + ": the " + single.title(low.metric())
+                + (low.equals(high)
+                        ? " is " + single.amount(low.leader())
+                        : " ranges from " + amountAt(low) + " to " + amountAt(high))
+                + ".";
+    }
+
+    private String amountAt(Answer.Setting setting) {
+        return single.amount(setting.leader()) + " (" + single.label(setting) + ")";
     }
 
     private String leaders() {
         Map<String, List<Answer.Setting>> leaders = answer.settings().stream()
                 .filter(AnswerSummary::hasOneLeader)
                 .collect(Collectors.groupingBy(
-                        setting -> single.name(setting.entries().get(0)), LinkedHashMap::new, Collectors.toList()));
+                        setting -> single.name(setting.leader()), LinkedHashMap::new, Collectors.toList()));
         List<String> parts = leaders.entrySet().stream()
                 .sorted(Comparator.comparingInt(led -> -led.getValue().size()))
                 .map(led -> led.getKey() + lead(led.getValue()))
                 .toList();
         boolean clear = answer.entries().anyMatch(entry -> entry.verdict() == Verdict.BEST);
-        return (clear ? "" : "There is no clear winner. ") + "Of "
+        boolean oneSeed = answer.entries().allMatch(entry -> entry.mean().count() < 2)
+                && answer.entries().anyMatch(entry -> entry.verdict() == Verdict.UNTESTED);
+        return (clear ? "" : oneSeed ? "One seed allows no test. " : "There is no clear winner. ") + "Of "
                 + answer.settings().size() + " settings, "
                 + (parts.isEmpty() ? "none has a single leader" : String.join("; ", parts)) + ".";
     }
 
-    /** States each doubt that no note states, for the first setting that has it. */
-    private String firstDoubts() {
+    /** States each doubt once, for the setting whose leader delivers least, or else for the first that has it. */
+    private String doubts() {
         StringBuilder text = new StringBuilder();
-        for (Doubt doubt : List.of(Doubt.BEST_PATHS, Doubt.REVERSED, Doubt.UNSETTLED)) {
+        String previous = "";
+        for (Doubt doubt : Doubt.values()) {
             List<Answer.Setting> affected = answer.settings().stream()
-                    .filter(setting -> !setting.casting(doubt).isEmpty())
+                    .filter(setting -> !setting.casting(doubt).isEmpty()
+                            && !single.doubt(setting, doubt).isEmpty())
+                    .sorted(Comparator.comparingDouble(
+                            setting -> setting.leader().candidate().mean(Beside.DELIVERED)))
                     .toList();
             if (!affected.isEmpty()) {
-                text.append(affected.size() > 1 ? " In " + affected.size() + " settings, such as " : " With ")
-                        .append(single.label(affected.get(0)))
-                        .append(":")
-                        .append(single.doubt(affected.get(0), doubt));
+                String place = (affected.size() > 1 ? " In " + affected.size() + " settings, such as " : " At ")
+                        + single.label(affected.get(0)) + ":";
+                text.append(place.equals(previous) ? "" : place).append(single.doubt(affected.get(0), doubt));
+                previous = place;
             }
         }
         return text.toString();
-    }
-
-    /** Returns a sentence on the significant lead that is smallest, with its interval. */
-    private String smallestLead() {
-        return answer.settings().stream()
-                .filter(setting -> setting.entries().get(0).verdict() == Verdict.BEST
-                        && setting.entries().get(1).competes()
-                        && AnswerText.hasPlainMargin(setting))
-                .min(Comparator.comparingDouble(
-                        setting -> Math.abs(setting.entries().get(1).margin().percent())))
-                .map(setting -> {
-                    Answer.Entry second = setting.entries().get(1);
-                    return " The smallest clear lead is that of "
-                            + single.name(setting.entries().get(0)) + " over " + single.name(second) + " with "
-                            + single.label(setting) + ": "
-                            + second.margin()
-                                    .text(
-                                            single.unit(second),
-                                            second.candidate().cutOff()) + ".";
-                })
-                .orElse("");
     }
 
     /** Describes the lead of one value in the settings that it leads. Without a rival that can be ranked, it has none. */
@@ -117,7 +135,7 @@ public final class AnswerSummary {
 
     private String leadOverRivals(List<Answer.Setting> led) {
         List<Answer.Setting> clear = led.stream()
-                .filter(setting -> setting.entries().get(0).verdict() == Verdict.BEST)
+                .filter(setting -> setting.leader().verdict() == Verdict.BEST)
                 .toList();
         List<Margin> percents = led.stream()
                 .filter(AnswerText::hasPlainMargin)
@@ -136,8 +154,9 @@ public final class AnswerSummary {
         if (clear.size() == led.size()) {
             return " is significantly best in " + where(clear) + by;
         }
-        return " leads in " + where(led) + by
-                + (clear.isEmpty() ? " (not significantly)" : ", and significantly in " + where(clear));
+        String unclear =
+                led.stream().allMatch(setting -> setting.leader().mean().count() > 1) ? " (not significantly)" : "";
+        return " leads in " + where(led) + by + (clear.isEmpty() ? unclear : ", and significantly in " + where(clear));
     }
 
     /** Counts some settings, and names them unless they are all. */
@@ -149,7 +168,7 @@ public final class AnswerSummary {
     }
 
     private static boolean hasOneLeader(Answer.Setting setting) {
-        Verdict first = setting.entries().get(0).verdict();
+        Verdict first = setting.leader().verdict();
         return setting.entries().size() > 1
                 && AnswerText.tied(setting) == 1
                 && first != Verdict.CUT_OFF

@@ -2,12 +2,15 @@ package egoist.sim.report.compare.internal;
 
 import egoist.cli.internal.Terminal;
 import egoist.sim.report.Numbers;
+import egoist.sim.report.Summary;
 import egoist.sim.report.internal.Paragraphs;
 import egoist.sim.report.internal.Table;
+import egoist.sim.report.results.Treatment;
 import egoist.sim.result.internal.NumberStyle;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.Question;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +23,9 @@ import java.util.stream.Stream;
 
 /** Lays out an answer as a table, with the same cells in the terminal, in Markdown, in LaTeX and in the report. */
 public final class AnswerTable {
+    /** The field of JSON output with the answer. */
+    public static final String FIELD = "answer";
+
     /** The most rows of the short form, which should fit on a screen. */
     private static final int MAX_ROWS = 36;
 
@@ -34,18 +40,12 @@ public final class AnswerTable {
     private final Map<String, Function<Answer.Entry, String>> columns = new LinkedHashMap<>();
 
     public AnswerTable(Answer answer) {
-        this(answer, new AnswerNotes(answer));
-    }
-
-    public AnswerTable(Answer answer, AnswerNotes notes) {
-        this.notes = notes;
+        this.notes = new AnswerNotes(answer);
         this.answer = answer;
         this.text = new AnswerText(answer);
         this.summary = new AnswerSummary(answer);
         this.beside = Stream.of(Beside.values())
-                .filter(column -> answer.entries()
-                        .mapToDouble(entry -> entry.candidate().mean(column))
-                        .anyMatch(mean -> mean > 0 || (mean == 0 && column == Beside.DELIVERED)))
+                .filter(column -> answer.entries().anyMatch(column::appliesTo))
                 .toList();
         if (answer.entries().anyMatch(entry -> !entry.candidate().values().isComplete())) {
             add(
@@ -54,10 +54,38 @@ public final class AnswerTable {
         }
         columns.put(commonUnit().isEmpty() ? "mean" : "mean (" + commonUnit() + ")", means());
         add("verdict", entry -> entry.verdict().word());
-        beside.forEach(column ->
-                add(column.heading, entry -> Numbers.fixed(entry.candidate().mean(column), column.decimals)));
-        addTest("change %", test -> (test.relative() > 0 ? "+" : "") + Numbers.fixed(100 * test.relative(), 1));
-        addTest("p", test -> test.pValue() < 0.0005 ? "<0.001" : Numbers.fixed(test.pValue(), 3));
+        columns.putAll(furtherColumns(beside, answer.entries().toList()));
+    }
+
+    /** Returns the columns that follow the verdict, as far as any entry has a value. Scripts rely on their order. */
+    private static Map<String, Function<Answer.Entry, String>> furtherColumns(
+            List<Beside> beside, Collection<Answer.Entry> entries) {
+        Map<String, Function<Answer.Entry, String>> further = new LinkedHashMap<>();
+        beside.stream()
+                .filter(column -> column != Beside.MAX_LINKS)
+                .forEach(column -> further.put(column.heading, column::text));
+        further.put(
+                "change %", ofTest(test -> (test.relative() > 0 ? "+" : "") + Numbers.fixed(100 * test.relative(), 1)));
+        further.put("p", ofTest(test -> test.pValue() < 0.0005 ? "<0.001" : Numbers.fixed(test.pValue(), 3)));
+        further.put(Beside.MAX_LINKS.heading, Beside.MAX_LINKS::text);
+        further.values().removeIf(cell -> isBlank(entries.stream().map(cell)));
+        return further;
+    }
+
+    /** Appends to a table of costs the columns of the answer that has ranked its rows, and returns their legend. */
+    public static List<String> extend(Table<Summary.Row> table, List<Answer.Setting> answered) {
+        Map<Treatment, Answer.Entry> entries = Answer.byTreatment(answered);
+        Map<String, Function<Answer.Entry, String>> further =
+                furtherColumns(List.of(Beside.DELIVERED), entries.values());
+        further.forEach((heading, cell) -> table.add(
+                heading,
+                row -> Optional.ofNullable(entries.get(Verdict.treatment(row)))
+                        .map(cell)
+                        .orElse("")));
+        return Stream.of(Beside.values())
+                .filter(column -> further.containsKey(column.heading))
+                .map(Beside::legend)
+                .toList();
     }
 
     private String unit(Answer.Entry entry) {
@@ -83,19 +111,21 @@ public final class AnswerTable {
                 + (units.size() > 1 ? " " + unit(entry) : "");
     }
 
-    private void addTest(String heading, Function<Difference, String> cell) {
-        add(
-                heading,
-                entry -> Optional.ofNullable(entry.change())
-                        .map(cell)
-                        .map(value -> (entry.candidate().cutOff() && value.startsWith("+") ? "over " : "") + value)
-                        .orElse(""));
+    private static Function<Answer.Entry, String> ofTest(Function<Difference, String> cell) {
+        return entry -> Optional.ofNullable(entry.change())
+                .map(cell)
+                .map(value -> (entry.candidate().cutOff() && value.startsWith("+") ? "over " : "") + value)
+                .orElse("");
     }
 
     private void add(String heading, Function<Answer.Entry, String> cell) {
-        if (!answer.entries().map(cell).allMatch(value -> value.matches("-?"))) {
+        if (!isBlank(answer.entries().map(cell))) {
             columns.put(heading, cell);
         }
+    }
+
+    private static boolean isBlank(Stream<String> cells) {
+        return cells.allMatch(cell -> cell.matches("-?"));
     }
 
     /** Returns the axes in which the settings differ. */
@@ -137,6 +167,7 @@ public final class AnswerTable {
                 "p",
                 entry -> entry.change() == null ? Double.NaN : entry.change().pValue());
         Stream.of(Beside.values())
+                .filter(column -> column != Beside.MAX_LINKS)
                 .forEach(column ->
                         table.add(column.field, entry -> entry.candidate().mean(column)));
         table.addAxes(
@@ -149,28 +180,22 @@ public final class AnswerTable {
                         .values()
                         .keySet(),
                 entry -> entry.treatment().point());
+        // Scripts may count the columns, so this newer one follows the axes.
+        table.add(Beside.MAX_LINKS.field, entry -> entry.candidate().mean(Beside.MAX_LINKS));
         return table;
     }
 
-    /** Returns the answer as a field of a JSON document. */
+    /** Returns the answer and its notes as fields of a JSON document. */
     public Map<String, Object> json() {
-        return Map.of(
-                "answer",
-                new TreeMap<>(Map.of(
-                        "question",
-                        answer.question().values(),
-                        "summary",
-                        summary.sentences(),
-                        "notes",
-                        notes.all(),
-                        AnswerNotes.FIELD,
-                        notes.data(),
-                        "level",
-                        answer.level(),
-                        "tolerance",
-                        answer.tolerance(),
-                        "values",
-                        data().objects())));
+        Map<String, Object> fields = notes.json();
+        fields.put("question", answer.question().values());
+        fields.put("summary", summary.sentences());
+        fields.put("level", answer.level());
+        fields.put("tolerance", answer.tolerance());
+        fields.put("values", data().objects());
+        Map<String, Object> document = notes.json();
+        document.put(FIELD, fields);
+        return document;
     }
 
     /** Explains the verdicts, with a mark before that of the winner. */
@@ -194,7 +219,7 @@ public final class AnswerTable {
         if (answer.tolerance() > 0) {
             lines.add("A difference within the tolerance counts as not significant, whatever its p.");
         }
-        beside.forEach(column -> lines.add(column.heading + ": " + column.meaning));
+        beside.forEach(column -> lines.add(column.legend()));
         if (columns.containsKey("change %")) {
             boolean paired = answer.changes().rows().stream().allMatch(Difference::paired);
             lines.add("change: against "
@@ -225,7 +250,7 @@ public final class AnswerTable {
         }
         return details
                 ? rows(whole, List.of(), width)
-                        + notes(false, width)
+                        + notes(true, width)
                         + Paragraphs.fitted(legend(), width)
                         + Paragraphs.fitted(summary.sentences(), width)
                 : brief(whole, width) + closing(width);
@@ -244,6 +269,16 @@ public final class AnswerTable {
         }
         return Paragraphs.fitted(List.of(caption(commonUnit().isEmpty() ? "" : "in " + commonUnit() + ", ")), width)
                 + new SweepGrid(answer, varied().get(0), means()).text(width);
+    }
+
+    /** Returns the grid of a sweep over one axis as its {@code cells} and their {@code legend}; empty for other answers. */
+    public Map<String, Object> grid() {
+        if (varied().size() != 1) {
+            return Map.of();
+        }
+        SweepGrid grid = new SweepGrid(answer, varied().get(0), means());
+        String unit = commonUnit().isEmpty() ? "Means" : "Means in " + commonUnit();
+        return new TreeMap<>(Map.of("cells", grid.cells(true), "legend", (unit + ". " + grid.legend(true)).strip()));
     }
 
     private String caption(String first) {
@@ -274,9 +309,9 @@ public final class AnswerTable {
         return paragraphs(summary.sentences()).stripTrailing() + "\n";
     }
 
-    /** Returns the notes as lines of text. */
-    public String notes(boolean markdown, int width) {
-        return notes(notes.all(), markdown, width);
+    /** Returns the notes that matter as lines of text, and with {@code details} the others too. */
+    public String notes(boolean details, int width) {
+        return notes(notes.texts(details), false, width);
     }
 
     /** Returns any notes as lines of text. */

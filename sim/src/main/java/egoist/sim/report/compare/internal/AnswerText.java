@@ -1,6 +1,7 @@
 package egoist.sim.report.compare.internal;
 
 import egoist.sim.application.Applications;
+import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.messages.internal.MessageLoad;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.results.ResultFolder;
@@ -115,7 +116,7 @@ public record AnswerText(Answer answer) {
 
     /** Returns how many competitors have the best mean. */
     static long tied(Answer.Setting setting) {
-        double best = setting.entries().get(0).mean().mean();
+        double best = setting.leader().mean().mean();
         return setting.entries().stream()
                 .filter(entry -> entry.competes() && entry.mean().mean() == best)
                 .count();
@@ -170,7 +171,7 @@ public record AnswerText(Answer answer) {
 
     /** Returns what the winner of a setting has, such as {@code shortest paths} or {@code lowest cost}. */
     private String superlative(Answer.Setting setting) {
-        Answer.Entry winner = setting.entries().get(0);
+        Answer.Entry winner = setting.leader();
         return adjective(winner, Outcomes.moreIsBetter(answer.outcome(), setting.metric())) + "est "
                 + (speaksOfPaths(winner) ? "paths" : title(setting.metric()));
     }
@@ -210,12 +211,12 @@ public record AnswerText(Answer answer) {
         return text
                 + (beaten.isEmpty()
                         ? ""
-                        : " " + name(setting.entries().get(0)) + " is significantly better than " + beaten + ".");
+                        : " " + name(setting.leader()) + " is significantly better than " + beaten + ".");
     }
 
     /** Compares the leader with the question's reference, unless the sentence has done so. */
     private String reference(Answer.Setting setting, Answer.Entry compared) {
-        Answer.Entry leader = setting.entries().get(0);
+        Answer.Entry leader = setting.leader();
         Difference test = leader.change();
         return test == null || test.difference().mean() == 0
                 ? ""
@@ -246,13 +247,19 @@ public record AnswerText(Answer answer) {
 
     /** Returns the sentence on a doubt that a setting has, with a space before it. */
     String doubt(Answer.Setting setting, Doubt doubt) {
-        Answer.Entry leader = setting.entries().get(0);
+        Answer.Entry leader = setting.leader();
         Answer.Entry first = setting.casting(doubt).get(0);
         String all = names(setting.casting(doubt).stream());
         return switch (doubt) {
             // These belong to the margin, and stand beside it.
             case UNBEATEN, SAME_IN_FEW_SEEDS -> "";
             case SHORTFALL -> " With " + all + ", " + delivered(first) + ".";
+            case DELIVERS_MORE ->
+                " " + name(leader)
+                        + (MeasureLabels.plain(answer.outcome().name()).matches("(messages|propagation|reception)-.*")
+                                ? " loses more messages than "
+                                : " lacks more paths than ")
+                        + name(first) + ": " + undelivered(leader) + " against " + undelivered(first) + ".";
             case DISCONNECTED -> " With " + all + ", " + missing(first) + " of the pairs have no path.";
             case UNRANKED_AHEAD ->
                 first.verdict() == Verdict.INCOMPLETE
@@ -301,6 +308,10 @@ public record AnswerText(Answer answer) {
 
     private static String delivered(Answer.Entry entry) {
         return Numbers.fixed(entry.candidate().mean(Beside.DELIVERED), 2) + " % is delivered";
+    }
+
+    private static String undelivered(Answer.Entry entry) {
+        return NumberStyle.rounded(100 - entry.candidate().mean(Beside.DELIVERED), 2) + " %";
     }
 
     /** Returns the verdict for a chart, with the share delivered unless that is everything. */

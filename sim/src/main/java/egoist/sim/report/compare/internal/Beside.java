@@ -1,5 +1,7 @@
 package egoist.sim.report.compare.internal;
 
+import egoist.sim.report.Numbers;
+
 /** A column that stands beside the outcome of an answer, because the outcome alone would mislead. */
 public enum Beside {
     DELIVERED("delivered %", "delivered_percent", 2, "receivers that get a message, or pairs that have a path"),
@@ -12,20 +14,34 @@ public enum Beside {
             "bytes that peers and relays receive, in multiples of the message for each subscriber"),
     KBYTES("kB", "received_kbytes", 1, "received by a peer for each message"),
     KBYTES_PER_SECOND("kB/s", "sent_kbytes_per_s", 1, "sent by a peer for messages"),
-    CONTROL("kbit/s", "control_kbits_per_s", 2, "control traffic of a peer");
+    CONTROL("kbit/s", "control_kbits_per_s", 2, "control traffic of a peer"),
+    MAX_LINKS("max links", "max_in_degree", 0, "the most links that lead to one peer at the end of a run");
 
     final String heading;
 
     /** The name in CSV and JSON. */
     final String field;
 
-    final int decimals;
-    final String meaning;
+    private final int decimals;
+    private final String meaning;
 
     Beside(String heading, String field, int decimals, String meaning) {
         this.heading = heading;
         this.field = field;
         this.decimals = decimals;
         this.meaning = meaning;
+    }
+
+    String legend() {
+        return heading + ": " + meaning;
+    }
+
+    boolean appliesTo(Answer.Entry entry) {
+        double mean = entry.candidate().mean(this);
+        return mean > 0 || (mean == 0 && this == DELIVERED);
+    }
+
+    String text(Answer.Entry entry) {
+        return Numbers.fixed(entry.candidate().mean(this), decimals);
     }
 }

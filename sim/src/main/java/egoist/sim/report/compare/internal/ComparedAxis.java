@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The axis along which treatments are compared. Treatments that agree on all other axes share a <em>setting</em>.
@@ -54,9 +55,12 @@ public record ComparedAxis(String name) {
                 treatment.policy(), treatment.degree(), treatment.peers(), treatment.metric(), new Point(point));
     }
 
-    /** Returns whether a treatment links to all peers, and so is shown but not ranked. */
-    boolean isMesh(Treatment treatment) {
-        return equals(POLICY) && Treatment.isMesh(treatment.policy());
+    /** Policies that link to all peers are shown but not ranked, unless they compete only with each other. */
+    boolean isUnrankedMesh(Candidate candidate, List<Candidate> setting) {
+        Predicate<Candidate> isMesh = each -> Treatment.isMesh(each.treatment().policy());
+        return equals(POLICY)
+                && isMesh.test(candidate)
+                && (setting.size() == 1 || !setting.stream().allMatch(isMesh));
     }
 
     /** Groups treatments by setting. It omits n if a swept axis determines n, as an axis of data files can. */

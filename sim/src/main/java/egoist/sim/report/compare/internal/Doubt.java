@@ -8,6 +8,8 @@ public enum Doubt {
     SAME_IN_FEW_SEEDS,
     /** The leader itself delivers less than it should. */
     SHORTFALL,
+    /** This value delivers more than the leader, either significantly or by much. */
+    DELIVERS_MORE,
     /** The leader itself leaves many pairs without a path, and the outcome ignores that. */
     DISCONNECTED,
     /** This value is not ranked, but it is ahead of the second that is. */

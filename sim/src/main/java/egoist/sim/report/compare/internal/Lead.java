@@ -14,6 +14,7 @@ import java.util.Set;
 /** Orders the candidates of one setting, and finds the leader's margin over each, and the doubts that each casts. */
 final class Lead {
     private final Ranking ranking;
+    private final Judge judge;
     private final ResultColumn outcome;
     private final List<Candidate> order;
     private final List<Candidate> ranked;
@@ -24,6 +25,7 @@ final class Lead {
 
     Lead(List<Candidate> setting, Ranking ranking, Judge judge) {
         this.ranking = ranking;
+        this.judge = judge;
         this.outcome = judge.outcome();
         this.order = setting.stream()
                 .sorted(Comparator.comparing(
@@ -86,6 +88,10 @@ final class Lead {
                 leads
                         && (ranking.excused().contains(leader.treatment())
                                 || leader.mean(Beside.DELIVERED) < 100 - Judge.LARGE_SHORTFALL);
+            case DELIVERS_MORE ->
+                !verdict.isOfMesh()
+                        && ranking.excused().contains(leader.treatment())
+                        && judge.deliversLess(leader, candidate);
             case DISCONNECTED ->
                 leads
                         && leader.paths().missingPercent() > Judge.LARGE_SHORTFALL

@@ -90,6 +90,9 @@ final class OutcomeValues {
         if (plain.matches("(path-)?cost")) {
             beside.put(Beside.CONTROL, values(ResultColumn.BITS.name()).map(bits -> bits / 1e3));
         }
+        if (plain.matches("(path-)?cost(:.*)?") && ofGroup.isEmpty()) {
+            beside.put(Beside.MAX_LINKS, values("in-degree:max"));
+        }
         beside.values().removeIf(values -> values.seeds().isEmpty());
         return new Candidate(
                 at,

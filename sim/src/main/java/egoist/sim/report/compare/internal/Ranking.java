@@ -58,8 +58,8 @@ public record Ranking(
                     .ifPresent(leader -> {
                         leaders.add(leader);
                         setting.stream()
-                                .filter(each ->
-                                        !each.treatment().equals(leader.treatment()) && !axis.isMesh(each.treatment()))
+                                .filter(each -> !each.treatment().equals(leader.treatment())
+                                        && !axis.isUnrankedMesh(each, setting))
                                 .forEach(rival -> pairs.add(new Judge.Pair(leader, rival)));
                     });
         }
@@ -98,11 +98,12 @@ public record Ranking(
     private static List<Treatment> bar(
             List<Candidate> setting, ComparedAxis axis, Judge judge, Map<Treatment, Verdict> verdicts) {
         List<Candidate> rivals = setting.stream()
-                .filter(each -> !axis.isMesh(each.treatment()) && each.values().isComplete())
+                .filter(each ->
+                        !axis.isUnrankedMesh(each, setting) && each.values().isComplete())
                 .toList();
         List<Treatment> excused = new ArrayList<>();
         for (Candidate each : setting) {
-            if (axis.isMesh(each.treatment())) {
+            if (axis.isUnrankedMesh(each, setting)) {
                 verdicts.put(
                         each.treatment(), isBound(each, setting, judge.outcome()) ? Verdict.BOUND : Verdict.REFERENCE);
             } else if (!each.values().isComplete()) {

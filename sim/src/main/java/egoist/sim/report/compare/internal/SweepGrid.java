@@ -4,12 +4,12 @@ import egoist.cli.Columns;
 import egoist.sim.report.internal.Paragraphs;
 import egoist.text.internal.TextWidth;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
- * Lays out a sweep over one axis for a terminal, with a row for each compared value and a column for each setting.
+ * Lays out a sweep over one axis, with a row for each compared value and a column for each setting.
  *
  * @param mean formats the mean of an entry, with its interval
  */
@@ -17,47 +17,79 @@ record SweepGrid(Answer answer, String axis, Function<Answer.Entry, String> mean
 
     /** Returns the table and the legend of its marks. The intervals are shown only if they fit. */
     String text(int columns) {
-        boolean whole = table(mean).lines().stream().allMatch(line -> TextWidth.of(line) <= columns);
-        Columns table = table(whole ? mean : mean.andThen(cell -> cell.replaceFirst(" \\+-\\S+", "")));
+        boolean whole = table(true).lines().stream().allMatch(line -> TextWidth.of(line) <= columns);
+        return String.join("\n", table(whole).lines(columns, 1)) + "\n"
+                + Paragraphs.fitted(List.of(legend(whole)), columns);
+    }
+
+    String legend(boolean intervals) {
         List<String> legend = new ArrayList<>(answer.entries()
                 .map(Answer.Entry::verdict)
                 .sorted()
-                .map(SweepGrid::legend)
+                .map(SweepGrid::mark)
                 .filter(each -> !each.isBlank())
                 .distinct()
                 .toList());
         if (answer.entries().anyMatch(entry -> entry.mean().count() > 1)) {
-            legend.add(whole ? "+- 95 % confidence interval" : "--details adds intervals");
+            legend.add(intervals ? "+- 95 % confidence interval" : "--details adds intervals");
         }
-        return String.join("\n", table.lines(columns, 1)) + "\n"
-                + Paragraphs.fitted(List.of(String.join("; ", legend)), columns);
+        return String.join("; ", legend);
     }
 
-    private Columns table(Function<Answer.Entry, String> cell) {
-        Columns table = new Columns(row("", setting -> ">"));
-        table.row(row(
+    private Columns table(boolean intervals) {
+        Columns table = new Columns(row("", setting -> ">", column -> ">"));
+        cells(intervals).forEach(table::row);
+        return table;
+    }
+
+    /** Returns the headings and the rows. */
+    List<String[]> cells(boolean intervals) {
+        Function<Answer.Entry, String> cell =
+                intervals ? mean : mean.andThen(text -> text.replaceFirst(" \\+-\\S+", ""));
+        List<String[]> rows = new ArrayList<>();
+        rows.add(row(
                 answer.question().among() + " \\ " + axis,
-                setting -> setting.at().get(axis) + " "));
+                setting -> setting.at().get(axis) + " ",
+                column -> column.heading));
         for (String name : answer.entries().map(Answer.Entry::name).distinct().toList()) {
-            table.row(row(
+            rows.add(row(
                     name,
                     setting -> setting.entries().stream()
                             .filter(entry -> entry.name().equals(name))
                             .map(entry ->
-                                    cell.apply(entry) + legend(entry.verdict()).charAt(0))
+                                    cell.apply(entry) + mark(entry.verdict()).charAt(0))
                             .findAny()
-                            .orElse("")));
+                            .orElse(""),
+                    column -> range(name, column)));
         }
-        return table;
+        return rows;
     }
 
-    private String[] row(String first, Function<Answer.Setting, String> cell) {
-        return Stream.concat(Stream.of(first), answer.settings().stream().map(cell))
-                .toArray(String[]::new);
+    private String[] row(String first, Function<Answer.Setting, String> cell, Function<Beside, String> last) {
+        List<String> row = new ArrayList<>(List.of(first));
+        answer.settings().stream().map(cell).forEach(row::add);
+        if (answer.entries().anyMatch(entry -> entry.candidate().mean(Beside.DELIVERED) < 100)) {
+            row.add(last.apply(Beside.DELIVERED));
+        }
+        if (answer.entries().anyMatch(Beside.MAX_LINKS::appliesTo)) {
+            row.add(last.apply(Beside.MAX_LINKS));
+        }
+        return row.toArray(String[]::new);
+    }
+
+    /** Returns the range of a value's further column over all settings. */
+    private String range(String name, Beside column) {
+        List<String> values = answer.entries()
+                .filter(entry -> entry.name().equals(name) && column.appliesTo(entry))
+                .sorted(Comparator.comparingDouble(entry -> entry.candidate().mean(column)))
+                .map(column::text)
+                .distinct()
+                .toList();
+        return values.size() < 2 ? String.join("", values) : values.get(0) + "-" + values.get(values.size() - 1);
     }
 
     /** Returns the character that marks a verdict, followed by its meaning. */
-    private static String legend(Verdict verdict) {
+    private static String mark(Verdict verdict) {
         return switch (verdict) {
             case BEST -> "* significantly best";
             case UNCLEAR -> "? may be best";

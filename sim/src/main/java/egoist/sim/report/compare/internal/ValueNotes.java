@@ -11,22 +11,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Writes the notes on the compared values of an answer.
- *
- * @param included tells whether the note of a kind should cover an entry to which it applies
- */
-record ValueNotes(Answer answer, BiPredicate<NoteKind, Answer.Entry> included) {
+/** Writes the notes on the compared values of an answer. */
+record ValueNotes(Answer answer) {
     List<Note> all() {
         return Stream.of(
                         noPath(),
-                        unsettled(true),
-                        unsettled(false),
+                        unsettled(),
                         smallPenalty(),
                         incomplete(),
                         deliversLess(),
@@ -52,16 +46,26 @@ record ValueNotes(Answer answer, BiPredicate<NoteKind, Answer.Entry> included) {
                 .map(note -> note.advising(remedy));
     }
 
-    private Optional<Note> unsettled(boolean inGame) {
-        Predicate<Answer.Entry> applies = entry ->
-                entry.trend().period().inGame() == inGame && entry.trend().isUnsettled();
-        return covered(NoteKind.UNSETTLED, applies).stream()
-                .max(Comparator.comparingDouble(entry -> entry.trend().period().end()))
-                .flatMap(longest -> {
-                    String start = "the " + new AnswerText(answer).trendTitle(longest) + " has not settled with ";
-                    String end = longest.trend().isHeuristic() ? " (a heuristic below five seeds)" : "";
-                    Remedy remedy = longest.trend().period().longer().followedBy(" to give it more time");
-                    return note(NoteKind.UNSETTLED, applies, start, end).map(note -> note.advising(remedy));
+    private Optional<Note> unsettled() {
+        Predicate<Answer.Entry> applies = entry -> entry.trend().isUnsettled();
+        // Games and simulations have different keys for their length.
+        List<Answer.Entry> longest = Stream.of(true, false)
+                .flatMap(inGame -> answer
+                        .entries()
+                        .filter(applies.and(entry -> entry.trend().period().inGame() == inGame))
+                        .max(Comparator.comparingDouble(
+                                entry -> entry.trend().period().end()))
+                        .stream())
+                .toList();
+        return longest.stream()
+                .map(entry -> entry.trend().period().longer())
+                .reduce(Remedy::and)
+                .flatMap(remedy -> {
+                    String start =
+                            "the " + new AnswerText(answer).trendTitle(longest.get(0)) + " has not settled with ";
+                    String end = longest.get(0).trend().isHeuristic() ? " (a heuristic below five seeds)" : "";
+                    return note(NoteKind.UNSETTLED, applies, start, end)
+                            .map(note -> note.advising(remedy.followedBy(" to give it more time")));
                 });
     }
 
@@ -113,15 +117,9 @@ record ValueNotes(Answer answer, BiPredicate<NoteKind, Answer.Entry> included) {
                 .map(note -> note.advising(remedy));
     }
 
-    private List<Answer.Entry> covered(NoteKind kind, Predicate<Answer.Entry> applies) {
-        return answer.entries()
-                .filter(entry -> applies.test(entry) && included.test(kind, entry))
-                .toList();
-    }
-
     /** Returns a note that names its entries between two texts; empty if it has no entry. */
     private Optional<Note> note(NoteKind kind, Predicate<Answer.Entry> applies, String start, String end) {
-        List<Answer.Entry> entries = covered(kind, applies);
+        List<Answer.Entry> entries = answer.entries().filter(applies).toList();
         if (entries.isEmpty()) {
             return Optional.empty();
         }

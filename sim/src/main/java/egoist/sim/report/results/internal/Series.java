@@ -37,13 +37,6 @@ public record Series(Map<Integer, double[]> bySeed) {
         return each(samples -> StatUtils.mean(lastQuarter(samples)));
     }
 
-    /** Returns whether no seed's last quarter is shifted against a direction, which is 1 for up and -1 for down. */
-    public boolean shiftsOnly(int direction) {
-        SeedValues slack =
-                late().with(each(StatUtils::mean), (late, all) -> direction * (late - all) + MIN_SHIFT * Math.abs(all));
-        return slack.seeds().stream().allMatch(seed -> slack.at(seed) >= 0);
-    }
-
     /** Returns whether the given values are the means of these samples, apart from the rounding of result files. */
     boolean hasMeans(SeedValues values) {
         SeedValues means = each(StatUtils::mean);

@@ -72,7 +72,7 @@ class SentenceTest {
     @Test
     void itAgreesWithEveryVerdictAndStatesEveryDoubt() {
         List<String> metrics = List.copyOf(Metrics.registry().names());
-        Set<Doubt> seen = EnumSet.of(Doubt.SHORTFALL, Doubt.REVERSED);
+        Set<Doubt> seen = EnumSet.of(Doubt.SHORTFALL, Doubt.DELIVERS_MORE, Doubt.REVERSED);
         for (int seed = 0; seed < Effort.cases(400, 20_000); seed++) {
             SplitMix64 random = new SplitMix64(seed);
             String metric = metrics.get(random.nextInt(metrics.size()));
@@ -193,7 +193,7 @@ class SentenceTest {
                 }
             }
         }
-        String text = new AnswerSummary(answer(candidates, ResultColumn.COST)).winners();
+        String text = new AnswerSummary(answer(candidates, ResultColumn.COST)).overview();
         assertTrue(
                 text.contains("a is significantly best in 4 (k = 2, 3)")
                         && text.contains("b is significantly best in 2 (n = 10 and k = 4; n = 20 and k = 5)"),

@@ -153,8 +153,7 @@ class SettlingTest {
         String said = said(study, new Random(1), "");
         assertTrue(said.matches(".*the cost has not settled with a.*; set 'warmup: 48m' and 'duration: 96m'.*"), said);
         assertEquals(seeds < 5, said.contains("heuristic"), said);
-        // With one seed, the improving policy is no proven winner.
-        assertEquals(seeds > 1, notesThatMatter().isEmpty());
+        assertEquals(NoteKind.UNSETTLED, notesThatMatter().get(0).kind());
         said(new Study("cost", false, seeds, 20, 0.1, 0, time -> time < 0.3 ? 30 : 60), new Random(1), "");
         assertEquals(NoteKind.UNSETTLED, notesThatMatter().get(0).kind());
         assertFalse(said(study, new Random(1), "{'from': 0, 'until': 630}").contains("settled"));

@@ -1,0 +1,133 @@
+package egoist.sim.cli;
+
+import egoist.cli.internal.Terminal;
+import egoist.sim.report.MeasureSummary;
+import egoist.sim.report.MeasureTable;
+import egoist.sim.report.ResultTable;
+import egoist.sim.report.Summary;
+import egoist.sim.report.compare.internal.Answer;
+import egoist.sim.report.compare.internal.AnswerNotes;
+import egoist.sim.report.compare.internal.AnswerSummary;
+import egoist.sim.report.compare.internal.AnswerTable;
+import egoist.sim.report.compare.internal.BriefNotes;
+import egoist.sim.report.internal.GroupTable;
+import egoist.sim.report.internal.ModeTables;
+import egoist.sim.report.internal.Paragraphs;
+import egoist.sim.report.internal.ResultNotes;
+import egoist.sim.report.results.ResultFolder;
+import egoist.sim.report.results.internal.GroupSummary;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.Outcomes;
+import egoist.sim.result.internal.Question;
+import egoist.sim.run.RunFolder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import tools.jackson.databind.node.NullNode;
+
+/**
+ * Presents the answer of a finished run in each format. The answer to the default question has two layouts: a terminal
+ * gets the answer's own table, and a pipe gets the table of all costs, whose rows and columns scripts rely on.
+ */
+final class RunOutput {
+    /** The sources of the measures that a scenario has without asking for them. */
+    private static final Set<String> ROUTINE = Set.of("figure", "overlay", "churn", "protocol");
+
+    private final RunFolder run;
+    private final String reference;
+    private final List<Summary.Row> rows;
+    private final Optional<Answer> answer;
+    private final Optional<AnswerTable> table;
+    private final List<Answer.Setting> ranked;
+    private final boolean asked;
+    private final List<Note> limits;
+    private final boolean details;
+    private final int columns;
+
+    RunOutput(
+            RunFolder run, String reference, Optional<Answer> answer, List<Note> limits, boolean details, int columns) {
+        this.run = run;
+        this.reference = reference;
+        this.rows = run.summary(reference);
+        this.answer = answer;
+        this.table = answer.map(AnswerTable::new);
+        this.ranked = answer.map(Answer::rankingOfCosts).orElse(List.of());
+        this.asked = answer.filter(each -> !each.isDefault()).isPresent();
+        this.limits = limits;
+        this.details = details;
+        this.columns = columns;
+    }
+
+    List<String> notes() {
+        return answer.map(each -> new AnswerNotes(each).texts(details)).orElseGet(() -> Note.texts(limits));
+    }
+
+    String table(List<String> policyNotes) {
+        String closing = table.map(each -> each.closing(columns)).orElseGet(() -> BriefNotes.of(limits, columns));
+        if (rows.isEmpty()) {
+            return BriefNotes.of(limits, columns);
+        }
+        if (details || (table.isEmpty() && columns != Terminal.NONE)) {
+            return detailed(policyNotes);
+        }
+        if (!asked && columns == Terminal.NONE) {
+            return ResultTable.bare(rows, ranked) + furtherTables() + closing;
+        }
+        String figure = answer.orElseThrow().question().by();
+        return table.orElseThrow().brief(false, columns)
+                + (asked ? ModeTables.ofLive(run.modes(), figure, columns) : furtherTables())
+                + closing;
+    }
+
+    private String detailed(List<String> policyNotes) {
+        List<String> notes = new ArrayList<>(policyNotes);
+        if (answer.isEmpty() || !answer.get().question().among().equals(Question.POLICY)) {
+            notes.addAll(Note.texts(ResultNotes.unequalTerms(rows, policy -> false)));
+        }
+        notes.removeAll(Note.texts(limits));
+        if (!asked) {
+            notes.addAll(0, notes().stream().map(note -> "note: " + note).toList());
+        }
+        String costs = ResultTable.detailed(rows, notes, ranked, columns) + furtherTables();
+        return asked
+                ? table.orElseThrow().print(false, true, true, columns) + "\n" + costs
+                : costs
+                        + answer.map(each -> Paragraphs.fitted(new AnswerSummary(each).sentences(), columns))
+                                .orElse("");
+    }
+
+    String markdown() {
+        String costs = ResultTable.of(rows, ResultTable.Format.MARKDOWN, asked ? List.of() : notes(), ranked)
+                + ModeTables.of(run.modes(), ResultTable.Format.MARKDOWN, columns);
+        return asked
+                ? table.orElseThrow().print(true, true, details, columns) + (details ? "\n" + costs : "")
+                : costs + table.map(each -> "\n" + each.markdownAnswer()).orElse("");
+    }
+
+    String csv() {
+        return ResultTable.of(rows, ResultTable.Format.CSV);
+    }
+
+    String json() {
+        Map<String, Object> fields =
+                new TreeMap<>(table.map(AnswerTable::json).orElseGet(() -> AnswerNotes.json(limits, List.of())));
+        fields.putIfAbsent(AnswerTable.FIELD, NullNode.getInstance());
+        return ResultTable.json(rows, fields);
+    }
+
+    /** Returns the tables of the groups, of the measures and of the modes. */
+    private String furtherTables() {
+        List<MeasureSummary.Row> measures = run.measures(reference).stream()
+                .filter(row -> details
+                        || !Outcomes.find(row.measure())
+                                .map(each -> ROUTINE.contains(each.source()))
+                                .orElse(false))
+                .toList();
+        return GroupTable.of(GroupSummary.shown(new ResultFolder(run.directory())), details, columns)
+                + MeasureTable.of(measures, columns)
+                + ModeTables.of(run.modes(), ResultTable.Format.TABLE, columns);
+    }
+}

@@ -1,0 +1,37 @@
+package egoist.sim.run;
+
+import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.Question;
+import egoist.sim.scenario.Scenario;
+import egoist.sim.scenario.Sweep;
+import java.util.Collection;
+
+/**
+ * Chooses the question of a study that states none. Churn and faults leave some pairs without a path, and the default
+ * penalty for these grows with the number of peers until it hides all delays. Such a study ranks the paths that exist.
+ */
+final class DefaultQuestion {
+    private DefaultQuestion() {}
+
+    static Question of(Sweep sweep) {
+        Collection<Scenario> all = sweep.scenarios().values();
+        return all.stream().anyMatch(DefaultQuestion::losesPaths)
+                        && all.stream().noneMatch(DefaultQuestion::setsPenalty)
+                ? Question.DEFAULT.with("by", ResultColumn.PATH_COST.name())
+                : Question.DEFAULT;
+    }
+
+    private static boolean losesPaths(Scenario scenario) {
+        boolean churn = scenario.settings().stream()
+                .anyMatch(setting -> setting.path().endsWith("churn.model")
+                        && !setting.value().equals("none"));
+        boolean faults = scenario.faults().stream().anyMatch(fault -> fault.fromMicros() < fault.untilMicros());
+        return scenario.simulated() && (churn || faults);
+    }
+
+    private static boolean setsPenalty(Scenario scenario) {
+        return scenario.settings().stream()
+                .anyMatch(setting ->
+                        setting.path().equals("penalty") && !setting.origin().isDefault());
+    }
+}

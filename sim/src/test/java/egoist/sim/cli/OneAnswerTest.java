@@ -1,0 +1,208 @@
+package egoist.sim.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.sim.Effort;
+import egoist.sim.report.Numbers;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Every study has one answer, which all forms of output present. */
+@Tag("slow")
+class OneAnswerTest {
+    private static final String GAME = "peers: 16, game: {epochs: 4}, ";
+    private static final String PROTOCOL =
+            "mode: protocol, peers: 10, join-over: 10s, warmup: 1m, duration: 4m, sample: 10s, ";
+    private static final String CHURN = "churn: {model: exponential, session: 3m, absence: 30s}";
+    private static final String RIVALS = "policies: [best-response, {policy: k-closest, ring: false}], ";
+    private static final List<String> DOUBTS = List.of(
+            " is delivered",
+            "lacks more paths",
+            "pairs have no path.",
+            "Missing paths decide",
+            "last quarter",
+            "may still change");
+
+    @TempDir
+    private Path folder;
+
+    private String[] run(String scenario, String... options) throws IOException {
+        Path file = Files.writeString(folder.resolve("s.yaml"), "{" + scenario + "}");
+        return Stream.concat(Stream.of("run", file.toString(), "--quiet", "--out=" + results()), Stream.of(options))
+                .toArray(String[]::new);
+    }
+
+    private String results() {
+        return folder.resolve("r").toString();
+    }
+
+    private static String flat(Run run) {
+        return run.expect(0).out().replaceAll("\\s+", " ");
+    }
+
+    private static JsonNode json(String... command) {
+        Run run = Run.egoist(
+                Stream.concat(Stream.of(command), Stream.of("--format=json")).toArray(String[]::new));
+        assertFalse(run.out().isEmpty(), run.err());
+        return JsonMapper.shared().readTree(run.out());
+    }
+
+    private JsonNode report() throws IOException {
+        String page = Files.readString(folder.resolve("r/report.html"));
+        return JsonMapper.shared().readTree(page.split("id=\"data\">", 2)[1].split("</script>", 2)[0]);
+    }
+
+    @Test
+    void allFormsGiveTheSameWinnersFiguresAndDoubts() throws IOException {
+        Set<String> seen = new HashSet<>();
+        for (int seed = 0; seed < Effort.cases(12, 240); seed++) {
+            String scenario = (seed % 2 == 0 ? GAME : PROTOCOL + CHURN + ", ") + RIVALS
+                    + List.of("k: 2", "k: [1, 3]", "k: 1..5").get(seed % 3)
+                    + (seed % 4 < 2 ? "" : ", compare: {by: path-cost}")
+                    + ", seeds: " + (seed % 5 == 0 ? 1 : 4) + ", seed: " + seed;
+            JsonNode document = json(run(scenario));
+            JsonNode answer = document.path("answer");
+            assertEquals(answer, json("compare", results()).path("answer"), scenario);
+            assertEquals(answer.get("note_data"), document.path("note_data"), scenario);
+            JsonNode report = report();
+            // Only the report has a sentence on each setting, however many there are.
+            String sentences = report.findValuesAsString("sentence").toString();
+            DOUBTS.stream().filter(sentences::contains).forEach(seen::add);
+            for (String form : List.of(
+                    flat(Run.egoist(run(scenario))),
+                    flat(Run.inTerminal(80, run(scenario))),
+                    flat(Run.egoist("compare", results())),
+                    flat(Run.inTerminal(200, "compare", results())),
+                    report.at("/answer/settings").toString() + report.at("/notes/open"))) {
+                String where = scenario + ": " + form;
+                for (String doubt : DOUBTS) {
+                    assertEquals(sentences.contains(doubt), form.contains(doubt), doubt + " in " + where);
+                    assertEquals(
+                            sentences.contains(doubt),
+                            answer.path("summary").toString().contains(doubt),
+                            where);
+                }
+                assertPresents(answer, form, where);
+            }
+        }
+        assertTrue(seen.size() >= 2, seen::toString);
+    }
+
+    private static void assertPresents(JsonNode answer, String form, String where) {
+        for (JsonNode note : answer.path("note_data")) {
+            String statement = note.path("note").asString().split("[;.] ", 2)[0];
+            assertEquals(note.path("matters").asBoolean(), form.contains(statement), statement + " in " + where);
+        }
+        for (JsonNode value : answer.path("values")) {
+            assertTrue(
+                    Stream.of(0, 1, 2, 3)
+                            .map(decimals -> Numbers.fixed(value.path("mean").asDouble(), decimals))
+                            .anyMatch(mean -> form.matches(".*[ \"]" + Pattern.quote(mean) + "[^.0-9].*")),
+                    value + " in " + where);
+        }
+        for (String policy : answer.path("values").findValuesAsString("policy")) {
+            boolean wins = answer.path("values")
+                    .valueStream()
+                    .anyMatch(value -> value.path("policy").asString().equals(policy)
+                            && value.path("verdict").asString().equals("best"));
+            // The star follows the name in a table, and a mean in a grid.
+            assertEquals(wins, form.matches(".*" + policy + "( |[-+ .0-9?!]*[0-9])\\*.*"), policy + " in " + where);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "churn: none|cost",
+                CHURN + "|path-cost",
+                "faults: {fault: partition, peers: 0-2, from: 2m, until: 3m}|path-cost",
+                "groups: {phones: {share: 30%, " + CHURN + "}}|path-cost",
+                CHURN + ", penalty: 0|cost",
+                CHURN + ", sweep: {penalty: [900, 5000]}|cost",
+                CHURN + ", compare: {among: policy}|cost"
+            })
+    void churnAndFaultsChangeTheDefaultQuestionButNoExitCode(String keys, String figure) throws IOException {
+        JsonNode run = json(run(PROTOCOL + RIVALS + "k: 3, seeds: 2, " + keys));
+        assertEquals(figure, run.at("/answer/question/by").asString());
+        assertEquals(
+                "cost",
+                json("compare", results(), "--against=k-closest")
+                        .path("quantity")
+                        .asString());
+        assertEquals(
+                "cost", json("compare", results(), results()).path("quantity").asString());
+        assertEquals(json("compare", results(), "--figure=efficiency"), json("compare", results(), "--by=efficiency"));
+    }
+
+    @Test
+    void aPipeKeepsItsRowsAndColumns() throws IOException {
+        String out = flat(Run.egoist(run(PROTOCOL + CHURN + ", k: 2, seeds: 2, policies: [k-regular, best-response]")));
+        assertTrue(
+                out.contains(
+                        "| k | policy | links | cost with penalty | ratio to BR | paths only | no path % | rewired | verdict | delivered % |"),
+                out);
+        assertTrue(out.indexOf("| k-regular") < out.indexOf("| best-response"), out);
+    }
+
+    @Test
+    void theBusiestPeerStandsBesideTheCost() throws IOException {
+        String scenario = GAME + "seeds: 2, k: [2, 3], policies: [k-regular, full-mesh]";
+        assertEquals(
+                List.of(2, 15, 3, 15),
+                json(run(scenario)).findValues("max_in_degree").stream()
+                        .map(JsonNode::asInt)
+                        .toList());
+        String grid = flat(Run.inTerminal(80, run(scenario)));
+        assertTrue(grid.matches(".* max links k-regular .* 2-3 full-mesh .*\\^ 15 .*"), grid);
+        String piped = flat(Run.egoist(run(scenario)));
+        assertTrue(piped.matches(".*\\| max links \\| \\+.*\\| bound \\| 15 \\|.*"), piped);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "seeds: 2, k: 2..6, policies: [k-random]|k-random: the cost ranges from \\S+ ms \\(k = 6\\) to \\S+ ms \\(k = 2\\)",
+                "seeds: 2, k: 2..6, policies: [full-mesh, k-random]|k-random: the cost ranges from",
+                "seeds: 9, k: 2, policies: [direct, one-relay]|one-relay has the lowest cost",
+                "seeds: 2, k: 2, policies: [direct, one-relay, k-random]|k-random is the only one that can be ranked",
+                "seeds: 1, k: 2..6, policies: [k-random, best-response]|One seed allows no test. Of 5 settings, best-response leads in 5"
+            })
+    void smallStudiesGetAnAnswer(String keys, String expected) throws IOException {
+        String out = flat(Run.inTerminal(80, run(GAME + keys)));
+        assertTrue(Pattern.compile(expected).matcher(out).find(), out);
+        assertFalse(out.contains("no clear winner") || out.contains("not significant"), out);
+    }
+
+    @Test
+    void aKindOfNoteAppearsOnceAndAMinorOneNeedsDetails() throws IOException {
+        String scenario =
+                GAME + "seeds: 2, k: [2, 4], policies: [k-random, perigee-subset, scramble, gossipsub, bitcoin]";
+        List<String> kinds = json(run(scenario)).path("note_data").findValuesAsString("kind");
+        assertEquals(kinds.stream().distinct().toList(), kinds);
+        assertTrue(kinds.containsAll(List.of("small-degree", "lost-links", "knowledge")), kinds::toString);
+        for (String format : List.of("--format=csv", "--format=json")) {
+            assertFalse(Run.egoist(run(scenario, format)).err().contains("knows"));
+            assertFalse(Run.egoist("compare", results(), format).err().contains("knows"));
+            assertTrue(Run.egoist(run(scenario, format, "--details")).err().contains("knows"));
+            assertTrue(
+                    Run.egoist("compare", results(), format, "--details").err().contains("knows"));
+        }
+    }
+}
