@@ -384,10 +384,6 @@ public final class Node implements NodeView, AutoCloseable {
         return transport.endpoints();
     }
 
-    private NodeSnapshot now() {
-        return snapshots.now(driver);
-    }
-
     @Override
     public NodeStatus status() {
         return snapshots.status(settings, config, driver, leaving);
@@ -395,7 +391,7 @@ public final class Node implements NodeView, AutoCloseable {
 
     @Override
     public List<Member> members() {
-        return now().members();
+        return snapshots.now(driver).members();
     }
 
     @Override
@@ -430,17 +426,17 @@ public final class Node implements NodeView, AutoCloseable {
 
     @Override
     public List<Link> links() {
-        return now().links();
+        return snapshots.now(driver).links();
     }
 
     @Override
     public List<Announced> database() {
-        return now().database();
+        return snapshots.now(driver).database();
     }
 
     @Override
     public int ringLinks() {
-        return now().ringLinks();
+        return snapshots.now(driver).ringLinks();
     }
 
     @Override
@@ -485,7 +481,7 @@ public final class Node implements NodeView, AutoCloseable {
 
     @Override
     public LocalHealth localHealth() {
-        int patience = now().peer().patience();
+        int patience = snapshots.now(driver).peer().patience();
         return new LocalHealth(driver.lateMicros(), driver.stalledMicros(), patience);
     }
 

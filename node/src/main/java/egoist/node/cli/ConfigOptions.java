@@ -8,6 +8,7 @@ import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
 import egoist.node.config.NodeFormat;
 import egoist.node.config.internal.ConfigSource;
+import egoist.node.doctor.internal.DegreeNotes;
 import egoist.node.fleet.internal.PackageLayout;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +63,8 @@ final class ConfigOptions implements ConfigSource {
     static void addFlags(CommandSpec command) {
         Set<String> switches = NodeFormat.switches();
         for (NodeFormat.Setting setting : NodeFormat.settings()) {
-            String value = setting.defaultValue().isEmpty() ? "" : " (default: " + setting.defaultValue() + ")";
+            String value =
+                    setting.defaultValue().isEmpty() ? "" : " (default: " + defaultIn(command.name(), setting) + ")";
             command.addOption(OptionSpec.builder(setting.flag())
                     .type(String.class)
                     .paramLabel("VALUE")
@@ -72,6 +74,18 @@ final class ConfigOptions implements ConfigSource {
                     .description((setting.description() + value).replace("%", "%%"))
                     .build());
         }
+    }
+
+    /** Describes the value that a setting gets if a command is not given its flag. */
+    private static String defaultIn(String command, NodeFormat.Setting setting) {
+        return switch (command + " " + setting.flag()) {
+            case "invite --k" ->
+                DegreeNotes.BOTH_WAYS_DEGREE + ", or " + setting.defaultValue() + " with --policy or another metric";
+            case "invite --policy" ->
+                setting.defaultValue() + ", with links both ways if the metric is delay and k is at least 4";
+            case "join --k", "join --policy", "join --metric" -> "the inviter's";
+            default -> setting.defaultValue();
+        };
     }
 
     @Override

@@ -4,13 +4,16 @@ import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.cli.Version;
 import egoist.cli.internal.Terminal;
+import egoist.config.GivenSetting;
 import egoist.node.Endpoint;
 import egoist.node.FileTrouble;
 import egoist.node.Node;
 import egoist.node.NodeLimits;
 import egoist.node.NodeSettings;
 import egoist.node.config.NodeConfig;
+import egoist.node.config.NodeConfigReader;
 import egoist.node.config.NodeFormat;
+import egoist.node.config.internal.ConfigSource;
 import egoist.node.daemon.internal.LeavingView;
 import egoist.node.demo.internal.DevMessages;
 import egoist.node.demo.internal.DevStreams;
@@ -24,7 +27,6 @@ import egoist.node.identity.DenyList;
 import egoist.node.identity.Identity;
 import egoist.node.identity.OverlayKeys;
 import egoist.node.log.internal.LogSetup;
-import egoist.program.internal.NodePrograms;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.annotation.Internal;
 import java.io.IOException;
@@ -36,7 +38,9 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -93,10 +97,10 @@ public final class DevCommand implements Callable<Integer> {
 
     @Option(
             names = "--policy",
-            paramLabel = "NAME",
+            paramLabel = "POLICY",
             defaultValue = "best-response",
-            description =
-                    "Policy that chooses the links: a name, a script, a Java file or a jar (default: ${DEFAULT-VALUE}).")
+            description = "Policy that chooses the links: a name, a script, a Java file, a jar, or a scenario's entry"
+                    + " with options (default: ${DEFAULT-VALUE}).")
     private String policy;
 
     @Option(
@@ -208,15 +212,15 @@ public final class DevCommand implements Callable<Integer> {
     }
 
     private PeerRecipe recipe() {
-        PeerRecipe defaults = PeerRecipe.bestResponse(degree);
+        // The variables of a real node on this machine must not affect the trial.
+        Map<String, String> environment = new HashMap<>(System.getenv());
+        NodeFormat.settings().forEach(setting -> environment.remove(setting.variable()));
+        PeerRecipe given = ConfigSource.valid(new NodeConfigReader(environment)
+                        .read(null, List.of(GivenSetting.flag("--policy", "policy", policy))))
+                .recipe();
         try {
             PeerRecipe recipe = new PeerRecipe(
-                            degree,
-                            policy,
-                            defaults.policyParameters(),
-                            defaults.metric(),
-                            defaults.protocol(),
-                            NodePrograms.in(System.getenv()).findPolicy(policy))
+                            degree, given.policy(), given.policyParameters(), given.metric(), Map.of(), given.own())
                     .with("epoch", epoch)
                     .with("ping", "5s")
                     .with("boot-delay", "2s")

@@ -9,9 +9,9 @@ import egoist.node.cli.internal.SecretInput;
 import egoist.node.client.internal.RunningNode;
 import egoist.node.client.internal.StoredMembers;
 import egoist.node.config.NodeConfig;
+import egoist.node.config.NodeConfigReader;
 import egoist.node.config.internal.ConfigSource;
 import egoist.node.doctor.internal.AddressNotes;
-import egoist.node.doctor.internal.DegreeNotes;
 import egoist.node.doctor.internal.SecurityNotes;
 import egoist.node.files.internal.FileChanges;
 import egoist.node.fleet.internal.AdvertiseUpdate;
@@ -22,11 +22,13 @@ import egoist.node.fleet.internal.NodeSetup;
 import egoist.node.fleet.internal.PackageLayout;
 import egoist.node.fleet.internal.Replacement;
 import egoist.node.fleet.internal.TokenAddresses;
+import egoist.node.fleet.internal.TokenLinks;
 import egoist.node.identity.CertificateAuthority;
 import egoist.node.identity.Identity;
 import egoist.node.identity.IssuedIdentity;
 import egoist.node.identity.OverlayKeys;
 import egoist.node.identity.internal.AuthorityFolder;
+import egoist.node.internal.LinkSettings;
 import egoist.node.internal.NameMatching;
 import java.io.Console;
 import java.io.IOException;
@@ -191,7 +193,7 @@ final class InviteCommand implements Callable<Integer> {
                 folder = installAuthority(setup, given, new KeyFiles(authorityDirectory(), "ca"));
             }
             if (folder == null || folder.certificates().size() == 1) {
-                setup.useLinksBothWays();
+                setup.links().found();
             } else if (!setup.isGiven("policy")) {
                 Terminal.say(
                         err(),
@@ -200,13 +202,14 @@ final class InviteCommand implements Callable<Integer> {
             }
             NodeConfig config = setup.write();
             List<Endpoint> addresses = addresses(config, AddressNotes.announced(config), null);
+            TokenLinks links = TokenLinks.of(config);
             String token;
             if (folder == null) {
-                token = token(config, config.overlay(), addresses, sharedKey(config));
+                token = token(links, config.overlay(), addresses, sharedKey(config));
             } else {
                 LocalAuthority local = localAuthority(config);
                 local.inform(folder);
-                token = certifiedToken(local, folder, addresses);
+                token = certifiedToken(links, local, folder, addresses);
                 // A founder that is installed again must not admit removed members for a moment.
                 Objects.requireNonNull(invited).handOver(setup.changes());
             }
@@ -215,6 +218,9 @@ final class InviteCommand implements Callable<Integer> {
             }
             err().println("founded overlay " + config.overlay() + " as " + config.name() + "; other machines must reach"
                     + " its TCP and UDP port " + config.listen().port());
+            Terminal.say(
+                    err(),
+                    "its tokens pass on " + LinkSettings.of(config.recipe()).text());
             setup.report();
             print(token);
             setup.commit();
@@ -294,8 +300,8 @@ final class InviteCommand implements Callable<Integer> {
      */
     private void invite(NodeConfig config, boolean configured) throws IOException, GeneralSecurityException {
         Stream.concat(options.flags().keySet().stream(), options.sets().keySet().stream())
-                // Without a file, only the command line can tell the token how the overlay uses its links.
-                .filter(key -> !key.matches(LOCATING) && (configured || !key.equals("policy")))
+                // Without a file, only the command line can give the token its link settings.
+                .filter(key -> !key.matches(LOCATING) && (configured || !key.matches(TokenLinks.KEYS)))
                 .findFirst()
                 .ifPresent(key -> {
                     throw new UserError("--" + key + " applies only when founding an overlay, and this one exists. "
@@ -315,15 +321,16 @@ final class InviteCommand implements Callable<Integer> {
                 ? running.addresses()
                 : hasNode ? AddressNotes.announced(config) : List.of();
         confirmReplacement(running);
+        TokenLinks links = links(config, configured, running);
         List<Endpoint> addresses = addresses(config, own, running);
         if (guest == null) {
-            print(token(config, config.overlay(), addresses, sharedKey(config)));
+            print(token(links, config.overlay(), addresses, sharedKey(config)));
         } else {
             LocalAuthority local = localAuthority(config);
             try (AuthorityFolder folder = local.open();
                     FileChanges changes = new FileChanges(err()::println)) {
                 changes.watch(folder.files());
-                print(certifiedToken(local, folder, addresses));
+                print(certifiedToken(links, local, folder, addresses));
                 changes.keep();
             }
         }
@@ -339,6 +346,28 @@ final class InviteCommand implements Callable<Integer> {
         }
     }
 
+    /** Returns the link settings of an existing overlay, or none if this machine does not know them. */
+    private TokenLinks links(NodeConfig config, boolean configured, @Nullable RunningNode running) {
+        if (!configured
+                && config.settings().stream()
+                        .anyMatch(one -> one.path().matches(TokenLinks.KEYS)
+                                && !one.origin().isDefault())) {
+            return TokenLinks.of(config);
+        }
+        if (running != null) {
+            return TokenLinks.of(running);
+        }
+        if (configured
+                && NodeConfigReader.withoutPrograms(options.environment())
+                        .read(NodeSetup.file(options), options.given())
+                        .ok()) {
+            return TokenLinks.of(config);
+        }
+        Terminal.say(
+                err(), "note: the token has no link settings; give 'join' the members' --policy, --k and --metric");
+        return TokenLinks.NONE;
+    }
+
     private static List<Endpoint> addresses(NodeConfig config, List<Endpoint> own, @Nullable RunningNode running) {
         List<Endpoint> addresses = TokenAddresses.choose(
                 config.bootstraps(),
@@ -351,9 +380,9 @@ final class InviteCommand implements Callable<Integer> {
         return addresses;
     }
 
-    private String token(NodeConfig config, String overlay, List<Endpoint> addresses, Invitation.Secret secret) {
+    private String token(TokenLinks links, String overlay, List<Endpoint> addresses, Invitation.Secret secret) {
         try {
-            Invitation invitation = new Invitation(overlay, addresses, secret, DegreeNotes.isBothWays(config.recipe()));
+            Invitation invitation = new Invitation(overlay, addresses, secret, links);
             err().println("the token leads to " + AddressNotes.text(addresses));
             if (addresses.stream().allMatch(one -> AddressNotes.isLocal(one.host()))) {
                 Terminal.say(
@@ -389,7 +418,8 @@ final class InviteCommand implements Callable<Integer> {
         return new LocalAuthority(authorityDirectory(), authorityPasswordFile, config);
     }
 
-    private String certifiedToken(LocalAuthority local, AuthorityFolder folder, List<Endpoint> addresses)
+    private String certifiedToken(
+            TokenLinks links, LocalAuthority local, AuthorityFolder folder, List<Endpoint> addresses)
             throws IOException, GeneralSecurityException {
         Replacement member =
                 Replacement.issue(local, folder, Objects.requireNonNull(guest), CaCreateCommand.term(days), err());
@@ -404,6 +434,6 @@ final class InviteCommand implements Callable<Integer> {
         err().println("the token is the identity of " + guest + " ("
                 + member.identity().id() + "), for one machine; 'egoist node remove " + guest + "' revokes it");
         IssuedIdentity issued = new IssuedIdentity(member.identity(), local.trusted());
-        return token(local.config(), local.authority().overlay(), addresses, new Invitation.Certified(issued));
+        return token(links, local.authority().overlay(), addresses, new Invitation.Certified(issued));
     }
 }

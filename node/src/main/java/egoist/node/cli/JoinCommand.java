@@ -17,6 +17,7 @@ import egoist.node.doctor.internal.AddressNotes;
 import egoist.node.doctor.internal.SecurityNotes;
 import egoist.node.fleet.internal.Invitation;
 import egoist.node.fleet.internal.JoinWait;
+import egoist.node.fleet.internal.LinkSetup;
 import egoist.node.fleet.internal.NameClaim;
 import egoist.node.fleet.internal.NodeRunner;
 import egoist.node.fleet.internal.NodeSetup;
@@ -50,7 +51,8 @@ import tools.jackson.databind.JsonNode;
                 "Joins an overlay with a token from 'invite', which it reads from standard input. Writes node.yaml"
                         + " (or the file given with -c) with the settings on the command line, writes the secrets beside it,"
                         + " and starts the node in the background, or through its service. An existing node.yaml keeps its rules and comments,"
-                        + " and its node is restarted.",
+                        + " and its node is restarted. The node gets the inviter's policy, k, metric and protocol settings,"
+                        + " except those that its own flags or file set.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
@@ -132,11 +134,11 @@ final class JoinCommand implements Callable<Integer> {
             if (invitation.secret() instanceof Invitation.SharedKey) {
                 chooseIdentity(setup, fresh, err);
             }
-            if (invitation.bothWays() && !sameOverlay) {
-                setup.useLinksBothWays();
-            } else if (!sameOverlay && previous.filter(SecurityNotes::isChosen).isPresent()) {
-                setup.useLinksOneWay();
+            LinkSetup links = setup.links();
+            if (!sameOverlay && previous.filter(SecurityNotes::isChosen).isPresent()) {
+                links.leaveOverlay(invitation.links());
             }
+            links.join(invitation.links());
             if (!setup.isGiven("overlay.bootstrap")) {
                 List<Endpoint> known = previous.filter(before -> sameOverlay)
                         .map(NodeConfig::bootstraps)
@@ -163,6 +165,7 @@ final class JoinCommand implements Callable<Integer> {
                     keepsIdentity && NameMatching.same(previous.orElseThrow().name(), config.name());
             String result = noStart ? "" : start(setup, config, returns, err);
             setup.commit();
+            links.report(invitation.links(), config, NodeSetup.file(options)).forEach(line -> Terminal.say(err, line));
             setup.report();
             if (!result.isEmpty()) {
                 spec.commandLine().getOut().println(result);

@@ -45,6 +45,8 @@ public final class NodeFormat {
     /** The default port of the HTTP API. */
     public static final int API_PORT = 61224;
 
+    private static final Parameter LABEL = Parameter.text("as", null, "a scenario's label, which a node ignores");
+
     private static final String PREFIX = "EGOIST_";
 
     /** Settings that a running node reloads on SIGHUP. All others need a restart. */
@@ -139,7 +141,7 @@ public final class NodeFormat {
                                 "maximum number of neighbours that this node chooses; k / 2, rounded down, if links are used both ways")),
                 new Key(
                         "policy",
-                        new Shape.Selected(POLICIES, "policy", List.of(), programs.policies()),
+                        new Shape.Selected(POLICIES, "policy", List.of(LABEL), programs.policies()),
                         "best-response",
                         false,
                         "policy that chooses the neighbours"),

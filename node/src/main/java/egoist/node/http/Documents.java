@@ -21,7 +21,6 @@ import egoist.node.view.PathHistory;
 import egoist.node.view.RoundTrip;
 import egoist.node.view.Traffic;
 import egoist.node.view.Ways;
-import egoist.node.view.internal.MixedMetrics;
 import egoist.protocol.PeerStatus;
 import egoist.protocol.message.Leaving;
 import egoist.protocol.policy.WiringPolicy;
@@ -33,7 +32,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -118,7 +116,7 @@ final class Documents {
         long upSeconds = Math.max(0, Duration.between(started, Instant.now()).toSeconds());
         document.put("uptimeSeconds", upSeconds);
         document.put("policy", status.policy());
-        policyDetails(document, view.linkSettings().get(status.id()));
+        LinkSettingsDocuments.policyDetails(document, view.linkSettings().get(status.id()));
         view.policyRecords().forEach(document.putObject("policyRecords")::put);
         document.put("metric", status.metric());
         document.put("unit", unit());
@@ -130,28 +128,6 @@ final class Documents {
         traffic(document.putObject("traffic"));
         new ReachDocuments(view.members()).status(document);
         return document;
-    }
-
-    private static void policyDetails(ObjectNode document, @Nullable LinkSettings settings) {
-        if (settings == null) {
-            return;
-        }
-        document.put("bothWays", settings.bothWays());
-        if (settings.hasOptions()) {
-            document.put("policyEntry", settings.policy().yaml());
-            settings.policy().options().forEach(document.putObject("policyOptions")::putPOJO);
-        }
-    }
-
-    private static void linkSettings(ObjectNode member, @Nullable LinkSettings settings) {
-        if (settings == null) {
-            member.put("policy", LinkSettings.UNKNOWN).put("metric", LinkSettings.UNKNOWN);
-        } else {
-            member.put("policy", settings.policy().name())
-                    .put("metric", settings.metric())
-                    .put("k", settings.degree());
-            policyDetails(member, settings);
-        }
     }
 
     static void problems(ObjectNode document, List<NodeProblem> problems) {
@@ -251,7 +227,7 @@ final class Documents {
             if (certificate != null) {
                 member.put("certificateEnds", certificate.expiry().toString()).put("guest", !certificate.renewable());
             }
-            linkSettings(member, stated.get(known.id()));
+            LinkSettingsDocuments.member(member, stated.get(known.id()));
             rule(member, known.id(), known.name());
             reach.member(member, known.id());
         }
@@ -302,7 +278,7 @@ final class Documents {
     ObjectNode lsdb(OverlayPicture snapshot, int only) {
         ObjectNode document = document().put("unit", unit());
         ArrayNode origins = document.putArray("origins");
-        Set<String> foreign = withOtherMetric();
+        Set<String> foreign = LinkSettingsDocuments.withOtherMetric(view);
         for (Announced announced : view.database()) {
             int position = snapshot.position(announced.origin());
             if (only >= 0 && position != only) {
@@ -326,15 +302,6 @@ final class Documents {
             }
         }
         return document;
-    }
-
-    /** Returns the ids of the members whose announced costs this node has replaced. */
-    private Set<String> withOtherMetric() {
-        String own = view.status().metric();
-        return view.linkSettings().entrySet().stream()
-                .filter(member -> !member.getValue().metric().equals(own))
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
     }
 
     ObjectNode graph() {
@@ -445,9 +412,7 @@ final class Documents {
         name(document.putObject("from"), snapshot, from, id(snapshot, from));
         name(document.putObject("to"), snapshot, to, id(snapshot, to));
         RoundTrip.between(snapshot, from, to, view.status().metric())
-                .filter(trip -> trip.how().equals("measured")
-                        || trip.micros() < MixedMetrics.standInCost("delay")
-                        || withOtherMetric().isEmpty())
+                .filter(trip -> !LinkSettingsDocuments.isNominal(trip, view))
                 .ifPresent(trip -> document.put("rttMicros", trip.micros()).put("how", trip.how()));
         return document;
     }

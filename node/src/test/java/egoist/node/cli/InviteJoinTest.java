@@ -8,21 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.node.Await;
 import egoist.node.Endpoint;
-import egoist.node.Loopback;
 import egoist.node.Node;
 import egoist.node.NodeSettings;
-import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
 import egoist.node.config.Secrets;
 import egoist.node.daemon.internal.Reload;
-import egoist.node.doctor.internal.DegreeNotes;
 import egoist.node.fleet.internal.Invitation;
 import egoist.node.identity.GlobalId;
 import egoist.node.identity.internal.RenewalIssuer;
 import egoist.node.stream.rule.Audience;
-import egoist.protocol.PeerRecipe;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -36,7 +31,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,41 +39,7 @@ import org.slf4j.helpers.NOPLogger;
 /** Tests the files that {@code invite} and {@code join} write. The nodes run in this process. */
 @Timeout(600)
 @Tag("slow")
-class InviteJoinTest {
-    @TempDir
-    private Path directory;
-
-    private Path file(String machine) {
-        return directory.resolve(machine).resolve("node.yaml");
-    }
-
-    private CommandRun run(String command, String machine, String input, String... flags) {
-        List<String> words = new ArrayList<>(
-                List.of(command, "--no-start", "-c", file(machine).toString()));
-        if (Files.notExists(file(machine))) {
-            words.addAll(
-                    List.of("--listen=" + Loopback.freeEndpoint(), "--api.listen=", "--protocol.boot-delay=300ms"));
-        }
-        words.addAll(List.of(flags));
-        return CommandRun.reading(input.getBytes(StandardCharsets.UTF_8), words.toArray(String[]::new));
-    }
-
-    private String invite(String machine, String... flags) {
-        CommandRun run = run("invite", machine, "", flags);
-        assertEquals(0, run.code(), run.err());
-        assertEquals(1, run.out().lines().count(), "only the token is on standard output");
-        return run.out();
-    }
-
-    private void join(String machine, String token, String... flags) {
-        CommandRun run = run("join", machine, token, flags);
-        assertEquals(0, run.code(), run.err());
-    }
-
-    private NodeConfig config(String machine) {
-        return new NodeConfigReader(Map.of()).read(file(machine), List.of()).orThrow();
-    }
-
+class InviteJoinTest extends InvitingMachines {
     private Node start(String machine) throws IOException {
         return Node.start(config(machine).nodeSettings(NodeSettings.Role.MEMBER));
     }
@@ -95,10 +55,6 @@ class InviteJoinTest {
             }
         }
         return found;
-    }
-
-    private static void assertRefused(CommandRun run, String expected) {
-        assertTrue(run.code() != 0 && run.err().contains(expected) && run.out().isEmpty(), run.toString());
     }
 
     @Test
@@ -136,43 +92,6 @@ class InviteJoinTest {
         assertRefused(run("invite", "d", "", "--for=e"), "does not use certificates: omit --for");
     }
 
-    private String links(String machine) {
-        PeerRecipe recipe = config(machine).recipe();
-        return (DegreeNotes.isBothWays(recipe) ? "both ways " : "one way ") + recipe.degree();
-    }
-
-    @Test
-    void aNewOverlayUsesItsLinksBothWaysAndTellsThoseWhoJoin() {
-        join("b", invite("a"));
-        join("c", invite("b"), "--k=8");
-        join("d", invite("c"), "--k=3");
-        join("e", invite("a"), "--policy=best-response");
-        assertEquals(
-                List.of("both ways 6", "both ways 6", "both ways 8", "one way 3", "one way 5"),
-                Stream.of("a", "b", "c", "d", "e").map(this::links).toList());
-    }
-
-    @Test
-    void anOverlayWithOneWayLinksKeepsThemUntilEachMemberIsSwitched() throws IOException {
-        join("b", invite("a", "--policy=best-response"));
-        assertEquals("one way 5", links("b"));
-        join("a", invite("a"), "--policy=" + DegreeNotes.BOTH_WAYS_POLICY, "--k=6");
-        join("b", invite("a"));
-        join("c", invite("a"));
-        assertEquals(List.of("one way 5", "both ways 6"), List.of(links("b"), links("c")));
-    }
-
-    @Test
-    void aMemberThatMovesToAnotherOverlayTakesItsLinks() {
-        String bothWays = invite("a");
-        String oneWay = invite("z", "--policy=best-response");
-        join("b", bothWays);
-        join("b", oneWay);
-        assertEquals("one way 5", links("b"));
-        join("b", bothWays);
-        assertEquals("both ways 6", links("b"));
-    }
-
     @Test
     void aNewIdentityIsToldThatItsStoreEnds() throws IOException {
         String token = invite("a", "--for=b");
@@ -181,14 +100,6 @@ class InviteJoinTest {
         assertFalse(run("join", "b", token).err().contains("messages.db"));
         assertTrue(
                 run("join", "b", invite("a", "--for=b")).err().contains("messages.db belongs to the earlier member"));
-    }
-
-    @Test
-    void theValuesOfThePackagesExampleAreNoChoice() throws IOException {
-        Files.createDirectories(directory.resolve("a"));
-        Files.copy(Path.of("packaging/node.yaml"), file("a"));
-        invite("a", "--advertise=a.example");
-        assertEquals("both ways 6", links("a"));
     }
 
     private long days(String machine) throws IOException {
@@ -332,7 +243,7 @@ class InviteJoinTest {
                         .filter(line -> line.startsWith("#"))
                         .toList(),
                 Files.readAllLines(file("b")).stream()
-                        .filter(line -> line.startsWith("#"))
+                        .filter(line -> line.startsWith("#") && !line.startsWith("# inherited"))
                         .toList());
         for (String secret : List.of("b/node.yaml", "b/b.p12", "b/b.password", "b/ca.crt", "b/deny-list", "a/a.p12")) {
             assertEquals(

@@ -222,16 +222,6 @@ class NodeCommandTest {
     }
 
     @Test
-    void statusAndMembersShowWhoRunsWhat() {
-        run("status");
-        assertTrue(out.toString().contains(", links one-way, every"), out.toString());
-        run("members");
-        String table = out.toString().replaceAll(" +", " ");
-        assertTrue(table.contains("6 delay both-ways {policy: bounded-best-response, redundancy: 0.02}\n"), table);
-        assertTrue(table.contains("unknown unknown unknown unknown\n"), table);
-    }
-
-    @Test
     void statusShowsWhatThePolicyHasRecorded() {
         assertEquals(ExitCodes.OK, run("status"));
         assertTrue(out.toString().contains("recorded estimate = 12.5"), out.toString());

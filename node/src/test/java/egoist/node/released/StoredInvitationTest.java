@@ -15,6 +15,7 @@ import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
 import egoist.node.config.Secrets;
 import egoist.node.fleet.internal.Invitation;
+import egoist.node.fleet.internal.TokenLinks;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -110,8 +111,9 @@ class StoredInvitationTest {
     @Test
     void theStoredKeyTokenIsStillWrittenAndRead() throws IOException {
         String token = Files.readString(folder.resolve("key/token"));
-        assertEquals(
-                token.strip(), run("", "invite", "key/server", "--api.listen=").strip());
+        Invitation now = Invitation.parse(run("", "invite", "key/server", "--api.listen="));
+        assertEquals(token.strip(), new Invitation(now.overlay(), now.addresses(), now.secret()).token());
+        assertEquals(new TokenLinks(false, Map.of("policy.policy", "best-response", "k", "5")), now.links());
         run(token, "join", "new", "--name=new");
         assertEquals(-1, Files.mismatch(folder.resolve("key/server/overlay.key"), folder.resolve("new/overlay.key")));
         assertEquals(List.of(config("key/server").listen()), config("new").bootstraps());

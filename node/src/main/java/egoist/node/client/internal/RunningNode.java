@@ -71,6 +71,11 @@ public final class RunningNode {
                 .toList();
     }
 
+    /** Returns the document with the settings in effect. */
+    public JsonNode config() {
+        return client.get("/v1/config");
+    }
+
     /** Returns the members that the node knows, including itself. */
     public List<JsonNode> members() {
         return client.get("/v1/members").path("members").valueStream().toList();

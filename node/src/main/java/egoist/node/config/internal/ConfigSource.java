@@ -74,7 +74,7 @@ public interface ConfigSource {
     }
 
     /** Returns a path as one word for the shell, without the single quotes that surround commands in messages. */
-    private static String word(Path path) {
+    static String word(Path path) {
         return path.toString().replaceAll("[^\\p{L}\\p{N}/._+-]", "\\\\$0");
     }
 }

@@ -28,7 +28,7 @@ final class ConfigFile {
     private static final Pattern NOT_TEXT = Pattern.compile("(?i)[0-9][^ :]*|true|false|null");
 
     private final Path path;
-    private final YamlEditor editor;
+    private YamlEditor editor;
 
     /** Reads the file, or begins a new text if there is no such file. */
     ConfigFile(Path path) {
@@ -54,9 +54,29 @@ final class ConfigFile {
         return checked(() -> editor.get(key)).isPresent();
     }
 
-    /** Returns whether a setting at the top level is still as {@link #setYaml} would write it. */
+    /** Returns whether a setting is still as {@link #setYaml} would write it. */
     boolean isWrittenAs(String key, String value) {
-        return editor.text().lines().anyMatch((key + ": " + value)::equals);
+        return get(key).equals(Optional.of(value)) || editor.text().lines().anyMatch((key + ": " + value)::equals);
+    }
+
+    /** Returns the rest of the comment line that begins with a prefix. */
+    Optional<String> comment(String prefix) {
+        return editor.text()
+                .lines()
+                .filter(line -> line.startsWith(prefix))
+                .map(line -> line.substring(prefix.length()))
+                .findFirst();
+    }
+
+    /** Replaces that comment with one at the end of the text, or with none if the rest is empty. */
+    void setComment(String prefix, String rest) {
+        if (comment(prefix).orElse("").equals(rest)) {
+            return;
+        }
+        String others = editor.text().replaceAll("(?m)^" + Pattern.quote(prefix) + ".*\\R?", "");
+        String newline = others.contains("\r\n") ? "\r\n" : others.contains("\r") ? "\r" : "\n";
+        editor = new YamlEditor(
+                rest.isEmpty() ? others : others + (others.endsWith(newline) ? "" : newline) + prefix + rest + newline);
     }
 
     /** Returns the file that a setting names. */

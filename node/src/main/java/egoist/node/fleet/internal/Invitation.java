@@ -20,10 +20,9 @@ import java.util.List;
  *
  * @param overlay the name of the overlay
  * @param addresses the members to join through
- * @param bothWays whether the overlay uses its links both ways. This is a flag in the token's header, so that earlier
- *     versions can still join, with one-way links.
+ * @param links how the inviter links. It is in the token's flags and appendix, so that earlier versions can still join.
  */
-public record Invitation(String overlay, List<Endpoint> addresses, Secret secret, boolean bothWays) {
+public record Invitation(String overlay, List<Endpoint> addresses, Secret secret, TokenLinks links) {
     /** The maximum number of addresses. */
     public static final int MAX_ADDRESSES = 8;
 
@@ -73,9 +72,9 @@ public record Invitation(String overlay, List<Endpoint> addresses, Secret secret
         }
     }
 
-    /** Creates an invitation to an overlay with one-way links. */
+    /** Creates an invitation without link settings. */
     public Invitation(String overlay, List<Endpoint> addresses, Secret secret) {
-        this(overlay, addresses, secret, false);
+        this(overlay, addresses, secret, TokenLinks.NONE);
     }
 
     /** Returns whether a token can hold an address. */
@@ -95,7 +94,7 @@ public record Invitation(String overlay, List<Endpoint> addresses, Secret secret
      * @throws IllegalArgumentException if the secret is too large for a token
      */
     public String token() {
-        return TokenText.encode(encode(), bothWays ? BOTH_WAYS_FLAG : 0);
+        return TokenText.encode(encode(), links.bothWays() ? BOTH_WAYS_FLAG : 0, links.encode());
     }
 
     /** Returns the contents of the token. */
@@ -128,7 +127,11 @@ public record Invitation(String overlay, List<Endpoint> addresses, Secret secret
     public static Invitation parse(String text) {
         TokenText.Decoded token = TokenText.decode(text);
         Invitation plain = decode(token.contents());
-        return new Invitation(plain.overlay, plain.addresses, plain.secret, (token.flags() & BOTH_WAYS_FLAG) != 0);
+        return new Invitation(
+                plain.overlay,
+                plain.addresses,
+                plain.secret,
+                TokenLinks.decode((token.flags() & BOTH_WAYS_FLAG) != 0, token.appendix()));
     }
 
     /**
@@ -151,8 +154,12 @@ public record Invitation(String overlay, List<Endpoint> addresses, Secret secret
             require(in.available() == 0, "it has extra contents");
             return new Invitation(overlay, addresses, secret);
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                    "the token is intact, but its contents are not valid: get a new one from 'egoist node invite'", e);
+            throw invalidContents(e);
         }
+    }
+
+    static IllegalArgumentException invalidContents(Exception cause) {
+        return new IllegalArgumentException(
+                "the token is intact, but its contents are not valid: get a new one from 'egoist node invite'", cause);
     }
 }

@@ -1,64 +1,176 @@
 package egoist.node.fleet.internal;
 
-import egoist.cli.internal.Terminal;
 import egoist.node.config.NodeConfig;
+import egoist.node.config.NodeFormat;
+import egoist.node.config.internal.ConfigSource;
 import egoist.node.doctor.internal.DegreeNotes;
-import java.io.PrintWriter;
+import egoist.node.internal.LinkSettings;
+import egoist.node.internal.PolicyEntry;
+import egoist.program.internal.NodePrograms;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Configures links that are used both ways, unless the operator has chosen how the node links. */
-final class LinkSetup {
-    /** With a smaller k, a node would open only one link. */
+/** Writes a node's link settings: each one that the operator has not chosen gets the overlay's value. */
+public final class LinkSetup {
+    /** With a smaller k, a node that uses its links both ways would open only one. */
     private static final int MIN_DEGREE = 4;
 
-    private LinkSetup() {}
+    private static final TokenLinks NEW_OVERLAY = new TokenLinks(
+            true,
+            Map.of("policy.policy", "best-response", "policy.links", "both-ways", "k", DegreeNotes.BOTH_WAYS_DEGREE));
+
+    /** Begins the comment that repeats the inherited settings, so that an edited one counts as the operator's. */
+    private static final String INHERITED = "# inherited from the overlay: ";
+
+    private final ConfigFile text;
+    private final NodeConfig given;
+    private final boolean example;
+    private final Map<String, String> defaults = new HashMap<>();
 
     /**
-     * Writes the policy and its k.
-     *
      * @param given the settings of the command line and the environment
      * @param example whether the text is the package's example, whose values nobody has chosen
      */
-    static void useBothWays(ConfigFile text, NodeConfig given, boolean example, PrintWriter err) {
-        Optional<String> degree = chosen("k", "5", text, given, example);
-        if (chosen("policy", given.recipe().policy(), text, given, example).isPresent()
-                || !chosen("metric", "delay", text, given, example)
-                        .orElse("delay")
-                        .equals("delay")) {
-            return;
-        }
-        if (degree.filter(k -> k.matches("[0-9]") && Integer.parseInt(k) < MIN_DEGREE)
-                .isPresent()) {
-            Terminal.say(err, "note: this node uses its links one way, because k is less than " + MIN_DEGREE);
-            return;
-        }
-        text.setYaml("policy", DegreeNotes.BOTH_WAYS_POLICY);
-        if (degree.isEmpty()) {
-            text.set("k", DegreeNotes.BOTH_WAYS_DEGREE);
+    LinkSetup(ConfigFile text, NodeConfig given, boolean example) {
+        this.text = text;
+        this.given = given;
+        this.example = example;
+        NodeFormat.settings().forEach(setting -> defaults.put(setting.path(), setting.defaultValue()));
+    }
+
+    /** Writes the settings of a new overlay, unless the operator's choices rule them out. */
+    public void found() {
+        boolean fewLinks = chosen("k")
+                .filter(k -> k.matches("[0-9]") && Integer.parseInt(k) < MIN_DEGREE)
+                .isPresent();
+        if (chosen("policy").isEmpty() && chosen("metric").orElse("delay").equals("delay") && !fewLinks) {
+            inherit(NEW_OVERLAY);
         }
     }
 
-    /** Removes the settings of {@link #useBothWays}, unless the command line has them. */
-    static void useOneWay(ConfigFile text, Predicate<String> isGiven, PrintWriter err) {
-        if (!isGiven.test("policy") && text.isWrittenAs("policy", DegreeNotes.BOTH_WAYS_POLICY)) {
-            text.remove("policy");
-            if (!isGiven.test("k") && text.get("k").equals(Optional.of(DegreeNotes.BOTH_WAYS_DEGREE))) {
-                text.remove("k");
+    /** Writes the settings of a token. One of an earlier version can only ask for those of a new overlay. */
+    public void join(TokenLinks inviter) {
+        if (!inviter.values().isEmpty()) {
+            inherit(inviter);
+        } else if (inviter.bothWays()) {
+            found();
+        }
+    }
+
+    private void inherit(TokenLinks overlay) {
+        Map<String, String> inherited = inherited();
+        overlay.accepted().forEach((key, value) -> {
+            if (chosen(key).isEmpty()) {
+                text.setYaml(key, value);
+                inherited.put(key, value);
             }
-            Terminal.say(err, "note: this node now uses its links one way, as the new overlay does");
-        }
+        });
+        markInherited(inherited);
     }
 
-    /** Returns the value that the operator has given a setting. */
-    private static Optional<String> chosen(
-            String key, String exampleValue, ConfigFile text, NodeConfig given, boolean example) {
+    /** Removes what the node has inherited from an earlier overlay, unless the next one has the same. */
+    public void leaveOverlay(TokenLinks next) {
+        Map<String, String> kept = new LinkedHashMap<>();
+        inherited().forEach((key, value) -> {
+            if (value.equals(next.stated().get(key))) {
+                kept.put(key, value);
+            } else {
+                text.remove(key);
+            }
+        });
+        markInherited(kept);
+    }
+
+    private void markInherited(Map<String, String> settings) {
+        text.setComment(
+                INHERITED,
+                settings.entrySet().stream()
+                        .map(one -> one.getKey() + "=" + one.getValue())
+                        .collect(Collectors.joining("; ")));
+    }
+
+    /** Returns the inherited settings that the operator has not changed. */
+    private Map<String, String> inherited() {
+        // Versions up to 0.11 wrote only these two, and no comment.
+        String earlier = text.isWrittenAs("policy", DegreeNotes.BOTH_WAYS_POLICY)
+                ? "policy=" + DegreeNotes.BOTH_WAYS_POLICY + "; k=" + DegreeNotes.BOTH_WAYS_DEGREE
+                : "";
+        Map<String, String> unchanged = new LinkedHashMap<>();
+        for (String setting : text.comment(INHERITED).orElse(earlier).split("; ", -1)) {
+            String[] parts = setting.split("=", 2);
+            if (parts.length == 2 && given(parts[0]).isEmpty() && text.isWrittenAs(parts[0], parts[1])) {
+                unchanged.put(parts[0], parts[1]);
+            }
+        }
+        return unchanged;
+    }
+
+    /** Returns the value that the command line, the environment or the file gives a setting. */
+    private Optional<String> chosen(String key) {
+        // An entry with options has its name under policy.policy or metric.metric.
+        String written = text.has(key + "." + key) ? key + "." + key : key;
+        return given(key)
+                .or(() -> text.get(written)
+                        .filter(value -> !example || !written.equals(key) || !value.equals(defaults.get(key))));
+    }
+
+    private Optional<String> given(String key) {
         return given.settings().stream()
-                .filter(one -> one.path().equals(key) && !one.origin().isDefault())
+                .filter(one -> (one.path() + ".").startsWith(key + ".")
+                        && !one.origin().isDefault())
                 .map(one -> one.value())
-                .findAny()
-                .or(() -> text.has(key)
-                        ? Optional.of(text.get(key).orElse("")).filter(value -> !example || !value.equals(exampleValue))
-                        : Optional.empty());
+                .findFirst();
+    }
+
+    /** Returns a line on how the configured node links, and notes on what it could not take from the token. */
+    public List<String> report(TokenLinks inviter, NodeConfig config, Path file) {
+        Map<String, String> own = TokenLinks.of(config).stated();
+        String runs = LinkSettings.of(config.recipe()).text()
+                + own.entrySet().stream()
+                        .filter(one -> one.getKey().startsWith("protocol.")
+                                && !one.getValue().equals(defaults.get(one.getKey())))
+                        .map(one -> ", " + one.getKey() + " " + one.getValue())
+                        .collect(Collectors.joining());
+        if (inviter.values().isEmpty()) {
+            return List.of("the token does not name the inviter's policy; this node runs " + runs);
+        }
+        Map<String, String> stated = inviter.stated();
+        List<String> different = Stream.concat(stated.keySet().stream(), own.keySet().stream())
+                .distinct()
+                .filter(key -> !Objects.equals(
+                        stated.getOrDefault(key, defaults.get(key)), own.getOrDefault(key, defaults.get(key))))
+                .toList();
+        List<String> lines = new ArrayList<>();
+        lines.add("links as its inviter does"
+                + (different.isEmpty() ? "" : ", except for " + String.join(", ", different)) + ": " + runs);
+        Map<String, String> accepted = inviter.accepted();
+        for (String key : different) {
+            if (key.equals("policy") && NodePrograms.isProgram(inviter.policy().name())) {
+                lines.add(programNote(inviter.policy(), config, file));
+            } else if (!Objects.equals(stated.get(key), accepted.get(key))) {
+                lines.add("note: this version does not take '" + key + ": " + stated.get(key) + "' from a token");
+            }
+        }
+        return lines.stream().map(PolicyEntry::printable).toList();
+    }
+
+    private static String programNote(PolicyEntry policy, NodeConfig config, Path file) {
+        String folder =
+                ConfigSource.word(file.toAbsolutePath().resolveSibling("").normalize());
+        return "note: a token carries no code. If you trust the inviter's " + PolicyEntry.yaml(policy.name())
+                + ", copy it to " + folder
+                + (policy.name().matches(".*\\.(java|jar)")
+                        ? " with any 'jars' that it needs"
+                        : ", run 'egoist sim allow " + folder + "'")
+                + ", set 'policy: " + policy.yaml() + "' in " + file + ", and restart the node. Until then it runs "
+                + PolicyEntry.of(config.recipe()).yaml();
     }
 }

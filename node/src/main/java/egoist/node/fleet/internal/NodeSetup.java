@@ -6,6 +6,7 @@ import egoist.cli.UserError;
 import egoist.cli.internal.Terminal;
 import egoist.config.GivenSetting;
 import egoist.config.Setting;
+import egoist.config.internal.YamlEditor;
 import egoist.node.FileTrouble;
 import egoist.node.client.internal.NodePresence;
 import egoist.node.client.internal.NodeStop;
@@ -124,7 +125,8 @@ public final class NodeSetup implements AutoCloseable {
     }
 
     private void applyCommandLine(NodeConfig given) {
-        options.flags().forEach(text::set);
+        options.flags()
+                .forEach((key, value) -> text.set(key, key.equals("policy") ? YamlEditor.onOneLine(value) : value));
         options.sets().forEach(text::setYaml);
         for (Setting setting : given.settings()) {
             if (PATHS.contains(setting.path()) && isGiven(setting.path())) {
@@ -189,14 +191,9 @@ public final class NodeSetup implements AutoCloseable {
         }
     }
 
-    /** Makes the node use its links both ways, unless the operator has chosen how it links. */
-    public void useLinksBothWays() {
-        LinkSetup.useBothWays(text, options.config(null), example, err);
-    }
-
-    /** Removes what {@link #useLinksBothWays} has written for an earlier overlay. */
-    public void useLinksOneWay() {
-        LinkSetup.useOneWay(text, this::isGiven, err);
+    /** Returns the writer of the node's link settings. */
+    public LinkSetup links() {
+        return new LinkSetup(text, options.config(null), example);
     }
 
     /** Returns the changes that are undone if the command fails. */

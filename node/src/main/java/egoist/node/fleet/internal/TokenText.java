@@ -17,6 +17,9 @@ import org.bouncycastle.util.encoders.Base32;
  * of the contents, the same length inverted, and flags. Readers ignore flags that they do not know, and up to
  * version 0.6 all of them, so a flag must be safe to ignore. Because only letters and digits count and the length is
  * known, line breaks, quotation marks and surrounding text do no harm, and a truncated token can be recognised.
+ *
+ * <p>Since version 0.12 (after commit ce2de9ff), a flag may announce an appendix: a second header, contents and
+ * checksum. Earlier versions take it for surrounding text.
  */
 final class TokenText {
     private static final String PREFIX = "egoist_invite_1_";
@@ -27,13 +30,22 @@ final class TokenText {
     private static final int GROUP_BYTES = 5;
     private static final int GROUP_CHARACTERS = 8;
 
+    private static final int APPENDIX_FLAG = 2;
+
     private TokenText() {}
 
     /** The bytes of a token. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Decoded(byte[] contents, int flags) {}
+    record Decoded(byte[] contents, int flags, byte[] appendix) {}
 
-    static String encode(byte[] contents, int flags) {
+    static String encode(byte[] contents, int flags, byte[] appendix) {
+        return PREFIX
+                + (appendix.length == 0
+                        ? encodePart(contents, flags)
+                        : encodePart(contents, flags | APPENDIX_FLAG) + encodePart(appendix, 0));
+    }
+
+    private static String encodePart(byte[] contents, int flags) {
         if (contents.length > MAX_CONTENTS) {
             throw new IllegalArgumentException("a token holds at most " + MAX_CONTENTS + " bytes");
         }
@@ -43,7 +55,7 @@ final class TokenText {
                 .put((byte) flags)
                 .put(contents);
         bytes.putInt(bytes.capacity() - Integer.BYTES, checksum(bytes.array()));
-        return PREFIX + new String(Base32.encode(bytes.array()), StandardCharsets.US_ASCII).toLowerCase(Locale.ROOT);
+        return new String(Base32.encode(bytes.array()), StandardCharsets.US_ASCII).toLowerCase(Locale.ROOT);
     }
 
     private static int groups(int contentBytes) {
@@ -63,24 +75,37 @@ final class TokenText {
      */
     static Decoded decode(String text) {
         String body = body(text.replaceAll("[^A-Za-z0-9]", "").toUpperCase(Locale.ROOT));
-        if (body.length() < GROUP_CHARACTERS) {
+        Decoded first = decodePart(body, 0);
+        if ((first.flags & APPENDIX_FLAG) == 0) {
+            return first;
+        }
+        return new Decoded(
+                first.contents,
+                first.flags,
+                decodePart(body, groups(first.contents.length) * GROUP_CHARACTERS).contents);
+    }
+
+    private static Decoded decodePart(String body, int start) {
+        if (body.length() < start + GROUP_CHARACTERS) {
             throw new IllegalArgumentException("the token is incomplete: only its start arrived; copy it again");
         }
-        ByteBuffer header = ByteBuffer.wrap(base32(body.substring(0, GROUP_CHARACTERS)));
+        ByteBuffer header = ByteBuffer.wrap(base32(body.substring(start, start + GROUP_CHARACTERS)));
         int length = header.getShort();
         if (length < 0 || length > MAX_CONTENTS || header.getShort() != ~length) {
             throw damaged();
         }
-        int characters = groups(length) * GROUP_CHARACTERS;
+        int flags = header.get();
+        int characters = start + groups(length) * GROUP_CHARACTERS;
         if (body.length() < characters) {
             throw new IllegalArgumentException("the token is incomplete: " + (PREFIX.length() + body.length())
-                    + " of its " + (PREFIX.length() + characters) + " characters arrived; copy it again");
+                    + " of its " + (PREFIX.length() + characters) + ((flags & APPENDIX_FLAG) == 0 ? "" : " or more")
+                    + " characters arrived; copy it again");
         }
-        byte[] bytes = base32(body.substring(0, characters));
+        byte[] bytes = base32(body.substring(start, characters));
         if (ByteBuffer.wrap(bytes).getInt(bytes.length - Integer.BYTES) != checksum(bytes)) {
             throw damaged();
         }
-        return new Decoded(Arrays.copyOfRange(bytes, GROUP_BYTES, GROUP_BYTES + length), header.get());
+        return new Decoded(Arrays.copyOfRange(bytes, GROUP_BYTES, GROUP_BYTES + length), flags, new byte[0]);
     }
 
     /** Returns the text after the token's prefix. */

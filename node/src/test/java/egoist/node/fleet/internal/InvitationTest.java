@@ -9,6 +9,7 @@ import egoist.node.Endpoint;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a token survives its journey, and that a damaged one is refused with its cause. */
@@ -38,12 +39,29 @@ class InvitationTest {
     }
 
     @Test
-    void theDirectionOfLinksIsAFlagThatLeavesTheContentsAsEarlierVersionsReadThem() {
-        Invitation bothWays = new Invitation(INVITATION.overlay(), INVITATION.addresses(), INVITATION.secret(), true);
+    void theLinkSettingsLeaveTheContentsAsEarlierVersionsReadThem() {
+        Invitation bothWays = new Invitation(
+                INVITATION.overlay(),
+                INVITATION.addresses(),
+                INVITATION.secret(),
+                new TokenLinks(true, Map.of("k", "8")));
         assertEquals(bothWays, Invitation.parse(bothWays.token()));
         assertEquals(
                 INVITATION, Invitation.decode(TokenText.decode(bothWays.token()).contents()));
-        assertEquals(INVITATION, Invitation.parse(TokenText.encode(INVITATION.encode(), 0xfe)), "unknown flags");
+        assertEquals(
+                INVITATION,
+                Invitation.parse(TokenText.encode(INVITATION.encode(), 0xfc, new byte[0])),
+                "unknown flags");
+        String token = bothWays.token();
+        assertEquals(bothWays, Invitation.parse(token.replaceAll("(.{11})", "$1\r\n> ") + " Regards"));
+        for (int i = TOKEN.length(); i < token.length(); i++) {
+            String before = token.substring(0, i);
+            assertTrue(error(before).contains("incomplete"), before);
+            assertTrue(error(before + (token.charAt(i) == 'a' ? 'b' : 'a') + token.substring(i + 1))
+                    .contains("damaged"));
+        }
+        assertTrue(error(TokenText.encode(INVITATION.encode(), 0, new byte[] {0, 9}))
+                .contains("not valid"));
     }
 
     @Test
@@ -85,7 +103,7 @@ class InvitationTest {
                 contents.replace("lab", "l\nb"),
                 contents.replace("192.0", "a,b.0"),
                 contents.replace("key ", "key\n"))) {
-            assertTrue(error(TokenText.encode(crafted.getBytes(StandardCharsets.ISO_8859_1), 0))
+            assertTrue(error(TokenText.encode(crafted.getBytes(StandardCharsets.ISO_8859_1), 0, new byte[0]))
                     .contains("not valid"));
         }
     }

@@ -3,6 +3,7 @@ package egoist.config.internal;
 import egoist.protocol.error.internal.RefusalException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
@@ -49,6 +50,30 @@ public final class YamlEditor {
     /** Returns the text of a setting, with the items of a list separated by commas; empty if it is not written. */
     public Optional<String> get(String path) {
         return Optional.ofNullable(find(root(), path)).map(entry -> flat(entry.value));
+    }
+
+    /** Returns a valid value as {@link #set} takes it: on one line, with maps in braces, and without comments. */
+    public static String onOneLine(String value) {
+        return new Compose(LoadSettings.builder().build())
+                .composeString(value)
+                .map(YamlEditor::flow)
+                .orElse(value);
+    }
+
+    private static String flow(Node value) {
+        if (value instanceof MappingNode map) {
+            return map.getValue().stream()
+                    .map(entry -> flow(entry.getKeyNode()) + ": " + forFlow(flow(entry.getValueNode())))
+                    .collect(Collectors.joining(", ", "{", "}"));
+        }
+        if (value instanceof SequenceNode list) {
+            return list.getValue().stream()
+                    .map(item -> forFlow(flow(item)))
+                    .collect(Collectors.joining(", ", "[", "]"));
+        }
+        return value instanceof ScalarNode scalar && scalar.isPlain()
+                ? scalar.getValue()
+                : JsonNodeFactory.instance.stringNode(flat(value)).toString();
     }
 
     private static String flat(Node value) {

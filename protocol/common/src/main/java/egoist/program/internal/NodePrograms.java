@@ -70,13 +70,9 @@ public final class NodePrograms {
         return cached(named -> open(named, ForwardingRule.class, ScriptProgram.timeout(named, RULE_SECONDS)));
     }
 
-    /** Loads a policy that is named on the command line, with default parameters. Returns null if no file is meant. */
-    public @Nullable WiringPolicy findPolicy(String name) {
-        if (!name.matches(NAMES)) {
-            return null;
-        }
-        Programs.Named named = new Programs.Named(name, Source.set("", 0), List.of(), "", Map.of());
-        return (WiringPolicy) policies().open(named).entry().create(Map.of());
+    /** Returns whether a policy's name refers to a file. */
+    public static boolean isProgram(String name) {
+        return name.matches(NAMES);
     }
 
     /** Returns whether a policy is a script that was edited in a way that its running peer cannot follow. */

@@ -155,7 +155,8 @@ public final class NodeRecords {
 
     /**
      * Creates this node's own record with endpoints in order of preference. If the record would be too large, it
-     * omits the policy's options, then states an interest in all topics, and then drops the last endpoints.
+     * omits the policy's options, then states an interest in all topics, then drops the last endpoints, and finally
+     * its link settings.
      */
     public KnownNode own(byte[] probeKey, List<Endpoint> endpoints, boolean roster, long issuedMicros) {
         List<Endpoint> some = endpoints;
@@ -177,7 +178,9 @@ public final class NodeRecords {
             some = some.subList(0, some.size() - 1);
             own = made(probeKey, some, roster, issuedMicros, wants, linking);
         }
-        return own;
+        return own.signed().getSerializedSize() > MAX_RECORD
+                ? made(probeKey, some, roster, issuedMicros, wants, null)
+                : own;
     }
 
     private KnownNode made(

@@ -1,0 +1,54 @@
+package egoist.node.http;
+
+import egoist.node.internal.LinkSettings;
+import egoist.node.view.NodeView;
+import egoist.node.view.RoundTrip;
+import egoist.node.view.internal.MixedMetrics;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Builds the fields that describe each member's policy, k and metric. */
+final class LinkSettingsDocuments {
+    private LinkSettingsDocuments() {}
+
+    static void policyDetails(ObjectNode document, @Nullable LinkSettings settings) {
+        if (settings == null) {
+            return;
+        }
+        document.put("bothWays", settings.bothWays());
+        if (settings.hasOptions()) {
+            document.put("policyEntry", settings.policy().yaml());
+            settings.policy().options().forEach(document.putObject("policyOptions")::putPOJO);
+        }
+    }
+
+    static void member(ObjectNode member, @Nullable LinkSettings settings) {
+        if (settings == null) {
+            member.put("policy", LinkSettings.UNKNOWN).put("metric", LinkSettings.UNKNOWN);
+        } else {
+            member.put("policy", settings.policy().name())
+                    .put("metric", settings.metric())
+                    .put("k", settings.degree());
+            policyDetails(member, settings);
+        }
+    }
+
+    /** Returns the ids of the members whose announced costs this node has replaced. */
+    static Set<String> withOtherMetric(NodeView view) {
+        String own = view.status().metric();
+        return view.linkSettings().entrySet().stream()
+                .filter(member -> !member.getValue().metric().equals(own))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns whether an estimate may include the nominal cost of a link in another metric. */
+    static boolean isNominal(RoundTrip trip, NodeView view) {
+        return !trip.how().equals("measured")
+                && trip.micros() >= MixedMetrics.standInCost("delay")
+                && !withOtherMetric(view).isEmpty();
+    }
+}
