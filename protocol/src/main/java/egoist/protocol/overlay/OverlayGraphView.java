@@ -26,6 +26,11 @@ public final class OverlayGraphView extends AbstractGraph<Integer, Integer> {
     private final int residualOf;
     private final List<Set<Integer>> incoming;
 
+    /** Creates a view of all links. */
+    public OverlayGraphView(Overlay overlay) {
+        this(overlay, ShortestPaths.NOBODY);
+    }
+
     /**
      * @param residualOf a peer whose own links are left out, or {@link ShortestPaths#NOBODY}
      */

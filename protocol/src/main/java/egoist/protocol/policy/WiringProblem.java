@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that a peer knows when it chooses its out-neighbours. Policies must not modify it, and its creator must
- * not modify the arrays until the policy has returned.
+ * not modify the arrays until the policy has returned. {@code WiringProblemBuilder} creates one from a matrix of
+ * delays, and checks its input, which the constructors do not.
  *
  * @param self the deciding peer
  * @param degree k, the number of links it may have; at least 1

@@ -1,21 +1,26 @@
 package example;
 
-import egoist.protocol.metric.PathAlgebra;
-import egoist.protocol.overlay.Overlay;
-import egoist.protocol.overlay.Wiring;
+import egoist.protocol.overlay.OverlayGraphView;
 import egoist.protocol.policy.BestResponse;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.WiringProblemBuilder;
+import org.jgrapht.Graph;
+import org.jgrapht.alg.shortestpath.DijkstraShortestPath;
+import org.jgrapht.graph.DefaultEdge;
+import org.jgrapht.graph.SimpleDirectedGraph;
+import org.jgrapht.graph.builder.GraphBuilder;
 
 /** Which two links are best for peer 0, given those of the others? */
 public final class Decide {
     public static void main(String[] arguments) {
-        Overlay others = new Overlay(5, 1); // 1 -> 2 -> 3 -> 4 -> 1, 30 ms each
-        for (int peer = 1; peer < 5; peer++) {
-            others.add(peer, peer % 4 + 1, 30_000);
-        }
-        int[] own = {PathAlgebra.NO_LINK, 20_000, 25_000, 35_000, 60_000}; // microseconds from peer 0 to each
-        WiringProblem problem = new WiringProblem(
-                0, 2, PathAlgebra.ADDITIVE, others, own, new int[] {0, 1, 2, 3, 4}, null, null, Wiring.EMPTY, 1);
-        System.out.println("peer 0 links to " + new BestResponse().choose(problem));
+        double[][] delaysMillis = {{0, 20, 25, 40}, {20, 0, 10, 50}, {25, 10, 0, 45}, {40, 50, 45, 0}};
+        var links = new SimpleDirectedGraph<Integer, DefaultEdge>(DefaultEdge.class);
+        new GraphBuilder<>(links).addEdgeChain(1, 2, 3, 1);
+        WiringProblem problem = new WiringProblemBuilder(delaysMillis).links(links).self(0).degree(2).build();
+        System.out.println(new BestResponse().choose(problem)); // prints [1, 3]
+
+        Graph<Integer, Integer> view = new OverlayGraphView(problem.overlay());
+        var path = DijkstraShortestPath.findPathBetween(view, 1, 3);
+        System.out.println(path.getVertexList() + " in " + path.getWeight() / 1000); // prints [1, 2, 3] in 55.0
     }
 }
