@@ -205,6 +205,7 @@ class ReleasedNamesTest {
         FakeNode node = FakeNode.ring(6);
         node.rules(LinkRules.of("n5", "n3=+20ms"));
         node.drain(4);
+        node.lose(7, "n7");
         node.carry(2, 4);
         node.measureRoutes(2, 4);
         node.carryMessages();

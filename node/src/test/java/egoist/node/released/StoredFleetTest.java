@@ -9,6 +9,7 @@ import egoist.node.Endpoint;
 import egoist.node.Loopback;
 import egoist.node.Node;
 import egoist.node.NodeSettings;
+import egoist.node.cli.TestCommands;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
 import egoist.node.config.Secrets;
@@ -43,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The overlays that versions 0.4 (c128a94), 0.5 (1feff4f7), 0.8 (482cc6a0), 0.9 (4d590983) and 0.10 (88cfc420) founded keep working. */
+/** The overlays that versions 0.4, 0.5 and 0.8 to 0.11 founded keep working. Samples are named by their commits. */
 @Timeout(600)
 @Tag("slow")
 class StoredFleetTest {
@@ -125,7 +126,7 @@ class StoredFleetTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"482cc6a0", "4d590983", "88cfc420"})
+    @ValueSource(strings = {"482cc6a0", "4d590983", "88cfc420", "ce2de9ff"})
     void theStoreOfTheServerKeepsItsRetainedMessage(String commit) throws Exception {
         StoredNode.copy(commit, folder);
         try (Node server = start("server", address)) {
@@ -137,6 +138,24 @@ class StoredFleetTest {
                                 && message.text().equals("kWh"),
                         server::status);
             }
+        }
+    }
+
+    @Test
+    void aThirdMachineJoinsWithAnUnusedToken() throws Exception {
+        StoredNode.copy("ce2de9ff", folder);
+        String[] join = {"join", "--no-start", "--config=" + folder.resolve("spare/node.yaml")};
+        try (InputStream token = Files.newInputStream(folder.resolve("spare.token"))) {
+            assertEquals(0, TestCommands.commandLine(Map.of(), token, join).execute(join));
+        }
+        try (Node server = start("server", address);
+                Node spare = start("spare", Loopback.freeEndpoint())) {
+            Await.until(
+                    "the new member",
+                    () -> server.members().stream()
+                            .anyMatch(member -> member.id().equals(spare.id().toString())),
+                    spare::status);
+            assertTrue(spare.awaitReady(Await.DEADLINE));
         }
     }
 

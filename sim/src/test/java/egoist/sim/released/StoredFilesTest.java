@@ -144,6 +144,14 @@ class StoredFilesTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"ce2de9ff/results-plain, close-random", "ce2de9ff/results-asked, k-closest"})
+    void resultsWithTypedNotesAreComparedReportedAndPlotted(String sample, String policy) throws IOException {
+        String stored = SAMPLES.resolve(sample).toString();
+        assertTrue(egoist("compare", stored, "--against", policy).contains("best-response"));
+        resultsWithRecordsOrFromHostsAreReportedAndPlotted(sample, policy);
+    }
+
     /** Returns the mean cost in milliseconds by policy and k. */
     private static Map<String, Double> costs(Path results) throws IOException {
         return ResultFolder.open(results).summary().stream()
