@@ -19,7 +19,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests when {@code ./egoist} builds and what it prints on failure, in a project of three files with fake Maven and
@@ -98,6 +102,116 @@ class LauncherTest {
         Files.writeString(source, "changed");
         Files.setLastModifiedTime(source, later);
         assertTrue(egoist(copy).output.contains("building sim (the sources have changed"));
+    }
+
+    /** Like Maven, the mock compiles only a source that is newer than its class. The program prints its jar. */
+    private void compileByTimes() throws IOException {
+        script(project.resolve("mvnw"), """
+            source=protocol/src/main/java/A.java class=protocol/target/quick/A.class
+            mkdir -p protocol/target/quick sim/target
+            if [ ! -f $class ] || [ $source -nt $class ]; then cp $source $class; echo A >>compiled; fi
+            cp $class sim/target/egoist-sim.jar
+            """);
+        script(folder.resolve("java/bin/java"), """
+            case $1 in -version) echo 'openjdk version "17"' >&2 ;; *) cat project/sim/target/egoist-sim.jar ;; esac
+            """);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"./egoist sim, mv", "./egoist sim, cp -p", "./mvnw, mv", "./mvnw, cp -p"})
+    void aRestoredSourceIsCompiledAgain(String build, String restore) throws Exception {
+        compileByTimes();
+        // Some file systems count whole seconds.
+        shell("cd project; echo restored >backup; touch -t 202001010000 backup; " + build + "; sleep 1");
+        shell("cd project; " + restore + " backup protocol/src/main/java/A.java");
+        assertEquals("restored\n", shell("project/egoist sim 2>/dev/null").output);
+    }
+
+    @Test
+    void addedAndDeletedSourcesRebuildOnlyTheirModuleAndHiddenFilesNothing() throws Exception {
+        compileByTimes();
+        egoist(project);
+        for (String change : List.of("touch 'a b'", "echo more >'a b'", "mv 'a b' c", "rm c")) {
+            shell("cd project/sim/src/main; " + change);
+            assertTrue(egoist(project).output.contains("the sources have changed"), change);
+        }
+        assertEquals(List.of("A"), Files.readAllLines(project.resolve("compiled")));
+        Files.createFile(project.resolve("sim/src/main/.DS_Store"));
+        assertFalse(egoist(project).output.contains("building"));
+    }
+
+    @Test
+    void aJarThatMavenHasBuiltSinceTheLastChangeIsUsed() throws Exception {
+        egoist(project);
+        shell("cd project/sim; echo changed >src/main/java/B.java; echo other >target/egoist-sim.jar");
+        assertEquals("program\n", egoist(project).output);
+    }
+
+    @Test
+    void theJarOfAKilledBuildIsNotUsed() throws Exception {
+        script(project.resolve("mvnw"), """
+            echo half >sim/target/egoist-sim.jar
+            if mkdir killed; then kill -9 "$(cat ../launcher)"; fi
+            """);
+        shell("echo $$ >launcher; exec project/egoist sim");
+        assertTrue(egoist(project).output.contains("building sim"));
+    }
+
+    @Test
+    void anInstalledMavenBuildsOnlyIfTheWrapperCannotStartItsOwn() throws Exception {
+        script(folder.resolve("bin/mvn"), "echo jar >sim/target/egoist-sim.jar");
+        String command = "PATH=\"$PWD/bin:$PATH\" project/egoist sim 2>/dev/null";
+        Files.writeString(project.resolve("log"), "[ERROR] COMPILATION ERROR");
+        assertEquals(new Outcome(1, ""), shell(command));
+        Files.writeString(project.resolve("log"), "wget: Failed to fetch");
+        assertEquals(new Outcome(0, "program\n"), shell(command));
+    }
+
+    @Test
+    void buildsWithoutFileModes() throws Exception {
+        assertEquals(new Outcome(0, "program\n"), shell("cd project; chmod -x egoist mvnw; sh egoist sim 2>/dev/null"));
+    }
+
+    @Test
+    void recordsOnlyItsOwnCommitAndWhetherTheSourcesDifferFromIt() throws Exception {
+        assumeTrue(shell("git --version").code == 0, "needs git");
+        String commit =
+                "unset GIT_DIR GIT_WORK_TREE GIT_INDEX_FILE; git init -q . && git add . && git -c user.name=test"
+                        + " -c user.email=test@example.org -c commit.gpgsign=false commit -qm test && git rev-parse --short=12 HEAD";
+        assertEquals(0, shell(commit).code);
+        assertEquals("unknown\n", shell("project/egoist --commit").output);
+        String own = shell("cd project; " + commit).output.strip();
+        assertEquals(own + "\n", shell("touch project/study.yaml; GIT_DIR=$PWD/.git project/egoist --commit").output);
+        for (String change : List.of("touch C.java", "mv C.java B.java")) {
+            shell("cd project/sim/src/main/java; " + change);
+            assertEquals(own + "-dirty\n", shell("project/egoist --commit").output, change);
+        }
+    }
+
+    @Test
+    void javaWarnsOnStandardErrorAndKeepsTheUsersLog() throws Exception {
+        egoist(project);
+        script(folder.resolve("java/bin/java"), """
+            for option; do shift; case $option in -Xlog*) set -- "$@" "$option" ;; esac; done
+            exec '%s/bin/java' "$@" -XX:+UseSerialGC -Xmx16m -Xmn32m -version
+            """.formatted(System.getProperty("java.home")));
+        assertEquals("", shell("project/egoist sim 2>errors").output);
+        assertTrue(Files.readString(folder.resolve("errors")).contains("[warning]"));
+        assertTrue(shell("JDK_JAVA_OPTIONS=-Xlog:gc project/egoist sim 2>errors")
+                .output
+                .contains("Using Serial"));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aLockIsStaleIfItsProcessIdWasReused() throws Exception {
+        Files.createDirectory(project.resolve("target"));
+        for (String id : List.of("$$", "$PPID")) {
+            Outcome outcome = shell("cd project; echo changed >>pom.xml; echo " + id
+                    + " 1 >target/egoist-build.lock; exec ./egoist sim");
+            assertTrue(outcome.output.matches("egoist: building .*\nprogram\n"), outcome.output);
+        }
     }
 
     @Test
