@@ -42,6 +42,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -145,8 +146,9 @@ final class MergeCommand implements Callable<Integer> {
             if (first != null
                     && (!identity(part, spec).equals(identity(parts.get(0), first)) || shard.count() != count)) {
                 throw new UserError(part + " belongs to a different sweep than " + parts.get(0)
-                        + ": scenario, --set, --only, data, programs, build of Egoist or the number of parts differ");
+                        + ": scenario, --set, --only, data, programs or the number of parts differ");
             }
+            requireSameCode(part, parts.get(0));
             first = first == null ? spec : first;
             count = shard.count();
             Path doubled = byIndex.putIfAbsent(shard.index(), part);
@@ -186,8 +188,38 @@ final class MergeCommand implements Callable<Integer> {
                 onHosts,
                 spec.only(),
                 data,
-                ProgramCopies.of(part).stream().map(KeptProgram::identity).toList(),
-                manifest.path("build").asString(""));
+                ProgramCopies.of(part).stream().map(KeptProgram::identity).toList());
+    }
+
+    /** Accepts equal builds, and builds of one unchanged commit, because each JDK compiles it to other bytes. */
+    private static void requireSameCode(Path part, Path first) {
+        String commit = commit(part);
+        if (!build(part).equals(build(first)) && !(commit.matches("[0-9a-f]{12,}") && commit.equals(commit(first)))) {
+            throw new UserError(part + " (commit " + commit + ") was run with another build of Egoist than " + first
+                    + " (commit " + commit(first) + "); run all parts with one build, or with one unchanged commit");
+        }
+    }
+
+    private static String commit(Path part) {
+        return new ResultFolder(part).manifest().path("commit").asString("unknown");
+    }
+
+    private static String build(Path part) {
+        return new ResultFolder(part).manifest().path("build").asString("");
+    }
+
+    /** Returns the keys of the cells in each part, which depend on its build. */
+    private Map<Path, CellKeys> keysOfParts(Sweep sweep, Grid grid) throws IOException {
+        Map<String, CellKeys> byBuild = new HashMap<>();
+        Map<Path, CellKeys> byPart = new HashMap<>();
+        for (Path part : parts) {
+            String build = build(part);
+            if (!byBuild.containsKey(build)) {
+                byBuild.put(build, CellKeys.of(sweep, grid, build));
+            }
+            byPart.put(part, byBuild.get(build));
+        }
+        return byPart;
     }
 
     /** Returns the delays that a part has measured between its hosts, which are its last override. */
@@ -234,7 +266,8 @@ final class MergeCommand implements Callable<Integer> {
         PrintWriter err = spec.commandLine().getErr();
         Grid grid = Grid.of(sweep);
         ResultFolder first = new ResultFolder(parts.get(0));
-        CellKeys keys = CellKeys.of(sweep, grid, first.manifest().path("build").asString(""));
+        Map<Path, CellKeys> keysOfParts = keysOfParts(sweep, grid);
+        CellKeys keys = Objects.requireNonNull(keysOfParts.get(parts.get(0)));
         List<String> changed = recorded.changedInputs(keys);
         if (!changed.isEmpty()) {
             throw new UserError(
@@ -265,15 +298,15 @@ final class MergeCommand implements Callable<Integer> {
                 }
                 String key = keys.key(cell);
                 CellStore store = CellStore.existing(part);
-                String keyInPart = key;
-                Optional<CellRecord> record = store.read(key, cell);
+                String keyInPart = Objects.requireNonNull(keysOfParts.get(part)).key(cell);
+                Optional<CellRecord> record = store.read(keyInPart, cell);
                 if (record.isEmpty()) {
                     if (!finished.containsKey(part)) {
                         finished.put(part, new FinishedCells(part, cell));
                     }
                     keyInPart = finished.get(part)
                             .key(cell.index() / byIndex.size(), cell)
-                            .orElse(key);
+                            .orElse(keyInPart);
                     record = store.read(keyInPart, cell);
                 }
                 CellRecord found = record.orElseThrow(() -> new UserError(part + " lacks " + cell

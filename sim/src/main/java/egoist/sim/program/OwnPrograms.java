@@ -160,7 +160,7 @@ public final class OwnPrograms {
         return this;
     }
 
-    /** Writes the output of each script to a log file in the given folder. */
+    /** Appends the output of each script to a log file in the given folder. */
     public void keepOutputIn(Path folder) {
         outputs.values().forEach(output -> output.keepIn(folder));
     }

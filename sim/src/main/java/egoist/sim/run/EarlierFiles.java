@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -24,22 +25,35 @@ import tools.jackson.databind.JsonNode;
  * copies of their programs.
  *
  * @param plotted the digest of the earlier results; empty if they have no plots
+ * @param programs the user's programs in the earlier run
  */
-record EarlierFiles(Path directory, String plotted) {
+record EarlierFiles(Path directory, String plotted, List<KeptProgram> programs) {
 
     private static final String PLOTS = "plots";
 
     /** The maximum number of checkpoint files that a message lists. */
     private static final int MAX_LISTED = 3;
 
-    /** Removes the report, the scripts' logs and the files of hosts. The earlier manifest must still be there. */
+    /** Removes the report and the files of hosts. The earlier manifest must still be there. */
     static EarlierFiles remove(Path directory, RunSpec next) throws IOException {
         new HostFiles(directory).retire(next);
         Files.deleteIfExists(directory.resolve(HtmlReport.FILE));
-        for (KeptProgram program : programs(directory)) {
-            Files.deleteIfExists(directory.resolve(program.files().get(0).getFileName() + ".log"));
+        String plotted = Files.isDirectory(directory.resolve(PLOTS)) ? digest(directory) : "";
+        return new EarlierFiles(directory, plotted, programs(directory));
+    }
+
+    /** Removes the scripts' logs, except those of unchanged scripts if the next run keeps some of the earlier work. */
+    void removeLogs(List<KeptProgram> next, boolean keepsWork) throws IOException {
+        for (KeptProgram program :
+                Stream.concat(programs.stream(), next.stream()).toList()) {
+            if (!keepsWork || !isAmong(program, programs) || !isAmong(program, next)) {
+                Files.deleteIfExists(directory.resolve(program.files().get(0).getFileName() + ".log"));
+            }
         }
-        return new EarlierFiles(directory, Files.isDirectory(directory.resolve(PLOTS)) ? digest(directory) : "");
+    }
+
+    private static boolean isAmong(KeptProgram program, List<KeptProgram> others) {
+        return others.stream().anyMatch(other -> other.identity().equals(program.identity()));
     }
 
     private static List<KeptProgram> programs(Path directory) {

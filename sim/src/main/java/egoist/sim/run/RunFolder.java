@@ -109,7 +109,7 @@ public final class RunFolder implements AutoCloseable {
         this.files = new ResultFiles(directory, axes, ResultColumn.ALL, grouped);
     }
 
-    /** Creates the folder, or reuses that of an earlier run. Rejects a folder with other contents, or in use. */
+    /** Creates the folder, or reuses that of an earlier run. Rejects one with other visible files, or in use. */
     public static RunFolder open(Path directory, RunSpec spec, Sweep sweep, CellKeys keys) throws IOException {
         if (directory.toString().isBlank()) {
             throw new UserError("--out is empty; give a folder");
@@ -119,7 +119,8 @@ public final class RunFolder implements AutoCloseable {
         }
         if (Files.isDirectory(directory) && !Files.exists(directory.resolve(Manifest.FILE))) {
             try (Stream<Path> content = Files.list(directory)) {
-                if (content.anyMatch(path -> !OURS.contains(String.valueOf(path.getFileName())))) {
+                if (content.map(path -> String.valueOf(path.getFileName()))
+                        .anyMatch(name -> !OURS.contains(name) && !name.startsWith("."))) {
                     throw new UserError("--out " + directory
                             + " contains other files; give a new or empty folder, or that of an earlier run");
                 }
@@ -250,8 +251,15 @@ public final class RunFolder implements AutoCloseable {
         return manifest.policyNotes();
     }
 
-    /** Copies the user's programs into the folder. */
+    /** Copies the user's programs into the folder, and removes the logs that no longer describe its cells. */
     public void keep(List<KeptProgram> programs) throws IOException {
+        if (earlier.isPresent()) {
+            boolean keepsWork = !programs.isEmpty()
+                    && grid.cells().stream()
+                            .map(keys::key)
+                            .anyMatch(key -> store.has(key) || Files.exists(store.checkpoint(key)));
+            earlier.get().removeLogs(programs, keepsWork);
+        }
         manifest.programs(programs);
         // A report on the running folder needs to know them.
         manifest.write("running", 0, 0);

@@ -8,6 +8,7 @@ import egoist.sim.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -331,5 +332,30 @@ class OwnScriptsTest {
         List<String> log = Files.readAllLines(results().resolve("loud.py.log"));
         assertTrue(log.contains("peer 3"));
         assertTrue(log.stream().filter("peer 11"::equals).count() >= 2 * 40, "the last decisions are missing");
+    }
+
+    @Test
+    void aLogLastsAsLongAsTheCellsThatWroteIt() throws IOException {
+        String loud = CLOSEST.replace("    return", "    print('decided')\n    return");
+        String policies = "k-closest, loud.py";
+        Path log = results().resolve("loud.py.log");
+        own.write("loud.py", loud);
+        run(policies, "--only", "policy=loud.py").expect(0);
+        Files.writeString(log, "first run\n", StandardOpenOption.APPEND);
+        run(policies, "--only", "policy=k-closest", "--force").expect(0);
+        run(policies).expect(0);
+        run(policies, "--set", "seeds=3").expect(0);
+        assertTrue(Files.readString(log).contains("decided\nfirst run\ndecided"), "reused and added cells");
+        run(policies, "--force").expect(0);
+        assertEquals(
+                List.of("decided"), Files.readAllLines(log).stream().distinct().toList());
+
+        own.write("loud.py", loud.replace("decided", "corrected"));
+        run(policies).expect(0);
+        assertEquals(
+                List.of("corrected"),
+                Files.readAllLines(log).stream().distinct().toList());
+        run("k-closest").expect(0);
+        assertTrue(Files.notExists(log));
     }
 }

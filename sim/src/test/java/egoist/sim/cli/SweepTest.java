@@ -180,6 +180,41 @@ class SweepTest {
         assertTrue(!Files.exists(folder.resolve("no")), "nothing is written for parts that make no whole");
     }
 
+    @Test
+    void partsOfDifferentBuildsMergeIfTheyHaveOneCleanCommit() throws IOException {
+        run("one", "--shard", "1/2", "--quiet").expect(ExitCodes.OK);
+        run("two", "--shard", "2/2", "--quiet").expect(ExitCodes.OK);
+        setInManifest("two", "build", "of another JDK");
+        for (String commit : List.of("unknown", "0123456789ab-dirty")) {
+            setInManifest("one", "commit", commit);
+            setInManifest("two", "commit", commit);
+            assertTrue(merge("no", "one", "two").expect(ExitCodes.USAGE).err().contains("another build"), commit);
+        }
+        setInManifest("one", "commit", "0123456789ab");
+        setInManifest("two", "commit", "ba9876543210");
+        assertTrue(merge("no", "one", "two").expect(ExitCodes.USAGE).err().contains("ba9876543210"));
+
+        setInManifest("two", "commit", "0123456789ab");
+        // Without this file, the cells of that part are found only by the keys of its own build.
+        Files.delete(folder.resolve("one/runs.csv"));
+        merge("merged", "two", "one").expect(ExitCodes.OK);
+        assertSameCsv(whole, folder.resolve("merged"));
+    }
+
+    private void setInManifest(String part, String field, String value) throws IOException {
+        Path manifest = folder.resolve(part).resolve("manifest.json");
+        Files.writeString(
+                manifest, Files.readString(manifest).replaceFirst("(?<=\"" + field + "\" : \")[^\"]*", value));
+    }
+
+    @Test
+    void hiddenFilesDoNotOccupyAFolder() throws IOException {
+        Path hidden =
+                Files.createFile(Files.createDirectory(folder.resolve("seen")).resolve(".DS_Store"));
+        run("seen", "--only", "k=3,eps=0,policy=k-random", "--quiet").expect(ExitCodes.OK);
+        assertTrue(Files.exists(hidden));
+    }
+
     private Run merge(String name, String... parts) {
         List<String> arguments =
                 new ArrayList<>(List.of("merge", "--out", folder.resolve(name).toString(), "--quiet"));

@@ -33,7 +33,7 @@ public final class MeasureScript {
     public JsonNode measure(JsonNode history, UnaryOperator<JsonNode> answers) {
         ScriptProcess process = pool.take();
         try {
-            process.greet();
+            process.greet(ticks);
             JsonNode answer = ask(
                     process, "{\"turn\":" + ++process.turn + ",\"given\":" + given + ",\"history\":" + history + "}");
             while (answer.has("ask")) {

@@ -66,16 +66,11 @@ public final class ScriptOutput {
     }
 
     /**
-     * Starts logging to a file in the folder, including the lines buffered so far. The file is created only if there
+     * Starts appending to a file in the folder, including the lines buffered so far. The file is created only if there
      * is output.
      */
     public synchronized void keepIn(Path folder) {
         Path kept = folder.resolve(file + ".log");
-        try {
-            Files.deleteIfExists(kept);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot replace " + kept, e);
-        }
         write(kept, buffered, StandardOpenOption.APPEND);
         buffered.clear();
         log = kept;

@@ -127,7 +127,7 @@ final class ScriptPolicy
 
     /** Greets a new process, and returns the problem with the inputs that the script declares now. */
     private WiringProblem greet(ScriptProcess process, WiringProblem problem) {
-        JsonNode description = process.greet();
+        JsonNode description = process.greet(ticks);
         if (corrections == null) {
             return problem;
         }

@@ -30,7 +30,9 @@ import tools.jackson.databind.json.JsonMapper;
 final class ScriptProcess {
     private static final int MAX_LINE_BYTES = 1 << 20;
     private static final int SHOWN = 80;
-    private static final int FIRST_ANSWER_TICKS = 30_000 / ScriptPool.TICK_MILLIS;
+
+    /** Importing libraries can take much longer than a decision, so a short timeout does not shorten this. */
+    private static final int MIN_LOAD_TICKS = 30_000 / ScriptPool.TICK_MILLIS;
 
     /** How long to wait for the exit code of a script that has closed its standard output. */
     private static final int EXIT_SECONDS = 10;
@@ -151,15 +153,17 @@ final class ScriptProcess {
     /**
      * Sends the first request, which asks the script to describe itself. Returns the answer, or null if the request
      * was sent before.
+     *
+     * @param ticks the script's timeout, in units of {@link ScriptPool#TICK_MILLIS}
      */
     @Nullable
-    JsonNode greet() {
+    JsonNode greet(int ticks) {
         if (greeted) {
             return null;
         }
         greeted = true;
         byte[] request = (greeting + "\n").getBytes(StandardCharsets.UTF_8);
-        return ask(request, FIRST_ANSWER_TICKS, "while it was loaded");
+        return ask(request, Math.max(MIN_LOAD_TICKS, ticks), "while it was loaded");
     }
 
     /**
@@ -173,9 +177,8 @@ final class ScriptProcess {
         String text = exchanges == null ? exchange(request) : exchangeOn(exchanges, request);
         if (hasTimedOut()) {
             throw fault("gave no answer within " + ticks / (1000 / ScriptPool.TICK_MILLIS) + " s (" + where
-                    + (turn == 0
-                            ? "); this limit is fixed, and a program must flush each line"
-                            : "); raise its 'decision-timeout' to allow more"));
+                    + "); raise its 'decision-timeout' to allow more"
+                    + (turn == 0 && !file.endsWith(".py") ? ", and check that it flushes each line" : ""));
         }
         if (text == null) {
             throw unexpectedExit(where);

@@ -244,7 +244,7 @@ public final class ScriptProgram {
     private Reads askReads(String question) {
         ScriptProcess process = pool.take();
         try {
-            process.greet();
+            process.greet(ticks);
             byte[] request = ("{\"turn\":" + ++process.turn + question + "}\n").getBytes(StandardCharsets.UTF_8);
             return DeclaredInputs.parse(
                     file, process.ask(request, ticks, "in reads").path("reads"));
@@ -277,7 +277,7 @@ public final class ScriptProgram {
                     : e;
         }
         try {
-            return Objects.requireNonNull(process.greet(), "a new process");
+            return Objects.requireNonNull(process.greet(ticks), "a new process");
         } finally {
             pool.giveBack(process);
         }

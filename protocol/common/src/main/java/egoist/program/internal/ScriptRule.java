@@ -62,7 +62,7 @@ final class ScriptRule implements ForwardingRule {
     private @Nullable Pieces askForPieces() {
         ScriptProcess process = pool.take();
         try {
-            process.greet();
+            process.greet(ticks);
             byte[] request = begin(process).put(",\"ask\":\"pieces\"}\n").bytes();
             JsonNode settings = process.ask(request, ticks, PieceSettings.NAME).path("pieces");
             return settings.isNull() ? null : PieceSettings.read(settings);
@@ -75,7 +75,7 @@ final class ScriptRule implements ForwardingRule {
     public Forwarding forward(ForwardingProblem problem) {
         ScriptProcess process = held == null ? pool.take() : held.take();
         try {
-            process.greet();
+            process.greet(ticks);
             String where = CheckedRule.where(problem);
             JsonNode answer = process.ask(request(process, problem), ticks, where);
             int[] push = ScriptProcess.peers(answer.path("push"));

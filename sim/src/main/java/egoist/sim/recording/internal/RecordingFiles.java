@@ -48,7 +48,7 @@ public record RecordingFiles(List<Summary.Row> rows, List<String> notes, boolean
     /**
      * Creates the folder before a recording starts.
      *
-     * @throws UserError if it holds anything, since a recording cannot be made again
+     * @throws UserError if it holds anything but hidden files, since a recording cannot be made again
      */
     public static void prepare(Path directory) throws IOException {
         if (directory.toString().isBlank() || Files.isRegularFile(directory)) {
@@ -56,7 +56,7 @@ public record RecordingFiles(List<Summary.Row> rows, List<String> notes, boolean
         }
         Files.createDirectories(directory);
         try (Stream<Path> content = Files.list(directory)) {
-            if (content.findAny().isPresent()) {
+            if (content.anyMatch(path -> !String.valueOf(path.getFileName()).startsWith("."))) {
                 throw new UserError("--out " + directory + " contains files; give a new or empty folder");
             }
         }

@@ -142,6 +142,7 @@ class RecordedLinksTest {
 
     private static void recordAndSimulate(Overlay overlay, Path real, Path simulated) throws IOException {
         Recorder recorder = new Recorder(overlay, SECOND, line -> {});
+        Files.writeString(Files.createDirectories(real).resolve(".DS_Store"), "a hidden file does not occupy it");
         RecordingFiles.prepare(real);
         assertEquals(Recorder.End.COMPLETE, recorder.record(2 * SECOND, overlay));
         RecordingFiles.write(recorder.recording(), real, true);
