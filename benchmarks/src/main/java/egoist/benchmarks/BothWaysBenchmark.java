@@ -1,5 +1,6 @@
 package egoist.benchmarks;
 
+import egoist.benchmarks.internal.LauncherForks;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.BestResponse;
 import egoist.protocol.policy.WiringPolicy;
@@ -7,7 +8,6 @@ import egoist.protocol.policy.WiringProblem;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
@@ -29,8 +29,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
 @Warmup(iterations = 2, time = 5)
 @Measurement(iterations = 3, time = 15)
-@Fork(1)
-public class BothWaysBenchmark {
+public class BothWaysBenchmark extends LauncherForks {
     private static final int DECISIONS = 300;
 
     @Param({"1000", "10000"})

@@ -1,5 +1,6 @@
 package egoist.benchmarks;
 
+import egoist.benchmarks.internal.LauncherForks;
 import egoist.protocol.policy.bounded.internal.BoundedBestResponse;
 import egoist.protocol.policy.bounded.internal.BoundedSearch;
 import egoist.protocol.policy.bounded.internal.LandmarkVectors;
@@ -11,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
@@ -33,9 +33,8 @@ import org.openjdk.jmh.annotations.Warmup;
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
 @Warmup(iterations = 3, time = 2)
 @Measurement(iterations = 5, time = 2)
-@Fork(1)
 @SuppressWarnings("NullAway.Init") // JMH calls the setup method before any benchmark.
-public class BoundedBenchmark {
+public class BoundedBenchmark extends LauncherForks {
     private static final int OPENED = 2;
     private static final int EPOCHS = 5;
     private static final int MEAN_DELAY_MICROS = 27_000;

@@ -1,5 +1,6 @@
 package egoist.benchmarks;
 
+import egoist.benchmarks.internal.LauncherForks;
 import egoist.protocol.overlay.JGraphTDijkstra;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.BestResponse;
@@ -8,7 +9,6 @@ import egoist.protocol.policy.WiringProblem;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
@@ -33,8 +33,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
 @Warmup(iterations = 1, time = 3)
 @Measurement(iterations = 3, time = 500, timeUnit = TimeUnit.MILLISECONDS)
-@Fork(1)
-public class DefinitionBenchmark {
+public class DefinitionBenchmark extends LauncherForks {
     /** Few enough for JGraphT, which takes about a second for each among 1,000 peers. */
     private static final int DECISIONS = 10;
 

@@ -4,10 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.commons.math3.distribution.TDistribution;
+import org.apache.commons.math3.stat.StatUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -17,10 +18,10 @@ import tools.jackson.databind.json.JsonMapper;
  * @param suite the name of the benchmark class without {@code Benchmark}
  * @param method the name of the benchmark method
  * @param parameters the values of its JMH parameters
- * @param wallMicros the median wall time of an operation
- * @param cpuMicros the median CPU time of an operation; NaN unless the run used the profiler {@link CpuTime}
+ * @param wallMicros for each fork, the median wall time of an operation
+ * @param cpuMicros for each fork, the median CPU time of an operation; empty without the profiler {@link CpuTime}
  */
-record JmhResult(String suite, String method, Map<String, String> parameters, double wallMicros, double cpuMicros) {
+record JmhResult(String suite, String method, Map<String, String> parameters, double[] wallMicros, double[] cpuMicros) {
 
     private static final Map<String, Double> MICROS = Map.of("ns/op", 1e-3, "us/op", 1.0, "ms/op", 1e3, "s/op", 1e6);
 
@@ -50,16 +51,33 @@ record JmhResult(String suite, String method, Map<String, String> parameters, do
                         name[name.length - 2].replace("Benchmark", ""),
                         name[name.length - 1],
                         parameters,
-                        median(metric) * MICROS.get(unit),
-                        median(run.path("secondaryMetrics").path("cpu"))));
+                        medians(metric, MICROS.get(unit)),
+                        medians(run.path("secondaryMetrics").path("cpu"), 1)));
             }
         }
         return results;
     }
 
-    /** Returns the CPU time, or the wall time if the CPU time is 0: some systems count CPU time in steps of 10 ms. */
+    /** Returns the CPU times, or the wall times if those are 0: some systems count CPU time in steps of 10 ms. */
+    private double[] forks() {
+        return StatUtils.mean(cpuMicros) > 0 ? cpuMicros : wallMicros;
+    }
+
+    /** Returns the mean time of the forks. */
     double micros() {
-        return cpuMicros > 0 ? cpuMicros : wallMicros;
+        return StatUtils.mean(forks());
+    }
+
+    /**
+     * Returns half the width of that mean's 95 % confidence interval, or NaN for one fork. JMH's own error treats the
+     * iterations in one JVM as independent, which they are not.
+     */
+    double errorMicros() {
+        int count = forks().length;
+        return count < 2
+                ? Double.NaN
+                : new TDistribution(count - 1).inverseCumulativeProbability(0.975)
+                        * Math.sqrt(StatUtils.variance(forks()) / count);
     }
 
     /** Returns the value of a parameter, or an empty string. */
@@ -72,15 +90,11 @@ record JmhResult(String suite, String method, Map<String, String> parameters, do
         return suite.equals(other.suite) && parameters.equals(other.parameters);
     }
 
-    private static double median(JsonNode metric) {
-        List<Double> values = new ArrayList<>();
-        metric.path("rawData").forEach(fork -> fork.forEach(value -> values.add(value.asDouble())));
-        double[] sorted =
-                values.stream().mapToDouble(Double::doubleValue).sorted().toArray();
-        return sorted.length == 0
-                ? Double.NaN
-                : Arrays.stream(sorted, (sorted.length - 1) / 2, sorted.length / 2 + 1)
-                        .average()
-                        .orElseThrow();
+    private static double[] medians(JsonNode metric, double microsPerUnit) {
+        return metric.path("rawData")
+                .valueStream()
+                .map(fork -> fork.valueStream().mapToDouble(JsonNode::asDouble).toArray())
+                .mapToDouble(iterations -> StatUtils.percentile(iterations, 50) * microsPerUnit)
+                .toArray();
     }
 }

@@ -1,5 +1,6 @@
 package egoist.benchmarks;
 
+import egoist.benchmarks.internal.LauncherForks;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.BestResponse;
 import egoist.protocol.policy.SwapOrder;
@@ -7,7 +8,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
@@ -31,8 +31,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
 @Warmup(iterations = 3, time = 2)
 @Measurement(iterations = 5, time = 1)
-@Fork(1)
-public class MedoidsBenchmark {
+public class MedoidsBenchmark extends LauncherForks {
     private static final int STARTS = 20;
 
     @Param({"1000", "2000"})

@@ -1,11 +1,11 @@
 package egoist.benchmarks;
 
+import egoist.benchmarks.internal.LauncherForks;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
@@ -28,8 +28,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 @Warmup(iterations = 2, time = 1)
 @Measurement(iterations = 5, time = 1)
-@Fork(1)
-public class MemoryRoofBenchmark {
+public class MemoryRoofBenchmark extends LauncherForks {
     private static final int READS = 1 << 16;
 
     @Param({"16", "256", "4096", "131072"})

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes results of JMH as a table and a figure into {@code benchmarks/figures}: the CPU time of an operation, and its ratio to the
- * product's method in the same run.
+ * Writes results of JMH as a table and a figure into {@code benchmarks/figures}: the CPU time of an operation, its
+ * ratio to the product's method in the same run, and its error.
  *
  * <p>Run, in the project's folder:
  *
@@ -22,7 +22,7 @@ import java.util.Map;
  * }</pre>
  */
 public final class ResultsTable {
-    static final String HEADER = "benchmark,with,method,cpu_us,times_the_products";
+    static final String HEADER = "benchmark,with,method,cpu_us,times_the_products,cpu_us_ci95";
 
     /**
      * For each benchmark suite that compares several implementations, the method that runs Egoist's own. The table's
@@ -76,7 +76,8 @@ public final class ResultsTable {
                             String.join(" ", with),
                             result.method(),
                             digits(result.micros()),
-                            Double.isNaN(own) ? "" : digits(result.micros() / own)))
+                            Double.isNaN(own) ? "" : digits(result.micros() / own),
+                            Double.isNaN(result.errorMicros()) ? "" : digits(result.errorMicros())))
                     .append('\n');
         }
     }

@@ -1,5 +1,6 @@
 package egoist.benchmarks;
 
+import egoist.benchmarks.internal.LauncherForks;
 import egoist.sim.engine.FloodWorkload;
 import egoist.sim.engine.Simulator;
 import egoist.sim.engine.SimulatorOptions;
@@ -8,7 +9,6 @@ import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.AuxCounters;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.Mode;
@@ -33,8 +33,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @OutputTimeUnit(TimeUnit.SECONDS)
 @Warmup(iterations = 3, time = 2)
 @Measurement(iterations = 5, time = 2)
-@Fork(value = 1, jvmArgsAppend = "-XX:+UseSerialGC")
-public class SimulatorBenchmark {
+public class SimulatorBenchmark extends LauncherForks {
     private static final long SECOND = 1_000_000;
 
     @Param({"delivery", "flooding", "protocol"})

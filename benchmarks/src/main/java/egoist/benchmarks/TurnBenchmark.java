@@ -1,11 +1,11 @@
 package egoist.benchmarks;
 
+import egoist.benchmarks.internal.LauncherForks;
 import egoist.benchmarks.internal.TurnCounts;
 import egoist.protocol.policy.BestResponse;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.Mode;
@@ -30,8 +30,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
 @Warmup(iterations = 3, time = 2)
 @Measurement(iterations = 5, time = 2)
-@Fork(1)
-public class TurnBenchmark {
+public class TurnBenchmark extends LauncherForks {
     static final int TURNS = 200;
 
     @Param({"50", "295", "1000", "5000"})

@@ -17,6 +17,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,7 +73,7 @@ class BenchmarksSmokeTest {
         }
 
         List<JmhResult> read = JmhResult.read(json);
-        assertTrue(read.stream().anyMatch(result -> result.cpuMicros() > 0), "no CPU times");
+        assertTrue(read.stream().anyMatch(result -> result.cpuMicros()[0] > 0), "no CPU times");
         String table = ResultsTable.table(read);
         assertTrue(table.contains("Definition,peers 24,allPairs,"), table);
         TurnFigure.write(read, folder.resolve("turn.svg"));
@@ -128,17 +130,52 @@ class BenchmarksSmokeTest {
             stored.put(cells[1] + " " + cells[2], cells);
         }
         for (int peers : new int[] {50, 295, 1000}) {
-            String with = "peers " + peers;
-            String row = "| " + peers + " | " + stored.get(with + " engine")[3] + " µs | "
-                    + stored.get(with + " allPairs")[4] + " times | " + stored.get(with + " jgrapht")[4] + " times |";
-            assertTrue(page.contains(row), "README.md lacks " + row);
+            for (String method : List.of("engine", "allPairs", "jgrapht")) {
+                String[] cells = stored.get("peers " + peers + " " + method);
+                long percent = Math.round(100 * Double.parseDouble(cells[5]) / Double.parseDouble(cells[3]));
+                String ratio = method.equals("engine") ? "" : " (" + cells[4] + " times)";
+                String cell = "| " + cells[3] + " µs ± " + percent + " %" + ratio + " |";
+                assertTrue(
+                        page.lines().anyMatch(row -> row.startsWith("| " + peers + " |") && row.contains(cell)),
+                        "README.md lacks " + cell);
+            }
+        }
+    }
+
+    /** The medians are 10, 20 and 30, and Student's t for two degrees of freedom is 4.303. */
+    @Test
+    void theErrorIsThatBetweenForks() throws Exception {
+        Path json = Files.writeString(folder.resolve("forks.json"), """
+            [{"benchmark": "TurnBenchmark.turn",
+              "primaryMetric": {"scoreUnit": "us/op", "rawData": [[9, 10, 99], [20, 20, 20], [31, 1, 30]]}}]""");
+        JmhResult result = JmhResult.read(json).get(0);
+        assertEquals(20, result.micros(), 1e-9);
+        assertEquals(4.303 * 10 / Math.sqrt(3), result.errorMicros(), 0.01);
+    }
+
+    @Test
+    void everyBenchmarkHasThreeForksWithTheOptionsOfTheLauncher() throws Exception {
+        String simulator = Files.readString(Path.of("../egoist"))
+                .split("# A simulator computes")[1]
+                .split("\nelse\n")[0];
+        List<String> options = Pattern.compile("-XX:(\\+\\w+|\\w+=\\d+)")
+                .matcher(simulator)
+                .results()
+                .map(MatchResult::group)
+                .toList();
+        assertTrue(options.contains("-XX:+UseParallelGC"), simulator);
+        for (var entry : BenchmarkList.defaultList()
+                .getAll(OutputFormatFactory.createFormatInstance(System.out, VerboseMode.SILENT), List.of())) {
+            assertEquals(3, entry.getForks().get(), entry.getUsername());
+            assertTrue(entry.getJvmArgsPrepend().get().containsAll(options), entry.getUsername());
         }
     }
 
     /** A short run measures 0 CPU time on systems whose CPU clock advances in steps of 10 ms. */
     @Test
     void aRunWithoutCpuTimeIsDrawnByItsWallTime() throws Exception {
-        JmhResult run = new JmhResult("Definition", "engine", Map.of("peers", "24"), 12.5, 0);
+        JmhResult run =
+                new JmhResult("Definition", "engine", Map.of("peers", "24"), new double[] {12.5}, new double[] {0});
         assertEquals(12.5, run.micros());
         TurnFigure.write(List.of(run), folder.resolve("wall.svg"));
         assertTrue(Files.readString(folder.resolve("wall.svg")).contains("<svg"));

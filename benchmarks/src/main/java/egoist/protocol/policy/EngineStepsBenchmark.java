@@ -1,11 +1,11 @@
 package egoist.protocol.policy;
 
 import egoist.benchmarks.SettledOverlays;
+import egoist.benchmarks.internal.LauncherForks;
 import egoist.protocol.policy.search.internal.EngineSteps;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
@@ -37,8 +37,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
 @Warmup(iterations = 3, time = 1)
 @Measurement(iterations = 5, time = 1)
-@Fork(1)
-public class EngineStepsBenchmark {
+public class EngineStepsBenchmark extends LauncherForks {
     @Param({"295", "1000", "5000"})
     int peers;
 
