@@ -120,10 +120,11 @@
   </build>
 
   <profiles>
-    <profile><!-- ./mvnw -Pcompatibility -DskipTests verify: all public types of each release still compile and link. This module is built last. -->
+    <profile><!-- ./mvnw -Pcompatibility -DskipTests verify: all public types of a release still compile and link. This module is built last. -->
       <id>compatibility</id>
       <properties>
-        <released>${project.build.directory}/released</released>
+        <egoist.release>ce2de9ff</egoist.release><!-- the last one; -Degoist.release=COMMIT selects another -->
+        <released>${project.build.directory}/released/${egoist.release}</released>
       </properties>
       <dependencies><!-- their jars are compared too, so a parallel build must finish them first -->
         <dependency>
@@ -146,7 +147,7 @@
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
-                <id>build-915b121</id>
+                <id>build-release</id>
                 <phase>package</phase>
                 <goals>
                   <goal>exec</goal>
@@ -154,134 +155,8 @@
                 <configuration>
                   <executable>${root}/.ci/build-release</executable>
                   <arguments>
-                    <argument>915b121</argument>
-                    <argument>${released}/915b121</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-              <execution>
-                <id>build-3876b80</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${root}/.ci/build-release</executable>
-                  <arguments>
-                    <argument>3876b80</argument>
-                    <argument>${released}/3876b80</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-              <execution>
-                <id>build-bdcdcf1</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${root}/.ci/build-release</executable>
-                  <arguments>
-                    <argument>bdcdcf1</argument>
-                    <argument>${released}/bdcdcf1</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-              <execution>
-                <id>build-c128a94</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${root}/.ci/build-release</executable>
-                  <arguments>
-                    <argument>c128a94</argument>
-                    <argument>${released}/c128a94</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-              <execution>
-                <id>build-1feff4f7</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${root}/.ci/build-release</executable>
-                  <arguments>
-                    <argument>1feff4f7</argument>
-                    <argument>${released}/1feff4f7</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-              <execution>
-                <id>build-4a495154</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${root}/.ci/build-release</executable>
-                  <arguments>
-                    <argument>4a495154</argument>
-                    <argument>${released}/4a495154</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-              <execution>
-                <id>build-c5a6c912</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${root}/.ci/build-release</executable>
-                  <arguments>
-                    <argument>c5a6c912</argument>
-                    <argument>${released}/c5a6c912</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-              <execution>
-                <id>build-482cc6a0</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${root}/.ci/build-release</executable>
-                  <arguments>
-                    <argument>482cc6a0</argument>
-                    <argument>${released}/482cc6a0</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-              <execution>
-                <id>build-4d590983</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${root}/.ci/build-release</executable>
-                  <arguments>
-                    <argument>4d590983</argument>
-                    <argument>${released}/4d590983</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-              <execution>
-                <id>build-88cfc420</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${root}/.ci/build-release</executable>
-                  <arguments>
-                    <argument>88cfc420</argument>
-                    <argument>${released}/88cfc420</argument>
+                    <argument>${egoist.release}</argument>
+                    <argument>${released}</argument>
                   </arguments>
                 </configuration>
               </execution>
@@ -293,6 +168,9 @@
             <version>0.27.0</version>
             <configuration>
               <!-- All jars at once, because classes have moved between modules. -->
+              <oldVersions>
+                <configurationFile><path>${released}/classes.jar</path></configurationFile>
+              </oldVersions>
               <newVersions>
                 <configurationFile><path>${root}/protocol/target/egoist-protocol-${project.version}.jar</path></configurationFile>
                 <configurationFile><path>${root}/protocol/common/target/egoist-common-${project.version}.jar</path></configurationFile>
@@ -307,6 +185,7 @@
                 <dependency><systemPath>${root}/protocol/common/target/egoist-common-${project.version}.jar</systemPath></dependency>
                 <dependency><systemPath>${root}/sim/target/egoist-sim-${project.version}.jar</systemPath></dependency>
                 <dependency><systemPath>${root}/node/target/egoist-node-${project.version}.jar</systemPath></dependency>
+                <dependency><systemPath>${root}/benchmarks/target/egoist-benchmarks-${project.version}.jar</systemPath></dependency>
               </dependencies>
               <parameter>
                 <skipPomModules>false</skipPomModules>
@@ -332,192 +211,56 @@
             </configuration>
             <executions>
               <execution>
-                <id>915b121</id>
                 <goals>
                   <goal>cmp</goal>
                 </goals>
-                <configuration>
-                  <oldVersions>
-                    <configurationFile><path>${released}/915b121/protocol/target/egoist-protocol-0.1.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/915b121/sim/target/egoist-sim-0.1.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/915b121/sim/spark/target/egoist-spark-0.1.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/915b121/node/target/egoist-node-0.1.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/915b121/benchmarks/target/egoist-benchmarks-0.1.0.jar</path></configurationFile>
-                  </oldVersions>
-                  <parameter>
-                    <!-- Release 3876b80 changed these implementation types, some in ways that exclude having both forms. They are compared with 3876b80 only. -->
-                    <excludes combine.children="append">
-                      <exclude>egoist.config.Section#files()</exclude>
-                      <exclude>egoist.node.cli.ExplainCommand</exclude>
-                      <exclude>egoist.node.transport.Switchboard*</exclude>
-                      <exclude>egoist.node.view.OverlayPicture$Vertex</exclude>
-                      <exclude>egoist.sim.cli.Engine*</exclude>
-                      <exclude>egoist.sim.cli.RunSpec</exclude>
-                      <exclude>egoist.sim.cli.SimCli#commandLine(egoist.sim.cli.Engine)</exclude>
-                      <exclude>egoist.sim.engine.SimulatorOptions</exclude>
-                      <exclude>egoist.sim.experiment.Experiment</exclude>
-                      <exclude>egoist.sim.experiment.Grid</exclude>
-                      <exclude>egoist.sim.experiment.Plan*</exclude>
-                      <exclude>egoist.sim.experiment.Replication</exclude>
-                      <exclude>egoist.sim.game.Rewiring</exclude>
-                      <exclude>egoist.sim.game.RewiringLog</exclude>
-                      <exclude>egoist.sim.report.compare.Comparison</exclude>
-                      <exclude>egoist.sim.report.compare.Quantity</exclude>
-                      <exclude>egoist.sim.report.figure.PolicyStyle</exclude>
-                      <exclude>egoist.sim.report.plot.PlotFiles$Choice</exclude>
-                      <exclude>egoist.sim.report.results.ResultRows$*</exclude>
-                      <exclude>egoist.sim.scenario.Scenario</exclude>
-                      <exclude>egoist.sim.scenario.Scenario$*</exclude>
-                      <exclude>egoist.sim.spark.SparkEngine</exclude>
-                    </excludes>
-                  </parameter>
-                </configuration>
-              </execution>
-              <execution>
-                <id>3876b80</id>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-                <configuration>
-                  <oldVersions>
-                    <configurationFile><path>${released}/3876b80/protocol/target/egoist-protocol-0.1.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/3876b80/protocol/common/target/egoist-common-0.1.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/3876b80/sim/target/egoist-sim-0.1.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/3876b80/sim/spark/target/egoist-spark-0.1.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/3876b80/node/target/egoist-node-0.1.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/3876b80/benchmarks/target/egoist-benchmarks-0.1.0.jar</path></configurationFile>
-                  </oldVersions>
-                </configuration>
-              </execution>
-              <execution>
-                <id>bdcdcf1</id>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-                <configuration>
-                  <oldVersions>
-                    <configurationFile><path>${released}/bdcdcf1/protocol/target/egoist-protocol-0.1.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/bdcdcf1/protocol/common/target/egoist-common-0.1.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/bdcdcf1/sim/target/egoist-sim-0.1.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/bdcdcf1/sim/spark/target/egoist-spark-0.1.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/bdcdcf1/node/target/egoist-node-0.1.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/bdcdcf1/benchmarks/target/egoist-benchmarks-0.1.0.jar</path></configurationFile>
-                  </oldVersions>
-                </configuration>
-              </execution>
-              <execution>
-                <id>c128a94</id>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-                <configuration>
-                  <oldVersions>
-                    <configurationFile><path>${released}/c128a94/protocol/target/egoist-protocol-0.4.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/c128a94/protocol/common/target/egoist-common-0.4.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/c128a94/sim/target/egoist-sim-0.4.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/c128a94/sim/spark/target/egoist-spark-0.4.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/c128a94/node/target/egoist-node-0.4.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/c128a94/benchmarks/target/egoist-benchmarks-0.4.0.jar</path></configurationFile>
-                  </oldVersions>
-                </configuration>
-              </execution>
-              <execution>
-                <id>1feff4f7</id>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-                <configuration>
-                  <oldVersions>
-                    <configurationFile><path>${released}/1feff4f7/protocol/target/egoist-protocol-0.5.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/1feff4f7/protocol/common/target/egoist-common-0.5.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/1feff4f7/sim/target/egoist-sim-0.5.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/1feff4f7/sim/spark/target/egoist-spark-0.5.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/1feff4f7/node/target/egoist-node-0.5.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/1feff4f7/benchmarks/target/egoist-benchmarks-0.5.0.jar</path></configurationFile>
-                  </oldVersions>
-                </configuration>
-              </execution>
-              <execution>
-                <id>4a495154</id>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-                <configuration>
-                  <oldVersions>
-                    <configurationFile><path>${released}/4a495154/protocol/target/egoist-protocol-0.6.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/4a495154/protocol/common/target/egoist-common-0.6.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/4a495154/sim/target/egoist-sim-0.6.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/4a495154/sim/spark/target/egoist-spark-0.6.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/4a495154/node/target/egoist-node-0.6.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/4a495154/benchmarks/target/egoist-benchmarks-0.6.0.jar</path></configurationFile>
-                  </oldVersions>
-                </configuration>
-              </execution>
-              <execution>
-                <id>c5a6c912</id>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-                <configuration>
-                  <oldVersions>
-                    <configurationFile><path>${released}/c5a6c912/protocol/target/egoist-protocol-0.7.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/c5a6c912/protocol/common/target/egoist-common-0.7.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/c5a6c912/sim/target/egoist-sim-0.7.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/c5a6c912/sim/spark/target/egoist-spark-0.7.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/c5a6c912/node/target/egoist-node-0.7.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/c5a6c912/benchmarks/target/egoist-benchmarks-0.7.0.jar</path></configurationFile>
-                  </oldVersions>
-                </configuration>
-              </execution>
-              <execution>
-                <id>482cc6a0</id>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-                <configuration>
-                  <oldVersions>
-                    <configurationFile><path>${released}/482cc6a0/protocol/target/egoist-protocol-0.8.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/482cc6a0/protocol/common/target/egoist-common-0.8.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/482cc6a0/sim/target/egoist-sim-0.8.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/482cc6a0/sim/spark/target/egoist-spark-0.8.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/482cc6a0/node/target/egoist-node-0.8.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/482cc6a0/benchmarks/target/egoist-benchmarks-0.8.0.jar</path></configurationFile>
-                  </oldVersions>
-                </configuration>
-              </execution>
-              <execution>
-                <id>4d590983</id>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-                <configuration>
-                  <oldVersions>
-                    <configurationFile><path>${released}/4d590983/protocol/target/egoist-protocol-0.9.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/4d590983/protocol/common/target/egoist-common-0.9.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/4d590983/sim/target/egoist-sim-0.9.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/4d590983/sim/spark/target/egoist-spark-0.9.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/4d590983/node/target/egoist-node-0.9.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/4d590983/benchmarks/target/egoist-benchmarks-0.9.0.jar</path></configurationFile>
-                  </oldVersions>
-                </configuration>
-              </execution>
-              <execution>
-                <id>88cfc420</id>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-                <configuration>
-                  <oldVersions>
-                    <configurationFile><path>${released}/88cfc420/protocol/target/egoist-protocol-0.10.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/88cfc420/protocol/common/target/egoist-common-0.10.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/88cfc420/sim/target/egoist-sim-0.10.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/88cfc420/sim/spark/target/egoist-spark-0.10.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/88cfc420/node/target/egoist-node-0.10.0.jar</path></configurationFile>
-                    <configurationFile><path>${released}/88cfc420/benchmarks/target/egoist-benchmarks-0.10.0.jar</path></configurationFile>
-                  </oldVersions>
-                </configuration>
               </execution>
             </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile><!-- 0.2 changed these implementation types of 0.1, some in ways that exclude having both forms -->
+      <id>compatibility-with-0.1</id>
+      <activation>
+        <property>
+          <name>egoist.release</name>
+          <value>915b121</value>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.github.siom79.japicmp</groupId>
+            <artifactId>japicmp-maven-plugin</artifactId>
+            <configuration>
+              <parameter>
+                <excludes combine.children="append">
+                  <exclude>egoist.config.Section#files()</exclude>
+                  <exclude>egoist.node.cli.ExplainCommand</exclude>
+                  <exclude>egoist.node.transport.Switchboard*</exclude>
+                  <exclude>egoist.node.view.OverlayPicture$Vertex</exclude>
+                  <exclude>egoist.sim.cli.Engine*</exclude>
+                  <exclude>egoist.sim.cli.RunSpec</exclude>
+                  <exclude>egoist.sim.cli.SimCli#commandLine(egoist.sim.cli.Engine)</exclude>
+                  <exclude>egoist.sim.engine.SimulatorOptions</exclude>
+                  <exclude>egoist.sim.experiment.Experiment</exclude>
+                  <exclude>egoist.sim.experiment.Grid</exclude>
+                  <exclude>egoist.sim.experiment.Plan*</exclude>
+                  <exclude>egoist.sim.experiment.Replication</exclude>
+                  <exclude>egoist.sim.game.Rewiring</exclude>
+                  <exclude>egoist.sim.game.RewiringLog</exclude>
+                  <exclude>egoist.sim.report.compare.Comparison</exclude>
+                  <exclude>egoist.sim.report.compare.Quantity</exclude>
+                  <exclude>egoist.sim.report.figure.PolicyStyle</exclude>
+                  <exclude>egoist.sim.report.plot.PlotFiles$Choice</exclude>
+                  <exclude>egoist.sim.report.results.ResultRows$*</exclude>
+                  <exclude>egoist.sim.scenario.Scenario</exclude>
+                  <exclude>egoist.sim.scenario.Scenario$*</exclude>
+                  <exclude>egoist.sim.spark.SparkEngine</exclude>
+                </excludes>
+              </parameter>
+            </configuration>
           </plugin>
         </plugins>
       </build>
@@ -592,8 +335,8 @@
                 <configuration>
                   <executable>sh</executable>
                   <arguments>
-                    <argument>-c</argument>
-                    <argument>git describe --always --abbrev=12 --dirty --match no-tag 2&gt;/dev/null || echo unknown</argument>
+                    <argument>${root}/egoist</argument>
+                    <argument>--commit</argument>
                   </arguments>
                   <outputFile>${folder}/lib/commit</outputFile>
                 </configuration>
