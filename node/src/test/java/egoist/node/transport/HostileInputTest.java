@@ -380,7 +380,10 @@ class HostileInputTest {
             }
         }
         // Each connection is counted once, when it is refused or when its handshake fails.
-        await("their end", () -> rejectedInputs() == sockets.length);
+        await(
+                "their end",
+                () -> rejectedInputs() + node.traffic().handshakes().getOrDefault("handshake-io", 0L)
+                        == sockets.length);
         await("room for another", () -> {
             try (BadPeer next = attacker(KEY)) {
                 next.connect();
