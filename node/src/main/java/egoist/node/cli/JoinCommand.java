@@ -23,6 +23,7 @@ import egoist.node.fleet.internal.NodeRunner;
 import egoist.node.fleet.internal.NodeSetup;
 import egoist.node.fleet.internal.PackageLayout;
 import egoist.node.internal.NameMatching;
+import egoist.node.internal.Plural;
 import egoist.node.topic.internal.store.Database;
 import java.io.IOException;
 import java.io.InputStream;
@@ -292,7 +293,7 @@ final class JoinCommand implements Callable<Integer> {
             claim.note(returns).ifPresent(note -> Terminal.say(err, "note: " + note));
         }
         return "joined overlay " + config.overlay() + " as " + config.name() + ", one of "
-                + status.path("members").asInt() + " members";
+                + Plural.of(status.path("members").asInt(), "member");
     }
 
     private static NameClaim claim(NodeConfig config, ApiClient client) {

@@ -2,15 +2,38 @@ package egoist.node.view.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import egoist.node.view.Member;
 import egoist.node.view.NodeProblem;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ProblemsTest {
     private final List<String> log = new ArrayList<>();
     private final Problems problems =
             new Problems(event -> log.add(event.kind().label() + " " + event.reason() + ": " + event.detail()));
+
+    @Test
+    void anUnstatedMetricIsAProblemUnlessThisNodeHasTheDefault() {
+        List<Member> old = List.of(new Member(
+                "ab",
+                "old",
+                "",
+                Member.State.ALIVE,
+                false,
+                1,
+                1,
+                "udp",
+                false,
+                List.of(),
+                Member.Reach.DIRECT,
+                "0.11.0"));
+        assertEquals(List.of(), MixedMetrics.problems("delay", old, Map.of()));
+        assertEquals(
+                "the metric is load here, but unknown on old",
+                MixedMetrics.problems("load", old, Map.of()).get(0).text().replaceFirst(":.*", ""));
+    }
 
     @Test
     void aProblemIsLoggedWhenItAppearsChangesAndPasses() {
