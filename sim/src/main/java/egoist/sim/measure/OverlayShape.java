@@ -17,12 +17,12 @@ import org.apache.commons.math3.util.KthSelector;
  * @param inDegreeDeviation the standard deviation of the in-degrees
  * @param inDegreeLargest the largest in-degree
  * @param pathMean the mean path cost, in thousandths of the metric's unit; NaN if there is no path
- * @param path95 the 95th percentile of the path costs; NaN if there is no path
+ * @param path95 the 95th percentile of the path costs, counted from the best; NaN if there is no path
  * @param worstMean the mean over peers of each peer's worst path cost (for bandwidth, the narrowest); NaN if there is
  *     no path
  * @param pathLongest the worst path cost of all; NaN if there is no path
  * @param stretchMean the mean stretch; NaN if no pair has one
- * @param stretch95 the 95th percentile of the stretch; NaN if no pair has one
+ * @param stretch95 the 95th percentile of the stretch, counted from the best; NaN if no pair has one
  * @hidden
  */
 @Internal
@@ -83,11 +83,11 @@ public record OverlayShape(
                 StrictMath.sqrt(squares / Math.max(1, members.length)),
                 largest,
                 mean(paths.costs),
-                quantile(paths.costs),
+                tail(paths.costs, algebra),
                 mean(paths.worst),
                 worst(paths.worst, algebra),
                 mean(paths.stretches),
-                quantile(paths.stretches));
+                tail(paths.stretches, algebra));
     }
 
     record Paths(double[] costs, double[] stretches, double[] worst) {}
@@ -144,8 +144,10 @@ public record OverlayShape(
         return values.length == 0 ? Double.NaN : sum / values.length;
     }
 
-    private static double quantile(double[] values) {
+    /** Returns the value that 95 % of the values are at least as good as. */
+    private static double tail(double[] values, PathAlgebra algebra) {
         int rank = (int) StrictMath.ceil(LEVEL * values.length);
-        return values.length == 0 ? Double.NaN : new KthSelector().select(values, null, Math.max(0, rank - 1));
+        int index = algebra == PathAlgebra.ADDITIVE ? rank - 1 : values.length - rank;
+        return values.length == 0 ? Double.NaN : new KthSelector().select(values, null, index);
     }
 }

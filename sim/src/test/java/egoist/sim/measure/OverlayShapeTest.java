@@ -8,6 +8,7 @@ import egoist.protocol.overlay.Overlay;
 import egoist.sim.network.LinkCosts;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class OverlayShapeTest {
@@ -101,5 +102,16 @@ class OverlayShapeTest {
                 new Overlay(2, 1), new int[] {0, 1}, world(new int[][] {{-1, 5}, {5, -1}}), 0, Integer.MAX_VALUE);
         assertEquals(0, shape.directedLinks());
         assertTrue(Double.isNaN(shape.pathMean()) && Double.isNaN(shape.stretch95()));
+    }
+
+    @Test
+    void theTailIsThatOfTheWorstPathsUnderEveryMetric() {
+        double[] values = IntStream.rangeClosed(1, 100).asDoubleStream().toArray();
+        for (PathAlgebra algebra : PathAlgebra.values()) {
+            OverlayShape shape = OverlayShape.of(
+                    new Overlay(2, 1), new int[] {0, 1}, algebra, new OverlayShape.Paths(values, values, values));
+            assertEquals(5, Math.abs(shape.pathLongest() - shape.path95()), "five paths are worse");
+            assertEquals(shape.path95(), shape.stretch95());
+        }
     }
 }

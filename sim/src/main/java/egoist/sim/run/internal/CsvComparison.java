@@ -55,7 +55,8 @@ public record CsvComparison(List<String> differences, List<String> extended) {
     /** A known reason why an earlier version wrote other values. */
     private enum Correction {
         LINKS("the counts of changed links", "versions up to 0.7 counted them in other ways"),
-        ZEROS("the means of counts", "versions up to 0.10 left out the seeds in which a count was 0");
+        ZEROS("the means of counts", "versions up to 0.10 left out the seeds in which a count was 0"),
+        TAILS("the 95th percentiles of bandwidth", "versions up to 0.11 took them from the widest paths");
 
         private final String subject;
         private final String reason;
@@ -178,6 +179,8 @@ public record CsvComparison(List<String> differences, List<String> extended) {
                                     before.getFields(),
                                     columns.stream().map(after::getField).toList())) {
                         corrected.accept(Correction.ZEROS);
+                    } else if (isTailOfBandwidth(header, before.getFields())) {
+                        corrected.accept(Correction.TAILS);
                     } else {
                         return "differs from line " + before.getStartingLineNumber() + " on: " + header.get(i) + " '"
                                 + before.getField(i) + "' then, '" + field + "' now";
@@ -188,6 +191,14 @@ public record CsvComparison(List<String> differences, List<String> extended) {
         } catch (CsvParseException e) {
             return "is not a valid CSV file: " + e.getMessage();
         }
+    }
+
+    private static boolean isTailOfBandwidth(List<String> header, List<String> row) {
+        return Stream.of("metric", "measure", "at", "figure")
+                .filter(header::contains)
+                .map(column -> row.get(header.indexOf(column)))
+                .collect(Collectors.joining(":"))
+                .matches("bandwidth:(path-cost|stretch):p95");
     }
 
     /** Returns whether a row summarizes a count that cells omit when it is 0, and covers more seeds now. */

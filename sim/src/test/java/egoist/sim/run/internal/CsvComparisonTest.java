@@ -56,4 +56,13 @@ class CsvComparisonTest {
                 List.of(SUMMARY + " differs from line 2 on: seeds '1' then, '2' now"),
                 differences(SUMMARY, HEADER, "waited,,1,6", "waited,,2,3"));
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bandwidth", "delay"})
+    void onlyTheTailOfBandwidthWasCorrected(String metric) throws IOException {
+        String row = metric + ",path-cost,p95,";
+        String difference = differences(SUMMARY, "metric,measure,at,mean\n", row + 79, row + 14)
+                .get(0);
+        assertEquals(metric.equals("bandwidth"), difference.contains("widest paths"), difference);
+    }
 }
