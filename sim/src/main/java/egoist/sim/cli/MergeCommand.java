@@ -74,6 +74,7 @@ import tools.jackson.databind.JsonNode;
             "0:merged",
             "1:a bug in Egoist",
             "2:the parts are incomplete or do not match, or cannot be read or written",
+            "3:an assertion names a count that no policy records",
             "4:a part lacks the values of a measure; the other results are written"
         })
 final class MergeCommand implements Callable<Integer> {
@@ -333,12 +334,16 @@ final class MergeCommand implements Callable<Integer> {
                     messages);
             messages.printNotes(folder, details.isBrief());
             messages.failedMeasures(folder.failedMeasures());
-            messages.check(Assertions.check(sweep.base(), new ResultFolder(out)));
+            boolean holds = messages.check(Assertions.check(sweep.base(), new ResultFolder(out)));
             messages.report(folder);
             if (!folder.failedMeasures().isEmpty()) {
                 messages.always(
                         "egoist sim: the merged results lack these measures; run their parts again with --force, and merge again\n");
                 return SimExitCodes.PARTIAL;
+            }
+            // Scripts rely on the exit code 0 for other failed assertions.
+            if (!holds && Assertions.nameUnknownCount(sweep.base(), new ResultFolder(out))) {
+                return SimExitCodes.FAILED;
             }
         }
         return ExitCodes.OK;

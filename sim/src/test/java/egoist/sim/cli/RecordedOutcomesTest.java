@@ -10,6 +10,7 @@ import egoist.sim.report.compare.internal.Doubt;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.result.internal.Question;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.DoubleStream;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A record has the same direction, zeros and samples in every command. */
@@ -145,5 +147,19 @@ class RecordedOutcomesTest {
         run(study + ", compare: {by: 'score:400'}, assert: 'measure(score.max:500).p < -99'")
                 .expect(0);
         assertEquals(-100, ranking("score:400").get(0).mean().mean());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"measure(nevre.count).p < 1, 3", "measure(never.count).p < 1, 0", "measure(never.count).p > 1, 0"})
+    void onlyAMisspeltCountFailsAMerge(String assertion, int code) throws IOException {
+        for (int part = 1; part <= 2; part++) {
+            run(
+                    "seeds: 2, game: {epochs: 4}, policies: [{policy: p.py, as: p}], assert: " + assertion,
+                    "--shard",
+                    part + "/2");
+            Files.move(Path.of(out()), Path.of(out() + part));
+        }
+        Run merged = Run.egoist("merge", out() + 1, out() + 2, "--out", out()).expect(code);
+        assertEquals(code == 3, merged.err().contains("nevre"), merged.err());
     }
 }

@@ -14,6 +14,7 @@ import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.GroupColumns;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.Question;
+import egoist.sim.result.internal.RecordNames;
 import egoist.sim.scenario.Mode;
 import egoist.sim.scenario.Scenario;
 import java.util.ArrayList;
@@ -57,6 +58,15 @@ public final class Assertions implements Doubts {
         return scenario.assertions().stream()
                 .map(assertion -> assertion.check(findings, scenario.mode().toString(), results))
                 .toList();
+    }
+
+    /** Returns whether an assertion names a count that the results lack. A part of a run takes such a count as 0. */
+    public static boolean nameUnknownCount(Scenario scenario, ResultFolder folder) {
+        List<String> counts = scenario.assertions().stream()
+                .flatMap(assertion -> assertion.measures().stream())
+                .filter(name -> name.endsWith(RecordNames.COUNT))
+                .toList();
+        return !counts.isEmpty() && !ObservationTable.of(folder, true).names().containsAll(counts);
     }
 
     private List<Finding> findings(ModeSummary modes) {
