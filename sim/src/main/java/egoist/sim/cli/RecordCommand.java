@@ -3,6 +3,7 @@ package egoist.sim.cli;
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.cli.internal.Terminal;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.parameter.Durations;
 import egoist.sim.recording.internal.MemberApi;
 import egoist.sim.recording.internal.Recorder;
@@ -156,7 +157,7 @@ final class RecordCommand implements Callable<Integer> {
                 throw new UserError(option + " must be from " + Durations.text(least) + " to 365d, not " + text);
             }
             return micros;
-        } catch (IllegalArgumentException e) {
+        } catch (RefusalException e) {
             throw new UserError(option + ": " + e.getMessage(), e);
         }
     }

@@ -4,6 +4,7 @@ import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.cli.internal.Terminal;
 import egoist.program.internal.ScriptProgram;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.parameter.Durations;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
@@ -374,7 +375,7 @@ final class RunCommand implements Callable<Integer> {
     private double checkpointSeconds() {
         try {
             return Durations.micros(checkpointEvery) / 1e6;
-        } catch (IllegalArgumentException e) {
+        } catch (RefusalException e) {
             throw new UserError("--checkpoint-every: " + e.getMessage(), e);
         }
     }

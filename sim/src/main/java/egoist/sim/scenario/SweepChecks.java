@@ -90,7 +90,7 @@ final class SweepChecks {
                             "there is no '" + name + "' to select by; there are " + String.join(", ", known));
                 }
             }
-        } catch (IllegalArgumentException e) {
+        } catch (RefusalException e) {
             problems.add(scenario.problem(ScenarioCodes.NO_CONDITION, "where", String.valueOf(e.getMessage())));
         }
     }

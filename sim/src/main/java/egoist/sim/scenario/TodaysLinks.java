@@ -4,6 +4,7 @@ import egoist.config.ConfigCodes;
 import egoist.config.Problem;
 import egoist.config.Section;
 import egoist.config.Selection;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.data.FileSummary;
@@ -109,7 +110,7 @@ final class TodaysLinks {
                     .data(Stream.concat(scenario.data().stream(), Stream.of(file.summary()))
                             .toList())
                     .build();
-        } catch (IllegalArgumentException e) {
+        } catch (RefusalException e) {
             problems.add(section.problem(
                     ConfigCodes.FILE,
                     KEY,

@@ -2,6 +2,7 @@ package egoist.sim.recording.internal;
 
 import egoist.cli.UserError;
 import egoist.protocol.PeerConfig;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.parameter.Durations;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
@@ -111,7 +112,7 @@ record NodeSetup(
     void checkPolicy() {
         try {
             policy.builtIn();
-        } catch (IllegalArgumentException e) {
+        } catch (RefusalException e) {
             throw new UserError("this version cannot simulate the policy of " + name + ": " + e.getMessage(), e);
         }
     }
@@ -122,7 +123,7 @@ record NodeSetup(
         values.putAll(protocol);
         try {
             return new Parameters(PeerConfig.parameters(), values);
-        } catch (IllegalArgumentException e) {
+        } catch (RefusalException e) {
             throw new UserError(
                     "this version cannot simulate the protocol settings of " + name + ": " + e.getMessage(), e);
         }

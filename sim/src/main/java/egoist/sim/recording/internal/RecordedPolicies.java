@@ -4,6 +4,7 @@ import static egoist.sim.recording.internal.ScenarioText.flow;
 import static egoist.sim.recording.internal.ScenarioText.quoted;
 import static egoist.sim.recording.internal.ScenarioText.some;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.EntryLimits;
 import egoist.sim.policy.internal.PolicyProfile;
@@ -58,7 +59,7 @@ final class RecordedPolicies {
     private boolean canSimulate(MemberPolicy policy) {
         try {
             return relays(policy) == relays(own);
-        } catch (IllegalArgumentException e) {
+        } catch (RefusalException e) {
             return false;
         }
     }

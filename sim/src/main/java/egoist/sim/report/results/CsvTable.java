@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads a CSV file that has a header, converting each row to a record. */
 final class CsvTable {
@@ -147,6 +148,14 @@ final class CsvTable {
             return field(header.others(), column).isPresent() ? links(column) : List.of();
         }
 
+        /** Checks that the row's peer can have a link to a peer that a field names, and returns the latter. */
+        int neighbour(String column, int neighbour) {
+            if (neighbour < 0 || neighbour >= integer("n") || neighbour == peer("peer")) {
+                throw invalidField(column, Integer.toString(neighbour), "another peer of the cell", null);
+            }
+            return neighbour;
+        }
+
         /** Parses links in the notation of {@code rewirings.csv}, such as {@code 3:12.5 17*:40}. */
         List<Link> links(String column) {
             String text = text(column);
@@ -161,7 +170,7 @@ final class CsvTable {
                 try {
                     int neighbour = Integer.parseInt(donated ? peer.substring(0, peer.length() - 1) : peer);
                     double cost = colon < 0 ? Double.NaN : Double.parseDouble(part.substring(colon + 1));
-                    links.add(new Link(neighbour, donated, cost));
+                    links.add(new Link(neighbour(column, neighbour), donated, cost));
                 } catch (NumberFormatException e) {
                     throw invalidField(column, part, "a link such as 3:12.5 or 17*:40", e);
                 }
@@ -191,7 +200,8 @@ final class CsvTable {
             }
         }
 
-        private InvalidResultsException invalidField(String column, String text, String expected, Exception cause) {
+        private InvalidResultsException invalidField(
+                String column, String text, String expected, @Nullable Exception cause) {
             return new InvalidResultsException(
                     file + ":" + line.getStartingLineNumber() + ": '" + text + "' in column '" + column + "' is not "
                             + expected,

@@ -1,6 +1,7 @@
 package egoist.sim.report.results;
 
 import egoist.protocol.annotation.Internal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown if a run's result files are missing or invalid. The message names the file and, where known, the line and
@@ -16,7 +17,7 @@ public final class InvalidResultsException extends RuntimeException {
         super(message);
     }
 
-    InvalidResultsException(String message, Throwable cause) {
+    InvalidResultsException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 }

@@ -1,5 +1,6 @@
 package egoist.sim.report.trace;
 
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.PrimitiveDijkstra;
@@ -35,6 +36,10 @@ record OwnPaths(PathAlgebra algebra, int peer, List<Link> links, long[] costs, i
         all.forEach((from, links) -> {
             for (Link link : links) {
                 if (from != peer && !Double.isNaN(link.cost())) {
+                    if (link.cost() < 0 || thousandths(link) > PathAlgebra.MAX_WIDTH) {
+                        throw new RefusalException(
+                                "rewirings.csv gives a link of peer " + from + " the impossible cost " + link.cost());
+                    }
                     overlay.add(from, link.neighbour(), thousandths(link));
                 }
             }

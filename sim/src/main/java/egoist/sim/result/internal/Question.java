@@ -229,7 +229,7 @@ public record Question(String by, String among, String against, String group, St
         }
         try {
             Condition.parse(where).check(axes);
-        } catch (IllegalArgumentException e) {
+        } catch (RefusalException e) {
             throw new InvalidException("where", String.valueOf(e.getMessage()));
         }
         if (!against.isEmpty()) {
