@@ -6,6 +6,7 @@ import egoist.protocol.annotation.Internal;
 import egoist.sim.data.SpreadsheetText;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Replication;
+import egoist.sim.network.internal.DelayMap;
 import egoist.sim.report.compare.internal.Verdict;
 import egoist.sim.report.internal.GroupFiles;
 import egoist.sim.report.internal.PackedRows;
@@ -24,6 +25,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.IntBinaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -54,6 +57,8 @@ import java.util.stream.Stream;
  */
 @Internal
 public final class ResultFiles implements AutoCloseable {
+    private static final int GROUP_FIELD =
+            ResultFile.PEERS.columns(List.of(), true).indexOf("group");
 
     private final Path directory;
     private final List<String> axes;
@@ -126,6 +131,10 @@ public final class ResultFiles implements AutoCloseable {
         return row.size() >= width ? row.subList(0, width) : joined(row, Collections.nCopies(width - row.size(), ""));
     }
 
+    private static List<String> withoutGroup(List<String> row) {
+        return joined(row.subList(0, GROUP_FIELD), row.subList(GROUP_FIELD + 1, row.size()));
+    }
+
     private static List<String> joined(List<String> first, List<String> second) {
         return Stream.concat(first.stream(), second.stream()).toList();
     }
@@ -177,7 +186,14 @@ public final class ResultFiles implements AutoCloseable {
 
     /** Appends to {@code peers.csv} the rows from {@link #placeRows} for one seed and point of the sweep. */
     public void writePeers(Point point, int seed, List<List<String>> rows) throws IOException {
-        append(ResultFile.PEERS, List.of(Integer.toString(seed)), point, rows);
+        boolean grouped = files.containsKey(ResultFile.GROUPS);
+        // A row with a position always has a field for the group, but the file may lack that column.
+        boolean dropsGroup = !grouped && !rows.isEmpty() && rows.get(0).size() > GROUP_FIELD;
+        append(
+                ResultFile.PEERS,
+                List.of(Integer.toString(seed)),
+                point,
+                dropsGroup ? rows.stream().map(ResultFiles::withoutGroup).toList() : rows);
         flush();
     }
 
@@ -200,6 +216,27 @@ public final class ResultFiles implements AutoCloseable {
             rows.add(places.group(peer).isEmpty() ? row : joined(row, List.of(places.group(peer))));
         }
         return rows;
+    }
+
+    /**
+     * Like {@link #placeRows(PeerPlaces)}, with positions for a map if any peer's location is unknown.
+     *
+     * @param delays the one-way delay between two peers in microseconds; not positive if it is unknown
+     */
+    public static List<List<String>> placeRows(PeerPlaces places, IntBinaryOperator delays) {
+        List<List<String>> rows = placeRows(places);
+        if (places.peers() > DelayMap.MAX_PEERS
+                || IntStream.range(0, places.peers())
+                        .noneMatch(peer -> Double.isNaN(places.longitude(peer) + places.latitude(peer)))) {
+            return rows;
+        }
+        DelayMap map = new DelayMap(places.peers(), delays);
+        List<List<String>> mapped = new PackedRows();
+        for (int peer = 0; peer < places.peers(); peer++) {
+            List<String> position = List.of(Numbers.text(map.x(peer) / 1000.0), Numbers.text(map.y(peer) / 1000.0));
+            mapped.add(joined(fitted(rows.get(peer), GROUP_FIELD + 1), position));
+        }
+        return mapped;
     }
 
     /**

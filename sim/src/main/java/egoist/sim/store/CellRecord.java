@@ -89,7 +89,7 @@ public record CellRecord(Replication figures, CellRows rows, List<List<String>> 
         return new CellRecord(
                 replication.withoutDetail(),
                 CellRows.of(replication),
-                ResultFiles.placeRows(new WorldPlaces(world, world.rows(), popularity, groups)),
+                ResultFiles.placeRows(new WorldPlaces(world, world.rows(), popularity, groups), world::oneWayMicros),
                 new NoteTexts(notes));
     }
 

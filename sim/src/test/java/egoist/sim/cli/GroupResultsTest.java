@@ -98,8 +98,8 @@ class GroupResultsTest {
         String named = Files.readString(peers);
         assertEquals(
                 named.lines().count() - 1,
-                named.lines().filter(line -> line.endsWith(",all")).count());
-        Files.writeString(peers, named.replaceAll(",(group|all)\n", "\n"));
+                named.lines().filter(line -> line.endsWith(",all,,")).count());
+        Files.writeString(peers, named.replaceAll(",(group|all),", ","));
         Run.assertSameCsv(home.resolve("none"), home.resolve("one"));
     }
 

@@ -67,14 +67,14 @@ class RunCommandTest {
     void reportsPopularityIfItDiffers() throws IOException {
         Path alike = folder.resolve("alike");
         run(alike);
-        assertTrue(Files.readAllLines(alike.resolve("peers.csv")).get(1).endsWith(","), "nothing to tell");
+        assertEquals("", Files.readAllLines(alike.resolve("peers.csv")).get(1).split(",", -1)[7], "nothing to tell");
         Path skewed = folder.resolve("skewed");
         run(skewed, "--set", "preferences={model: zipf, alpha: 1}", "--set", "seeds=1");
         List<String> lines = Files.readAllLines(skewed.resolve("peers.csv"));
-        assertTrue(lines.get(0).endsWith(",popularity"), lines.get(0));
+        assertTrue(lines.get(0).endsWith(",popularity,map_x,map_y"), lines.get(0));
         double[] popularity = lines.stream()
                 .skip(1)
-                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(',') + 1)))
+                .mapToDouble(line -> Double.parseDouble(line.split(",", -1)[7]))
                 .toArray();
         for (int peer = 1; peer < popularity.length; peer++) {
             assertTrue(popularity[peer] < popularity[peer - 1], "rank by id: " + lines);

@@ -1,6 +1,7 @@
 package egoist.sim.report.figure;
 
 import egoist.protocol.annotation.Internal;
+import egoist.sim.network.internal.DelayMap;
 import egoist.sim.report.results.Link;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows.FinalLink;
@@ -8,6 +9,7 @@ import egoist.sim.report.results.ResultRows.PeerPlace;
 import egoist.sim.report.results.ResultRows.RewiringRow;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.sweep.Point;
+import java.awt.geom.Point2D;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -39,7 +41,7 @@ public record Topology(Treatment treatment, World world, List<RewiringRow> log, 
     private static final int MAX_MESH_PEERS = 100;
 
     /** Number of peers of the largest overlay that reports and plots draw. */
-    public static final int MAX_PEERS = 20_000;
+    public static final int MAX_PEERS = DelayMap.MAX_PEERS;
 
     private record WorldKey(Point point, int peers, int seed) {}
 
@@ -88,11 +90,14 @@ public record Topology(Treatment treatment, World world, List<RewiringRow> log, 
         Map<Drawn, List<FinalLink>> finals =
                 Figures.groups(folder.finalLinks(wanted, seeds), row -> new Drawn(row.treatment(), row.seed()));
         Map<WorldKey, List<PeerPlace>> places = new HashMap<>();
-        folder.forEachPlace(place -> {
+        Map<WorldKey, List<Point2D>> positions = new HashMap<>();
+        folder.forEachPlaceOnMap((place, position) -> {
             if (place.peers() <= mostPeers) {
-                places.computeIfAbsent(
-                                new WorldKey(place.point(), place.peers(), place.seed()), key -> new ArrayList<>())
-                        .add(place);
+                WorldKey world = new WorldKey(place.point(), place.peers(), place.seed());
+                places.computeIfAbsent(world, key -> new ArrayList<>()).add(place);
+                if (Double.isFinite(position.getX()) && Double.isFinite(position.getY())) {
+                    positions.computeIfAbsent(world, key -> new ArrayList<>()).add(position);
+                }
             }
         });
         Map<WorldKey, World> worlds = new HashMap<>();
@@ -105,7 +110,9 @@ public record Topology(Treatment treatment, World world, List<RewiringRow> log, 
             }
             WorldKey key = new WorldKey(treatment.point(), treatment.peers(), seed);
             World world = worlds.computeIfAbsent(
-                    key, any -> World.of(key.point, key.peers, key.seed, places.getOrDefault(key, List.of())));
+                    key,
+                    any -> World.of(key.point, key.peers, key.seed, places.getOrDefault(key, List.of()))
+                            .at(positions.getOrDefault(key, List.of())));
             List<RewiringRow> log = rewirings.getOrDefault(cell.getKey(), List.of());
             boolean bothWays = cell.getValue().stream().anyMatch(row -> !Double.isNaN(row.back()));
             // If any rewiring has reverse links, those without them belong to peers whose links are one-way.

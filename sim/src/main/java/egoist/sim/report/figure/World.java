@@ -3,12 +3,13 @@ package egoist.sim.report.figure;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.report.results.ResultRows.PeerPlace;
 import egoist.sim.sweep.Point;
+import java.awt.geom.Point2D;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The positions at which the peers of one network are drawn. If any location is unknown, the peers are spaced evenly
- * on a circle, clockwise by id from the top.
+ * The positions at which the peers of one network are drawn. If any location is unknown, the peers are placed by
+ * their delays. Results without such positions space them evenly on a circle, clockwise by id from the top.
  *
  * @param xs longitudes in degrees, or x in the model's plane
  * @param ys latitudes in degrees, or y in the model's plane
@@ -33,7 +34,7 @@ public record World(
     public enum Kind {
         /** Longitude and latitude on the Earth. */
         GEO,
-        /** Coordinates in the plane of a network model. */
+        /** Coordinates in a plane, whose distances approximate delays. */
         PLANE,
         /** Positions on a circle, used when locations are unknown. */
         CIRCLE
@@ -66,6 +67,16 @@ public record World(
                 .filter(group -> named && !group.isEmpty())
                 .toList();
         return new World(point, seed, earth ? Kind.GEO : known ? Kind.PLANE : Kind.CIRCLE, xs, ys, names, groups);
+    }
+
+    /** Returns this world with positions in a plane, provided that every peer has one. */
+    World at(List<Point2D> positions) {
+        if (positions.size() != peers()) {
+            return this;
+        }
+        List<Double> across = positions.stream().map(Point2D::getX).toList();
+        List<Double> up = positions.stream().map(Point2D::getY).toList();
+        return new World(point, seed, Kind.PLANE, across, up, names, groups);
     }
 
     /** Returns the number of peers. */

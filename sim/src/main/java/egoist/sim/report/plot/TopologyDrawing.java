@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 
 /**
  * Draws a policy's links at the end of an epoch. Peers are placed on a world map, in the model's plane or, if their
- * locations are unknown, on a circle.
+ * locations are unknown, by their delays.
  *
  * @param emphasizeNew whether to emphasize the links that are new in the epoch
  * @param styles style of each policy of the run
@@ -93,7 +93,7 @@ record TopologyDrawing(Topology topology, int epoch, boolean emphasizeNew, Map<S
     private List<String> caption(int width) {
         String places = switch (topology.world().kind()) {
             case GEO -> "peers at their geographic locations";
-            case PLANE -> "peers at their positions in the model";
+            case PLANE -> "distances between peers approximate their delays";
             case CIRCLE -> "locations unknown: peers on a circle, clockwise by number from the top";
         };
         String bend = "links bend to the left, seen from their source";

@@ -8,6 +8,7 @@ import egoist.sim.report.results.CsvTable.Row;
 import egoist.sim.report.results.internal.SeedValues;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.GroupColumns;
+import java.awt.geom.Point2D;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
@@ -245,19 +247,26 @@ public record ResultFolder(Path directory, List<ResultColumn> figures, String gr
 
     /** Reads the rows of {@code peers.csv} one by one; a large game has millions. */
     public void forEachPlace(Consumer<ResultRows.PeerPlace> reader) {
+        forEachPlaceOnMap((place, position) -> reader.accept(place));
+    }
+
+    /** Like {@link #forEachPlace}, with each peer's position by its delays. The coordinates are NaN if it has none. */
+    public void forEachPlaceOnMap(BiConsumer<ResultRows.PeerPlace, Point2D> reader) {
         boolean grouped = Files.exists(directory.resolve("groups.csv"));
         CsvTable.forEach(axes(), directory.resolve("peers.csv"), row -> {
             double x = row.numberIfAny("longitude");
             double y = row.numberIfAny("latitude");
-            reader.accept(new ResultRows.PeerPlace(
-                    row.integer("seed"),
-                    row.integer("n"),
-                    row.integer("peer"),
-                    row.text("place"),
-                    Double.isNaN(x) ? row.numberIfAny("x") : x,
-                    Double.isNaN(y) ? row.numberIfAny("y") : y,
-                    row.point(),
-                    grouped ? row.text("group") : ""));
+            reader.accept(
+                    new ResultRows.PeerPlace(
+                            row.integer("seed"),
+                            row.integer("n"),
+                            row.integer("peer"),
+                            row.text("place"),
+                            Double.isNaN(x) ? row.numberIfAny("x") : x,
+                            Double.isNaN(y) ? row.numberIfAny("y") : y,
+                            row.point(),
+                            grouped ? row.text("group") : ""),
+                    new Point2D.Double(row.numberIfAny("map_x"), row.numberIfAny("map_y")));
         });
     }
 
@@ -285,7 +294,10 @@ public record ResultFolder(Path directory, List<ResultColumn> figures, String gr
                         row.treatment(),
                         row.integer("seed"),
                         row.integer("peer"),
-                        new Link(row.integer("neighbour"), row.text("donated").equals("1"), row.number("link_cost")),
+                        new Link(
+                                row.neighbour("neighbour", row.integer("neighbour")),
+                                row.text("donated").equals("1"),
+                                row.number("link_cost")),
                         row.numberIfAny("back_cost")));
             }
         });
@@ -315,7 +327,7 @@ public record ResultFolder(Path directory, List<ResultColumn> figures, String gr
                         row.integer("seed"),
                         row.integer("epoch"),
                         row.number("time_s"),
-                        row.integer("peer"),
+                        row.peer("peer"),
                         row.text("cause"),
                         row.links("links_before"),
                         row.links("links_after"),

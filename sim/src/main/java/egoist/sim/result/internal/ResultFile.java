@@ -30,7 +30,7 @@ public enum ResultFile {
     PEERS(
             "peers.csv",
             "popularity",
-            List.of("peer", "row", "n", "place", "longitude", "latitude", "popularity", "group")),
+            List.of("peer", "row", "n", "place", "longitude", "latitude", "popularity", "group", "map_x", "map_y")),
     WIRINGS("wirings.csv", "", List.of("peer", "neighbour", "link_cost", "donated", "back_cost")),
     REWIRINGS(
             "rewirings.csv",

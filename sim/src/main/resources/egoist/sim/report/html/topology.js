@@ -153,7 +153,8 @@ class Topology {
     const story = this.last === this.first ? 'The links at the end of the run.'
       : this.epoch === this.first ? head + (this.first ? 'the first links in this page.' : 'the initial links.')
         : head + this.tellOpened();
-    byId('epoch-text').textContent = story + this.tellDrawn() + (this.run.note ? ' ' + this.run.note : '');
+    const places = this.world.kind === 'plane' ? ' Distances on this map approximate the delays.' : '';
+    byId('epoch-text').textContent = story + this.tellDrawn() + places + (this.run.note ? ' ' + this.run.note : '');
     byId('map').setAttribute('aria-label', 'Map of ' + this.run.n + ' peers and their links under ' + this.run.policy + '. ' + story);
     byId('rewired').querySelector('summary').textContent = 'Rewirings and their causes';
     byId('rewired').hidden = this.epoch === this.first || !this.rewired.size;

@@ -25,12 +25,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class PlotFilesTest {
@@ -226,14 +229,14 @@ class PlotFilesTest {
     }
 
     @Test
-    void peersWithoutALocationAreDrawnOnACircle() throws IOException {
+    void peersWithoutALocationAreDrawnInAPlaneOrInOlderResultsOnACircle() throws IOException {
         Path scenario = Files.writeString(
                 folder.resolve("plane.yaml"),
                 "peers: 9\nk: 2\nseeds: 1\npolicies: [k-regular]\nnetwork: {latency: transit-stub}\n");
         Path out = folder.resolve("plane");
         assertEquals(0, egoist("run", scenario.toString(), "--out", out.toString(), "--quiet"));
         List<Topology> topologies = Topology.of(ResultFolder.open(out), point -> true);
-        assertEquals(World.Kind.CIRCLE, topologies.get(0).world().kind());
+        assertEquals(World.Kind.PLANE, topologies.get(0).world().kind());
         assertEquals(
                 18,
                 topologies.get(0).linksAfter(topologies.get(0).lastEpoch()).values().stream()
@@ -243,6 +246,52 @@ class PlotFilesTest {
         BufferedImage picture = ImageIO.read(
                 out.resolve("plots/topology.delay.n9.k2.k-regular.png").toFile());
         assertTrue(pixels(picture, Legend.INK.getRGB()) > 9 * 15, "nine peers are drawn");
+        Path peers = out.resolve("peers.csv");
+        Files.writeString(peers, Files.readString(peers).replaceAll("(,[^,\n]*){2}\n", "\n"));
+        assertEquals(
+                World.Kind.CIRCLE,
+                Topology.of(ResultFolder.open(out), point -> true)
+                        .get(0)
+                        .world()
+                        .kind());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "euclidean",
+                "transit-stub\ngroups: {few: {count: 5}}",
+                "barabasi-albert\nsweep: {game.epochs: [2, 3]}"
+            })
+    void theClosestPeersAreDrawnNearEachOther(String network, @TempDir Path home) throws IOException {
+        Path scenario = Files.writeString(
+                home.resolve("near.yaml"),
+                "peers: 60\nk: 3\nseeds: 1\npolicies: [{policy: k-closest, ring: false}]\nnetwork.latency: " + network);
+        Path out = home.resolve("near");
+        assertEquals(0, egoist("run", scenario.toString(), "--out", out.toString(), "--quiet"));
+        Topology topology = Topology.of(ResultFolder.open(out), point -> true).get(0);
+        World world = topology.world();
+        double links = topology.finals().stream()
+                .mapToDouble(row -> distance(world, row.peer(), row.link().neighbour()))
+                .average()
+                .orElseThrow();
+        double pairs = IntStream.range(0, 60 * 60)
+                .mapToDouble(pair -> distance(world, pair / 60, pair % 60))
+                .average()
+                .orElseThrow();
+        double delay = topology.finals().stream()
+                .mapToDouble(row -> row.link().cost())
+                .average()
+                .orElseThrow();
+        assertTrue(
+                links < 1.2 * delay && 1.4 * delay < pairs,
+                links + " for " + delay + " ms, and " + pairs + " for any pair");
+    }
+
+    private static double distance(World world, int a, int b) {
+        return Math.hypot(
+                world.xs().get(a) - world.xs().get(b),
+                world.ys().get(a) - world.ys().get(b));
     }
 
     private static int egoist(String... arguments) {
@@ -250,5 +299,19 @@ class PlotFilesTest {
                 .setOut(new PrintWriter(new StringWriter()))
                 .setErr(new PrintWriter(new StringWriter()))
                 .execute(arguments);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-7,start,,1:", "0,start,,9:", "0,start,,0:"})
+    void anImpossibleLinkInTheResultsIsNoBug(String damage, @TempDir Path home) throws IOException {
+        Path scenario = Files.writeString(
+                home.resolve("s.yaml"), "{peers: 6, k: 2, seeds: 1, game: {newcomers: 2}, policies: [k-closest]}");
+        String out = home.resolve("out").toString();
+        assertEquals(0, egoist("run", scenario.toString(), "--out", out, "--quiet"));
+        assertEquals(0, egoist("plot", out, "--format", "graphml", "--epoch", "0"));
+        Path file = Path.of(out, "rewirings.csv");
+        Files.writeString(file, Files.readString(file).replaceFirst("0,start,,\\d\\*?:", damage));
+        assertEquals(2, egoist("plot", out, "--format", "graphml", "--epoch", "0"));
+        assertEquals(2, egoist("trace", out, "--peer", "1"));
     }
 }

@@ -1,0 +1,28 @@
+package egoist.sim.network.internal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.Random;
+import java.util.function.IntBinaryOperator;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DelayMapTest {
+    @ParameterizedTest
+    @ValueSource(ints = {2, 30, 300})
+    void recoversAPlaneAlthoughAThirdOfThePairsIsMissing(int peers) {
+        for (int seed = 0; seed < 10; seed++) {
+            Random random = new Random(seed);
+            double[] x = random.doubles(peers, 0, 100_000).toArray();
+            double[] y = random.doubles(peers, 0, 100_000).toArray();
+            IntBinaryOperator truth = (a, b) -> (int) Math.hypot(x[a] - x[b], y[a] - y[b]);
+            DelayMap map = new DelayMap(peers, (a, b) -> (a + b) % 3 == 0 ? -1 : truth.applyAsInt(a, b));
+            for (int a = 0; a < peers; a++) {
+                for (int b = 0; b < a; b++) {
+                    double drawn = Math.hypot((double) (map.x(a) - map.x(b)), (double) (map.y(a) - map.y(b)));
+                    assertEquals(truth.applyAsInt(a, b), drawn, 1000, "seed " + seed);
+                }
+            }
+        }
+    }
+}
