@@ -46,6 +46,11 @@ public final class ConfigReader {
          * value.
          */
         List<Problem> problems(Section section);
+
+        /** Returns, by dotted key, the values that replace defaults which would conflict with given settings. */
+        default Map<String, Object> fittedDefaults(Section section) {
+            return Map.of();
+        }
     }
 
     public ConfigReader(Format format, CrossCheck crossCheck) {
@@ -191,6 +196,10 @@ public final class ConfigReader {
         }
         YamlValue filled = Defaults.fill(format.root(), map);
         YamlMap full = filled instanceof YamlMap block ? block : new YamlMap(Map.of(), map.origin());
+        full = Defaults.replace(
+                full,
+                KeyPath.ROOT,
+                crossCheck.fittedDefaults(new Section(format.root(), full, KeyPath.ROOT, bad, made)));
         Section section = new Section(format.root(), full, KeyPath.ROOT, bad, made);
         problems.addAll(crossCheck.problems(section));
         return problems.isEmpty() ? Checked.of(section) : Checked.failed(problems);

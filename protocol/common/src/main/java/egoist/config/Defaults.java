@@ -14,7 +14,25 @@ import java.util.Map;
  * single item in a list. A value of the wrong shape is left unchanged, because validation has already reported it.
  */
 final class Defaults {
+    private static final Origin FITTED = Origin.whole(Source.defaults("fitted default"));
+
     private Defaults() {}
+
+    /** Replaces defaults in a filled block and its nested blocks with the values for their dotted keys. */
+    static YamlMap replace(YamlMap block, KeyPath path, Map<String, Object> fitted) {
+        if (fitted.isEmpty()) {
+            return block;
+        }
+        Map<String, YamlMap.Entry> entries = new LinkedHashMap<>(block.entries());
+        entries.replaceAll((key, entry) -> {
+            if (entry.value() instanceof YamlMap inner) {
+                return new YamlMap.Entry(entry.keyOrigin(), replace(inner, path.child(key), fitted));
+            }
+            Object value = fitted.get(path.child(key).toString());
+            return value == null ? entry : new YamlMap.Entry(FITTED, new YamlScalar(value, value.toString(), FITTED));
+        });
+        return new YamlMap(entries, block.origin());
+    }
 
     static YamlValue fill(Shape shape, YamlValue value) {
         if (shape instanceof Shape.Block block && value instanceof YamlMap map) {

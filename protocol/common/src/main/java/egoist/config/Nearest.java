@@ -31,6 +31,9 @@ public final class Nearest {
             Map.entry("links", List.of("k", "neighbors")),
             Map.entry("neighbors", List.of("k")),
             Map.entry("neighbours", List.of("neighbors", "k")),
+            Map.entry("rounds", List.of("epochs")),
+            Map.entry("nearest", List.of("k-closest")),
+            Map.entry("k-nearest", List.of("k-closest")),
             Map.entry("class", List.of("classes")),
             Map.entry("rule", List.of("forwarding")),
             Map.entry("time", List.of("duration")),
@@ -48,7 +51,7 @@ public final class Nearest {
      * Returns the name for which {@code wrong} is a synonym, if any.
      * Otherwise returns the name with the least edit distance from {@code wrong}, if that distance is 1 or at most a third of
      * its length. Swapping two adjacent characters counts as one edit. Case is ignored, and {@code _} equals
-     * {@code -}.
+     * {@code -}. A single character is near no other one.
      */
     public static Optional<String> of(String wrong, Collection<String> names) {
         if (wrong.isEmpty() || wrong.length() > LONGEST) {
@@ -64,7 +67,7 @@ public final class Nearest {
         int bestDistance = Integer.MAX_VALUE;
         for (String name : names) {
             int changes = distance.apply(plain(wrong), plain(name));
-            if (changes >= 0 && changes < bestDistance) {
+            if (changes >= 0 && changes < wrong.length() && changes < bestDistance) {
                 best = name;
                 bestDistance = changes;
             }
@@ -82,10 +85,9 @@ public final class Nearest {
         return question(wrong, names).map(question -> "; " + question).orElse("");
     }
 
-    /** Returns the {@link #question}, if a name is near, followed by a list of all names. */
+    /** Returns the {@link #question}, if a name is near, and otherwise a list of all names. */
     public static String choices(String wrong, Collection<String> names) {
-        return question(wrong, names).map(question -> question + " ").orElse("") + "there are "
-                + String.join(", ", names);
+        return question(wrong, names).orElseGet(() -> "there are " + String.join(", ", names));
     }
 
     /** Returns a word in its usual spelling, followed by the names that it may stand for. */

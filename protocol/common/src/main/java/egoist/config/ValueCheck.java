@@ -108,8 +108,14 @@ final class ValueCheck {
 
     private void keys(List<Key> keys, Shape reportedShape, YamlMap map, KeyPath path) {
         Set<String> unknown = new LinkedHashSet<>(map.entries().keySet());
+        List<String> names = keys.stream().map(Key::name).toList();
+        names.forEach(unknown::remove);
+        // A misspelt key counts as invalid, so that its absence causes no second error.
+        unknown.stream()
+                .flatMap(key -> Nearest.of(key, names).stream())
+                .filter(meant -> map.get(meant) == null)
+                .forEach(meant -> bad.add(path.child(meant)));
         for (Key key : keys) {
-            unknown.remove(key.name());
             YamlValue value = map.get(key.name());
             if (value != null) {
                 check(key.shape(), key.shape(), value, path.child(key.name()));
@@ -233,7 +239,7 @@ final class ValueCheck {
         for (Parameter parameter : parameters) {
             if (map.get(parameter.name()) instanceof YamlScalar scalar
                     && scalar.value() != null
-                    && !scalar.origin().isDefault()) {
+                    && !scalar.origin().equals(Origin.DEFAULT)) {
                 boolean file = parameter.kind() == Parameter.Kind.FILE;
                 values.put(parameter.name(), file ? scalar.origin().source().resolve(scalar.text()) : scalar.value());
             }

@@ -164,13 +164,14 @@ final class Violations {
 
     Problem unknownKey(YamlMap value, KeyPath path, String key, Shape shape) {
         List<String> allowed = new ArrayList<>();
-        List<String> more = new ArrayList<>();
+        List<String> homes = new ArrayList<>();
+        List<String> help = new ArrayList<>();
         String message = "unknown key '" + shortened(key) + "'";
         Shape inner = shape.single();
         if (inner instanceof Shape.Block block) {
             block.keys().forEach(known -> allowed.add(known.name()));
             if (Nearest.meanings(key).stream().noneMatch(allowed::contains)) {
-                format.keysFor(key).forEach(other -> more.add(home(other)));
+                format.keysFor(key).forEach(other -> homes.add(home(other)));
             }
         } else if (inner instanceof Shape.Selected selected) {
             Optional<? extends Registry.Entry<?>> entry = selected.entry(value);
@@ -180,16 +181,12 @@ final class Violations {
                     + entry.map(Registry.Entry::name).orElse("?") + "'";
             List<String> owners = owners(selected.registry(), key);
             if (!owners.isEmpty()) {
-                more.add("it is a parameter of " + String.join(", ", owners));
+                help.add("it is a parameter of " + String.join(", ", owners));
             }
         }
+        help.addAll(help(key, allowed, homes, "allowed here: "));
         KeyPath place = path.child(key);
-        return new Problem(
-                ConfigCodes.UNKNOWN_KEY,
-                root.keyOrigin(place),
-                shortened(place.toString()),
-                message,
-                help(key, allowed, more, "allowed here: "));
+        return new Problem(ConfigCodes.UNKNOWN_KEY, root.keyOrigin(place), shortened(place.toString()), message, help);
     }
 
     private static String home(KeyPath key) {
@@ -221,11 +218,13 @@ final class Violations {
                 .toList();
     }
 
-    private static List<String> help(String wrong, Collection<String> allowed, List<String> more, String introduction) {
+    /** Suggests the nearest name and the blocks that have the wrong one. Without a suggestion, lists all names. */
+    private static List<String> help(
+            String wrong, Collection<String> allowed, List<String> homes, String introduction) {
         List<String> help = new ArrayList<>();
         Nearest.question(wrong, allowed).ifPresent(help::add);
-        help.addAll(more);
-        if (!allowed.isEmpty()) {
+        help.addAll(homes);
+        if (help.isEmpty() && !allowed.isEmpty()) {
             help.add(introduction + String.join(", ", allowed));
         }
         return help;

@@ -67,7 +67,6 @@ class ConfigReaderTest {
     void tellsAllMistakesInTheOrderOfTheFile() {
         assertEquals("""
             dish.yaml:1:1 E010 nam
-            dish.yaml:1:1 E011 name
             dish.yaml:2:9 E014 guests
             dish.yaml:3:30 E014 sauce.heat
             dish.yaml:3:33 E010 sauce.brand

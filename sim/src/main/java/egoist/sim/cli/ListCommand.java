@@ -97,8 +97,8 @@ final class ListCommand implements Callable<Integer> {
                         .map(line -> List.of(line.kind, line.name, line.description))
                         .toList());
         PrintWriter out = spec.commandLine().getOut();
-        out.print(
-                listing.as(output.format(), table(file == null ? forNewcomers(lines) : lines, Terminal.columns(out))));
+        int columns = Terminal.columns(out);
+        out.print(listing.as(output.format(), file == null ? forNewcomers(lines, columns) : table(lines, columns)));
         out.flush();
         return ExitCodes.OK;
     }
@@ -110,12 +110,25 @@ final class ListCommand implements Callable<Integer> {
                 .toList();
     }
 
-    /** Divides a long list into the few entries that a newcomer needs and the others, with a heading as each line's kind. */
-    private List<Line> forNewcomers(List<Line> lines) {
-        if (kind != Kind.policies && kind != Kind.scenarios) {
-            return lines;
+    /** Formats a whole list. The parameters that all policies share are given only once. */
+    private String forNewcomers(List<Line> lines, int columns) {
+        if (kind != Kind.policies) {
+            return table(kind == Kind.scenarios ? divided(lines, FIRST_SCENARIOS) : lines, columns);
         }
-        List<String> first = kind == Kind.policies ? firstPolicies() : FIRST_SCENARIOS;
+        Registry<WiringPolicy> policies = ScenarioRegistries.standard().policies();
+        List<String> common =
+                new ArrayList<>(parameters(policies.entries().iterator().next()));
+        policies.entries().forEach(policy -> common.retainAll(parameters(policy)));
+        return table(divided(of(policies, common), firstPolicies()), columns) + "\n"
+                + Terminal.fitted("every policy also takes " + common, columns, 0) + "\n";
+    }
+
+    private static List<String> parameters(Registry.Entry<?> entry) {
+        return entry.parameters().stream().map(Parameter::name).toList();
+    }
+
+    /** Divides a long list into the few entries that a newcomer needs and the others, with a heading as each line's kind. */
+    private List<Line> divided(List<Line> lines, List<String> first) {
         return lines.stream()
                 .sorted(Comparator.comparingInt(
                         line -> first.contains(line.name) ? first.indexOf(line.name) : first.size()))
@@ -215,9 +228,15 @@ final class ListCommand implements Callable<Integer> {
     }
 
     private static List<Line> of(Registry<?> registry) {
+        return of(registry, List.of());
+    }
+
+    private static List<Line> of(Registry<?> registry, List<String> omitted) {
         List<Line> lines = new ArrayList<>();
         for (Registry.Entry<?> entry : registry.entries()) {
-            String parameters = entry.parameters().stream().map(Parameter::name).collect(Collectors.joining(", "));
+            String parameters = parameters(entry).stream()
+                    .filter(name -> !omitted.contains(name))
+                    .collect(Collectors.joining(", "));
             lines.add(new Line(
                     registry.kind(),
                     entry.name(),

@@ -116,6 +116,14 @@ public final class SimCli implements Runnable {
           help      Show the help of a command.
         """;
 
+    private static final String RUN_OPTIONS = """
+        What to run: --set --seed --only --until-ci --max-seeds --allow-programs --dry-run
+        Output: --out --format --details --quiet
+        Long runs: -j --force --fail-fast --checkpoint-every
+        Cells on several machines: --shard --engine --master --spark-conf
+        Live peers on several machines: --hosts --place --key-file --wait
+        """;
+
     @Spec
     private CommandSpec spec;
 
@@ -161,6 +169,8 @@ public final class SimCli implements Runnable {
                         + Runtime.version().feature() + ")",
                 arguments);
         CommandOverview.install(commandLine, OVERVIEW);
+        Optional.ofNullable(commandLine.getSubcommands().get("run"))
+                .ifPresent(run -> CommandOverview.groupOptions(run, RUN_OPTIONS));
         commandLine.setParameterExceptionHandler(new Mistakes(() -> ScenarioFormat.of(ScenarioRegistries.standard())));
         Optional.ofNullable(commandLine.getSubcommands().get("help"))
                 .map(help -> help.getCommandSpec().usageMessage())

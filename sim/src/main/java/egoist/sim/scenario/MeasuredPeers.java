@@ -29,7 +29,8 @@ final class MeasuredPeers {
 
     /** Returns an error if the number of peers must come from the network, but the network is not a measured one. */
     static List<Problem> problems(Section scenario, ScenarioRegistries registries) {
-        if (!scenario.section("network").sound("latency")
+        if (!scenario.sound("peers")
+                || !scenario.section("network").sound("latency")
                 || !latency(scenario, registries).data().isEmpty()) {
             return List.of();
         }

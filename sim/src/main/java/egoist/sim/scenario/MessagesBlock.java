@@ -74,6 +74,19 @@ final class MessagesBlock {
         return MessageLoad.of(values, ForwardingKey.read(block, uplinkMbps), speedUp, classes);
     }
 
+    /** Returns the values of each class that a run publishes; empty if the block is invalid. */
+    static List<Parameters> published(Section scenario) {
+        if (!scenario.sound(KEY)) {
+            return List.of();
+        }
+        Section block = scenario.section(KEY);
+        Map<String, Section> classes = block.sections(CLASSES);
+        return (classes.isEmpty() ? Stream.of(block) : classes.values().stream())
+                .map(own -> values(block, own))
+                .filter(load -> load.number("rate") > 0 && (Modes.sendMessages(scenario) || !load.flag("repair")))
+                .toList();
+    }
+
     /** Returns the values of a class, with those of the block for the keys that it omits. */
     private static Parameters values(Section block, Section own) {
         Map<String, Object> values = new LinkedHashMap<>(block.values());

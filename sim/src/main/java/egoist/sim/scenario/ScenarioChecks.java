@@ -1,12 +1,14 @@
 package egoist.sim.scenario;
 
 import egoist.config.ConfigCodes;
+import egoist.config.ConfigReader;
 import egoist.config.KeyPath;
 import egoist.config.Origin;
 import egoist.config.Problem;
 import egoist.config.Section;
 import egoist.config.Selection;
 import egoist.protocol.PeerConfig;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.metric.Metrics;
 import egoist.protocol.parameter.Durations;
 import egoist.protocol.parameter.Parameters;
@@ -29,7 +31,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** Checks the rules that involve several settings of a scenario. */
-final class ScenarioChecks {
+final class ScenarioChecks implements ConfigReader.CrossCheck {
     private static final int MAX_LABEL_LENGTH = 60;
 
     private final ScenarioRegistries registries;
@@ -38,7 +40,20 @@ final class ScenarioChecks {
         this.registries = registries;
     }
 
-    List<Problem> problems(Section scenario) {
+    @Override
+    public Map<String, Object> fittedDefaults(Section scenario) {
+        return FittedDefaults.of(scenario);
+    }
+
+    /** Most checks need numbers, so they wait until the words for {@code peers} and {@code k} are resolved. */
+    @Override
+    public List<Problem> problems(Section scenario) {
+        if (scenario.word("peers") != null) {
+            return MeasuredPeers.problems(scenario, registries);
+        }
+        if (scenario.word("k") != null) {
+            return List.of();
+        }
         List<Problem> problems = new ArrayList<>();
         if (Modes.where(scenario) == Condition.ALL) {
             // All cells run, so their errors need not wait until the rest of the scenario is valid.
@@ -131,7 +146,7 @@ final class ScenarioChecks {
             WiringPolicy policy = policies.get(i).create(registries.policies());
             try {
                 cells.of(policies.get(i).label()).forEach(cell -> policy.admit(cell.peers(), cell.degree()));
-            } catch (IllegalArgumentException e) {
+            } catch (IllegalArgumentException e) { // the public contract of admit
                 problems.add(Problem.of(
                         ScenarioCodes.OUT_OF_REACH,
                         scenario.origin("policies", i),
@@ -263,7 +278,7 @@ final class ScenarioChecks {
             for (String line : scenario.parameters().text("assert").lines().toList()) {
                 try {
                     Assertion.parseAll(line);
-                } catch (IllegalArgumentException e) {
+                } catch (RefusalException e) {
                     problems.add(
                             scenario.problem(ScenarioCodes.NO_ASSERTION, "assert", String.valueOf(e.getMessage())));
                 }
@@ -302,7 +317,7 @@ final class ScenarioChecks {
         Section block = scenario.section(key);
         try {
             owner.accept(block.parameters());
-        } catch (IllegalArgumentException e) {
+        } catch (RefusalException e) {
             problems.add(block.refused(e));
         }
     }

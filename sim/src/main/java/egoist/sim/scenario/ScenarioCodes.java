@@ -56,8 +56,8 @@ public final class ScenarioCodes {
     static final Code TOO_FAST = new Code("E109", "a speed-up that leaves a period too short", """
         'speed-up' divides periods, but not timeouts, because a round trip takes as long as before. A member must
         answer one ping before the next is due, so 'protocol.ping' divided by the speed-up must be at least
-        'protocol.ping-timeout'. The defaults allow a speed-up of 11; this allows 35:
-            protocol: {ping-timeout: 1s}
+        'protocol.ping-timeout'. Its default shrinks as far as 1s, which allows a speed-up of 35; this allows 70:
+            protocol: {ping-timeout: 500ms}
         Every shortened period must also stay within the range of its key.\
         """);
 

@@ -26,6 +26,7 @@ import java.util.Map;
 @Internal
 public final class ScenarioFormat {
     static final String SHORTEST_SAMPLE = "1ms";
+    static final String LONGEST_TIME = "10000d";
 
     private static final int MAX_PEERS = 1_000_000;
 
@@ -245,6 +246,6 @@ public final class ScenarioFormat {
     }
 
     private static Key duration(String name, String value, String min, String description) {
-        return Key.of(Parameter.duration(name, value, min, "10000d", description));
+        return Key.of(Parameter.duration(name, value, min, LONGEST_TIME, description));
     }
 }

@@ -72,15 +72,7 @@ public final class ScenarioReader {
         this.registries = registries;
         Format format = ScenarioFormat.of(registries, programs);
         this.checks = new ScenarioChecks(registries);
-        this.reader = new ConfigReader(format, this::problems);
-    }
-
-    /** Most checks need numbers, so they wait until the words for {@code peers} and {@code k} are resolved. */
-    private List<Problem> problems(Section section) {
-        if (section.word("peers") != null) {
-            return MeasuredPeers.problems(section, registries);
-        }
-        return section.word("k") == null ? checks.problems(section) : List.of();
+        this.reader = new ConfigReader(format, checks);
     }
 
     /**

@@ -52,7 +52,12 @@ final class SpeedUpChecks {
             refuse(
                     "'protocol.ping' would be " + text(speedUp.shorten(ping))
                             + ", which is shorter than 'protocol.ping-timeout', " + Durations.text(timeout),
-                    ping / timeout,
+                    ping
+                            / (scenario.section("protocol")
+                                            .origin("ping-timeout")
+                                            .isDefault()
+                                    ? FittedDefaults.MIN_PING_TIMEOUT
+                                    : timeout),
                     "set 'protocol.ping-timeout' to at most " + text(speedUp.shorten(ping))
                             + " and above the longest round trip");
         }

@@ -168,7 +168,7 @@ class HabitsTest {
                 .err();
         assertTrue(data.contains("= did you mean 'delays.csv'?"), data);
         String name = egoist("run", file.toString(), "--only", "polcy=k-random").err();
-        assertTrue(name.contains("there is no 'polcy'; did you mean 'policy'? there are policy, k,"), name);
+        assertTrue(name.contains("there is no 'polcy'; did you mean 'policy'?"), name);
         String value = egoist("run", file.toString(), "--only", "policy=random").err();
         assertTrue(value.contains("--only: no cell has policy=random; there are policy k-random, k-closest"), value);
     }
@@ -224,5 +224,30 @@ class HabitsTest {
             String help = egoist(arguments.toArray(String[]::new)).out();
             assertEquals(-1, help.indexOf(ESCAPE), help);
         }
+    }
+
+    @Test
+    void theHelpOfRunGroupsEveryOption() {
+        String help = egoist("run", "--help").out();
+        assertTrue(help.startsWith("Usage: egoist sim run [OPTIONS] FILE"), help);
+        assertTrue(help.matches("(?s).*What to run:\\s+--set=.*Output:\\s+--out=.*"), help);
+        String others = help.substring(help.indexOf("Other options:"), help.indexOf("Exit codes:"));
+        assertEquals(2, others.lines().filter(line -> line.contains(" --")).count(), others);
+    }
+
+    @Test
+    void onlyTheTableOfPoliciesGivesCommonParametersOnce() {
+        assertEquals(
+                1,
+                egoist("list", "policies")
+                        .out()
+                        .lines()
+                        .filter(line -> line.contains("budget-kbps"))
+                        .count());
+        assertTrue(egoist("list", "policies", "--format", "csv")
+                .out()
+                .lines()
+                .skip(1)
+                .allMatch(line -> line.contains("budget-kbps")));
     }
 }

@@ -2,12 +2,14 @@ package egoist.sim.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.config.Checked;
 import egoist.config.Problem;
 import egoist.config.Selection;
 import egoist.config.Setting;
+import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.parameter.Registry;
 import egoist.protocol.policy.FullMesh;
 import egoist.protocol.policy.Preference;
@@ -18,11 +20,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ScenarioReaderTest {
     private static final String SMALL = """
@@ -141,9 +148,9 @@ class ScenarioReaderTest {
 
     @Test
     void timesAreCheckedOnlyInModeProtocol() throws IOException {
-        assertEquals(List.of(), codes(SMALL, "duration=5m"));
-        assertEquals(List.of("E104"), codes(SMALL, "duration=5m", "mode=protocol"));
-        assertEquals(List.of("E104"), codes(SMALL, "sample=51m", "mode=protocol"));
+        assertEquals(List.of(), codes(SMALL, "duration=5m", "warmup=5m"));
+        assertEquals(List.of("E104"), codes(SMALL, "duration=5m", "warmup=5m", "mode=protocol"));
+        assertEquals(List.of("E104"), codes(SMALL, "sample=61m", "duration=1h", "mode=protocol"));
     }
 
     @Test
@@ -202,6 +209,127 @@ class ScenarioReaderTest {
                         .name());
         Problem problem =
                 reader.read(file, List.of("policies=brandnew")).problems().get(0);
-        assertEquals(List.of("did you mean 'brand-new'?", "allowed: brand-new"), problem.help());
+        assertEquals(List.of("did you mean 'brand-new'?"), problem.help());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "peers, nodes, 'peers'",
+        "k:, degree:, 'k'",
+        "policies, polices, 'policies'",
+        "k-random, nearest, 'k-closest'",
+        "seeds, rounds, 'epochs'"
+    })
+    void oneMistakeGivesOneErrorWithOneSuggestion(String right, String wrong, String meant) throws IOException {
+        List<Problem> problems =
+                read((SMALL + "seeds: 2\n").replace(right, wrong)).problems();
+        assertEquals(1, problems.size(), problems::toString);
+        assertEquals(1, problems.get(0).help().size(), problems::toString);
+        assertTrue(problems.get(0).help().get(0).contains("'" + meant + "'"));
+    }
+
+    @Test
+    void swappedCharactersInAnyKeyGiveOneError() throws IOException {
+        String text = "{peers: 20, k: 2, policies: [{policy: best-response, as: mine}],"
+                + " mode: protocol, duration: 5m, warmup: 1m, network: {latency: {model: euclidean}},"
+                + " protocol: {ping: 500ms, ping-timeout: 400ms}, messages: {rate: 1},"
+                + " game: {epochs: 50, measure-epochs: 45}, groups: {slow: {count: 2}},"
+                + " metric: delay, sweep: {network.loss: [0, 0.1]}}";
+        read(text).orThrow();
+        for (MatchResult key : Pattern.compile("(?<=[ {])(?!slow)([a-z])([a-z])(?=[a-z-]+:)")
+                .matcher(text)
+                .results()
+                .toList()) {
+            String wrong = text.substring(0, key.start()) + key.group(2) + key.group(1) + text.substring(key.end());
+            assertEquals(1, codes(wrong).size(), wrong);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "duration=10m, warmup, 5m",
+        "duration=11m, warmup, 10m",
+        "duration=1m, sample, 6s",
+        "warmup=2h, duration, 3h",
+        "warmup=59m, duration, 1h",
+        "protocol.ping=2s, protocol.ping-timeout, 2s",
+        "protocol.ping=0s, protocol.ping-timeout, 3s",
+        "protocol.ping-timeout=1m, protocol.ping, 1m",
+        "speed-up=20, protocol.ping-timeout, 1750ms",
+        "protocol.expiry=1m, protocol.refresh, 20s",
+        "protocol.refresh=1h, protocol.expiry, 3h",
+        "game.warmup-epochs=40, game.epochs, 80",
+        "game.measure-epochs=40, game.epochs, 40",
+        "'faults={fault: loss, from: 2h}', duration, 3h"
+    })
+    void aDefaultChangesOnlyIfItConflicts(String given, String key, String value) throws IOException {
+        assertEquals(value, setting(read(SMALL, "mode=protocol", given).orThrow(), key));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "mode: protocol",
+                "mode: protocol\nmessages: {rate: 1}",
+                "messages: {rate: 1, repair: false}",
+                "mode: protocol\nworkload: flood"
+            })
+    void noSingleTimeConflictsWithDefaultsAndValidDefaultsStay(String mode) throws IOException {
+        Scenario usual = read(SMALL + mode).orThrow();
+        List<String> keys = List.of(
+                "duration",
+                "warmup",
+                "sample",
+                "messages.from",
+                "messages.deadline",
+                "protocol.ping",
+                "protocol.ping-timeout",
+                "protocol.expiry",
+                "protocol.refresh");
+        for (String key : keys) {
+            for (String time : List.of("7s", "630s", "30m", key.endsWith("deadline") ? "1m" : "1h")) {
+                String given = key + "=" + time;
+                Scenario fitted = read(SMALL + mode, given).orThrow();
+                assertEquals(time, setting(fitted, key));
+                String[] explicit = keys.stream()
+                        .map(each -> each.equals(key) ? given : each + "=" + setting(usual, each))
+                        .toArray(String[]::new);
+                Scenario unfitted = read(SMALL + mode, explicit).value();
+                if (unfitted != null) {
+                    keys.forEach(each -> assertEquals(setting(unfitted, each), setting(fitted, each), given));
+                }
+            }
+        }
+    }
+
+    @Test
+    void aBugInAModelIsNotReportedAsTheUsersMistake() throws IOException {
+        assertEquals(
+                "no such peer",
+                readWithFailingPreference(new RefusalException("no such peer"))
+                        .problems()
+                        .get(0)
+                        .message());
+        assertThrows(NumberFormatException.class, () -> readWithFailingPreference(new NumberFormatException()));
+    }
+
+    private Checked<Scenario> readWithFailingPreference(RuntimeException failure) throws IOException {
+        ScenarioRegistries standard = ScenarioRegistries.standard();
+        Registry<Preference> preferences = new Registry<Preference>("preference model")
+                .add("failing", "fails", List.of(), values -> (peer, members, count) -> {
+                    throw failure;
+                });
+        return new ScenarioReader(new ScenarioRegistries(
+                        standard.policies(),
+                        standard.metrics(),
+                        preferences,
+                        standard.latencies(),
+                        standard.jitters(),
+                        standard.loads(),
+                        standard.bandwidths(),
+                        standard.churns(),
+                        standard.faults(),
+                        standard.applications()))
+                .read(Files.writeString(directory.resolve("x.yaml"), SMALL), List.of("preferences=failing"));
     }
 }

@@ -115,7 +115,9 @@ class SpeedUpTest {
 
     @Test
     void periodsBelowATimeoutAreRefusedAndThoseBelowARoundTripNoted() {
-        assertTrue(errors("mode=protocol", "speed-up=12").contains("use a speed-up of at most 11"));
+        assertTrue(errors("mode=protocol", "speed-up=36").contains("use a speed-up of at most 35"));
+        assertTrue(errors("mode=protocol", "speed-up=12", "protocol.ping-timeout=3s")
+                .contains("use a speed-up of at most 11"));
         assertTrue(errors("speed-up=400", "protocol.ping=1h").contains("'protocol.refresh' would be 750ms"));
         String far = "network.latency={model: euclidean, side: 2s}";
         assertTrue(SpeedUp.notes(read("mode=protocol", "protocol.defaults=node", "speed-up=10", far))
