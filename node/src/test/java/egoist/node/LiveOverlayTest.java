@@ -235,18 +235,23 @@ class LiveOverlayTest {
                 overlay.member(i);
             }
             overlay.await("joining", LONG, overlay::whole);
+            // A slow node counts as ready before it has measured everyone.
+            overlay.await("measuring", LONG, () -> hasAllCosts(overlay));
             for (Node node : overlay.members()) {
-                // A slow node counts as ready before it has measured everyone.
-                Await.until("a chirp", () -> node.traffic().bytesIn().getOrDefault("chirp", 0L) > 0, node::traffic);
-                Await.until(
-                        "the bandwidth to both others",
-                        () -> node.members().stream()
-                                        .filter(m -> !m.self() && m.cost() > 0)
-                                        .count()
-                                == 2,
-                        node::members);
+                assertTrue(node.traffic().bytesIn().getOrDefault("chirp", 0L) > 0);
             }
+            // Lost pings make a peer forget its costs, and the next pings take the connections.
+            overlay.datagrams = false;
+            overlay.await("pings over links", LONG, () -> isProbedBy("tcp", overlay));
+            overlay.await("restoring the estimates", LONG, () -> hasAllCosts(overlay));
         }
+    }
+
+    private static boolean hasAllCosts(LocalOverlay overlay) {
+        return overlay.acquainted()
+                && overlay.members().stream()
+                        .flatMap(node -> node.members().stream())
+                        .allMatch(member -> member.self() || member.cost() > 0);
     }
 
     private static boolean isProbedBy(String way, LocalOverlay overlay) {

@@ -89,6 +89,7 @@ record LinkFrameDispatch(
     @Override
     public void ponged(Connection from, StreamPong pong) {
         pinger.ponged(from.local(), pong);
+        meter.deliver(from.local());
     }
 
     @Override

@@ -53,11 +53,12 @@ public final class BandwidthMeter implements AutoCloseable {
     public void answered(int member) {
         if (enabled) {
             table.answered(member);
-            deliver(member); // the peer forgets the cost of a member that was silent
+            deliver(member);
         }
     }
 
-    private void deliver(int member) {
+    /** Gives the peer the estimate, if there is one. Every pong needs this, because lost pings clear a cost. */
+    public void deliver(int member) {
         int kbps = table.kbps(member);
         if (kbps > 0) {
             delivery.message(member, new ChirpReport(ChirpReport.FROM_DRIVER, kbps, 0));
