@@ -1,6 +1,7 @@
 package egoist.protocol.error.internal;
 
 import java.util.Arrays;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 public class RefusalException extends IllegalArgumentException {
     /** The name of the class loaders of users' Java programs, which marks their frames in a stack trace. */
     public static final String USER_CODE = "user";
+
+    /** The packages that the built-in models call. */
+    private static final Pattern LIBRARIES = Pattern.compile("(java|jdk|sun|org\\.apache\\.commons|org\\.jgrapht)\\.");
 
     private static final long serialVersionUID = 1L;
 
@@ -33,9 +37,16 @@ public class RefusalException extends IllegalArgumentException {
                                 .anyMatch(frame -> USER_CODE.equals(frame.getClassLoaderName())));
     }
 
-    /** Throws a failure again unless it {@linkplain #isRefusal is a refusal}. */
+    /**
+     * Throws a failure of a model again, unless it {@linkplain #isRefusal is a refusal} or comes from a program that
+     * uses Egoist as a library. Such a program registers its models without a class loader of their own.
+     */
     public static void rethrowIfBug(IllegalArgumentException failure) {
-        if (!isRefusal(failure)) {
+        boolean ofUser = Arrays.stream(failure.getStackTrace())
+                .map(StackTraceElement::getClassName)
+                .takeWhile(name -> !name.startsWith("egoist."))
+                .anyMatch(name -> !LIBRARIES.matcher(name).lookingAt());
+        if (!ofUser && !isRefusal(failure)) {
             throw failure;
         }
     }
