@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 import org.apache.commons.math3.exception.NotPositiveException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A refused cell gets one message and the exit code 2. A bug gets its stack trace and the exit code 1. */
 class FailedCellsTest {
@@ -73,6 +75,18 @@ class FailedCellsTest {
                 new IllegalStateException("closed"))) {
             assertFails(Run.egoist(new Failing(bug), command()), ExitCodes.ERROR, bug.getMessage());
         }
+    }
+
+    @Test
+    void jsonHasItsFieldsEvenWithoutAnAnswer() throws IOException {
+        String[] json =
+                Stream.concat(Stream.of(command()), Stream.of("--format=json")).toArray(String[]::new);
+        JsonNode document = JsonMapper.shared()
+                .readTree(Run.egoist(new Failing(new RefusalException("too many peers")), json)
+                        .out());
+        assertTrue(document.path("answer").isNull(), document::toString);
+        assertEquals(1, document.path("notes").size());
+        assertEquals("missing-results", document.at("/note_data/0/kind").asString());
     }
 
     @Test

@@ -21,7 +21,7 @@ public final class AnswerSummary {
         this.single = new AnswerText(answer);
     }
 
-    /** Returns the lines with which a run ends: the sentences if they fit into the given number, or else the overview. */
+    /** Returns the last lines of a run: the sentences if they fit into the given number, or else the overview. */
     String closing(int room, int columns) {
         String summary = Paragraphs.fitted(sentences(), columns);
         return answer.settings().size() == 1 || summary.lines().count() <= room

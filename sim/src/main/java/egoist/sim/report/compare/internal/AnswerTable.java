@@ -271,7 +271,7 @@ public final class AnswerTable {
                 + new SweepGrid(answer, varied().get(0), means()).text(width);
     }
 
-    /** Returns the grid of a sweep over one axis as its {@code cells} and their {@code legend}; empty for other answers. */
+    /** Returns the grid of a sweep over one axis as {@code cells} and a {@code legend}; empty for other answers. */
     public Map<String, Object> grid() {
         if (varied().size() != 1) {
             return Map.of();
