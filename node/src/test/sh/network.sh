@@ -102,3 +102,33 @@ renumber() { # ROUTER OLD_NUMBER NEW_NUMBER
   on "$1" ip address add "$net.$3/24" dev eth0
   on "$1" ip route add default via "$net.254"
 }
+
+# Prints FROM TO DELAY_MS for each direction. The machines lie in a plane, and each pair has a detour of up to 60 %, as on the Internet.
+plane_delays() { # MACHINES, up to 10
+  awk -v n="$1" 'BEGIN {
+    split("0 8 15 42 50 47 85 92 30 70", x); split("10 0 22 5 14 30 8 25 55 50", y)
+    for (a = 1; a <= n; a++) for (b = 1; b <= n; b++) if (a != b)
+      printf "%d %d %.1f\n", a, b, 2 + sqrt((x[a] - x[b]) ^ 2 + (y[a] - y[b]) ^ 2) * (1 + (a * b + a + b) % 7 / 10)
+  }'
+}
+
+# Creates the machines n1, n2 and so on, with these delays between them.
+emulate_plane() { # SOURCE_OF_EMULATOR MACHINES
+  cc -O2 -o links "$1" || exit 2
+  count=$2
+  set --
+  for i in $(seq "$count"); do
+    add_namespace "n$i"
+    set -- "$@" "$prefix-n$i"
+  done
+  # The emulator ends with its input, that is, with this script. A late emulator would add delay.
+  mkfifo settings
+  nice -n -15 ./links "$@" <settings >links.log 2>&1 &
+  exec 3>settings
+  plane_delays "$count" | sed 's/$/ 0 1000 100/' >&3
+  await on "n$count" ip link show wire
+  for i in $(seq "$count"); do
+    on "n$i" ip address add "$net.$i/24" dev wire
+    on "n$i" ip link set wire up
+  done
+}

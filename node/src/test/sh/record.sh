@@ -15,34 +15,6 @@ numbers='1 2 3 4 5 6 7 8 9 10'
 settle_seconds=30
 record_for=40s
 
-# Prints FROM TO DELAY_MS for each direction. The machines lie in a plane, and each pair has a detour of up to 60 %, as on the Internet.
-delays() {
-  awk 'BEGIN {
-    n = split("0 8 15 42 50 47 85 92 30 70", x); split("10 0 22 5 14 30 8 25 55 50", y)
-    for (a = 1; a <= n; a++) for (b = 1; b <= n; b++) if (a != b)
-      printf "%d %d %.1f\n", a, b, 2 + sqrt((x[a] - x[b]) ^ 2 + (y[a] - y[b]) ^ 2) * (1 + (a * b + a + b) % 7 / 10)
-  }'
-}
-
-build_network() {
-  cc -O2 -o links "$emulator" || exit 2
-  set --
-  for i in $numbers; do
-    add_namespace "n$i"
-    set -- "$@" "$prefix-n$i"
-  done
-  # The emulator ends with its input, that is, with this script. A late emulator would add delay.
-  mkfifo settings
-  nice -n -15 ./links "$@" <settings >links.log 2>&1 &
-  exec 3>settings
-  delays | sed 's/$/ 0 1000 100/' >&3
-  await on n10 ip link show wire
-  for i in $numbers; do
-    on "n$i" ip address add "$net.$i/24" dev wire
-    on "n$i" ip link set wire up
-  done
-}
-
 start_nodes() {
   (umask 077 && head -c 32 /dev/urandom | base64 >key)
   for i in $numbers; do
@@ -66,10 +38,10 @@ within() { awk "BEGIN { exit !($1 >= $2 * (1 - $3 / 100) && $1 <= $2 * (1 + $3 /
 # Prints the sum of the recorded one-way delays divided by that of the emulated ones.
 delay_ratio() {
   recorded=$(tr ',' '\n' <real/delays.csv | awk '{ sum += $1 / 2 } END { print sum }')
-  delays | awk -v recorded="$recorded" '{ sum += $3 } END { printf "%.3f", recorded / sum }'
+  plane_delays 10 | awk -v recorded="$recorded" '{ sum += $3 } END { printf "%.3f", recorded / sum }'
 }
 
-build_network
+emulate_plane "$emulator" 10
 start_nodes
 sleep "$settle_seconds"
 on n5 "$egoist" sim record --api 127.0.0.1:61224 --for "$record_for" --out real --quiet || exit 1
