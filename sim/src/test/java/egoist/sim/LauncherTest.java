@@ -151,10 +151,79 @@ class LauncherTest {
     void theJarOfAKilledBuildIsNotUsed() throws Exception {
         script(project.resolve("mvnw"), """
             echo half >sim/target/egoist-sim.jar
-            if mkdir killed; then kill -9 "$(cat ../launcher)"; fi
+            if mkdir killed; then kill -9 "$(cat ../launcher)" "$(cut -d ' ' -f 1 target/egoist-build.lock)"; fi
             """);
         shell("echo $$ >launcher; exec project/egoist sim");
         assertTrue(egoist(project).output.contains("building sim"));
+    }
+
+    @Test
+    @Timeout(300)
+    void aBuildThatOutlivesItsCommandKeepsTheLock() throws Exception {
+        // The build ends when the next command waits for it, or builds too.
+        script(project.resolve("mvnw"), """
+            echo one >>builds
+            if mkdir killed; then kill "$(cat ../launcher)"; fi
+            until grep -q waiting ../errors || [ "$(wc -l <builds)" -gt 1 ]; do sleep 0.05; done
+            echo jar >sim/target/egoist-sim.jar
+            """);
+        shell("echo $$ >launcher; exec project/egoist sim >errors 2>&1");
+        assertEquals("program\n", shell("project/egoist sim 2>>errors").output);
+        assertEquals(List.of("one"), Files.readAllLines(project.resolve("builds")));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aZombieHoldsNoLock() throws Exception {
+        // Like the first process of many containers, sleep does not collect its children.
+        script(folder.resolve("holder"), """
+            until grep -q sleep /proc/$PPID/comm; do sleep 0.05; done
+            cut -d ' ' -f 1,22 /proc/$$/stat >project/target/egoist-build.lock
+            """);
+        Outcome outcome = shell("""
+            mkdir project/target
+            sh -c './holder & exec sleep 400' &
+            until [ -s project/target/egoist-build.lock ]; do sleep 0.05; done
+            project/egoist sim 2>/dev/null
+            kill $!
+            """);
+        assertEquals("program\n", outcome.output);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0", "1"})
+    void aChangeDuringABuildIsNotKeptAfterItIsUndone(int exitCode) throws Exception {
+        compileByTimes();
+        String source = "protocol/src/main/java/A.java";
+        shell("cd project; mv mvnw compile; echo restored >backup; cp backup " + source);
+        script(project.resolve("mvnw"), "echo changed >" + source + "; ./compile; exit " + exitCode);
+        egoist(project);
+        shell("cd project; mv compile mvnw; mv backup " + source);
+        assertEquals("restored\n", shell("project/egoist sim 2>/dev/null").output);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void noticesAChangeWithoutCksum() throws Exception {
+        compileByTimes();
+        shell("mkdir bin; for tool in cat basename cp cut dirname env find grep md5sum mkdir mv nice rm sed sh sort wc;"
+                + " do ln -s \"$(command -v $tool)\" bin; done");
+        for (String text : List.of("first", "second")) {
+            Files.writeString(project.resolve("protocol/src/main/java/A.java"), text);
+            assertEquals(text, shell("PATH=$PWD/bin project/egoist sim 2>/dev/null").output);
+        }
+        awaitArchives();
+        shell("rm -r bin"); // JUnit warns of each link that it deletes
+    }
+
+    @Test
+    void aCloneThatCannotBeWrittenIsRefusedWithTheCause() throws Exception {
+        // Unlike a missing permission, a file in a folder's place also stops root.
+        shell("touch project/target project/sim/target");
+        Outcome outcome = egoist(project);
+        assertEquals(1, outcome.code);
+        assertTrue(outcome.output.matches("egoist: cannot build sim .*\n.*mkdir.*\n.*a copy.*\n"), outcome.output);
     }
 
     @Test
