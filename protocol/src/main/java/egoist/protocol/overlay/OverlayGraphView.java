@@ -62,8 +62,8 @@ public final class OverlayGraphView extends AbstractGraph<Integer, Integer> {
     }
 
     @Override
-    public boolean containsVertex(Integer peer) {
-        return peer >= 0 && peer < overlay.peers();
+    public boolean containsVertex(@Nullable Integer peer) {
+        return peer != null && peer >= 0 && peer < overlay.peers();
     }
 
     @Override
@@ -76,8 +76,9 @@ public final class OverlayGraphView extends AbstractGraph<Integer, Integer> {
     }
 
     @Override
-    public boolean containsEdge(Integer link) {
-        return link >= 0
+    public boolean containsEdge(@Nullable Integer link) {
+        return link != null
+                && link >= 0
                 && link < firstLink(overlay.peers())
                 && link - firstLink(getEdgeSource(link)) < degree(getEdgeSource(link));
     }
@@ -121,11 +122,13 @@ public final class OverlayGraphView extends AbstractGraph<Integer, Integer> {
 
     @Override
     public Set<Integer> outgoingEdgesOf(Integer peer) {
+        assertVertexExist(peer);
         return range(firstLink(peer), firstLink(peer) + degree(peer));
     }
 
     @Override
     public Set<Integer> incomingEdgesOf(Integer peer) {
+        assertVertexExist(peer);
         return Collections.unmodifiableSet(incoming.get(peer));
     }
 
@@ -138,11 +141,13 @@ public final class OverlayGraphView extends AbstractGraph<Integer, Integer> {
 
     @Override
     public int outDegreeOf(Integer peer) {
+        assertVertexExist(peer);
         return degree(peer);
     }
 
     @Override
     public int inDegreeOf(Integer peer) {
+        assertVertexExist(peer);
         return incoming.get(peer).size();
     }
 

@@ -104,7 +104,11 @@ public final class BestResponse implements WiringPolicy, CompactReader, SeeksAll
 
     @Override
     public Wiring choose(WiringProblem problem) {
-        return use == LinkUse.ONE_WAY ? search.get().improve(problem, NONE, rule) : chooseWithInLinks(problem);
+        try {
+            return use == LinkUse.ONE_WAY ? search.get().improve(problem, NONE, rule) : chooseWithInLinks(problem);
+        } catch (ArrayIndexOutOfBoundsException e) {
+            throw problem.explain(e);
+        }
     }
 
     private Wiring chooseWithInLinks(WiringProblem problem) {

@@ -23,9 +23,14 @@ public record WiringCost(long unreachable, long sum) {
     /** Returns the cost of {@code wiring} for {@code problem.self()}. Neighbours without a link cost are ignored. */
     public static WiringCost of(WiringProblem problem, Wiring wiring) {
         long[] paths = new long[problem.overlay().peers()];
-        new PrimitiveDijkstra()
-                .fromRewired(problem.overlay(), problem.algebra(), problem.self(), wiring, problem.linkCosts(), paths);
-        return of(problem, paths);
+        try {
+            new PrimitiveDijkstra()
+                    .fromRewired(
+                            problem.overlay(), problem.algebra(), problem.self(), wiring, problem.linkCosts(), paths);
+            return of(problem, paths);
+        } catch (ArrayIndexOutOfBoundsException e) {
+            throw problem.explain(e);
+        }
     }
 
     /**

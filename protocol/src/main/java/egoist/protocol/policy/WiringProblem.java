@@ -367,12 +367,38 @@ public record WiringProblem(
         int[] from = candidates == null ? members : candidates;
         int[] found = new int[from.length];
         int count = 0;
-        for (int peer : from) {
-            if (canLinkTo(peer)) {
-                found[count++] = peer;
+        try {
+            for (int peer : from) {
+                if (canLinkTo(peer)) {
+                    found[count++] = peer;
+                }
             }
+        } catch (ArrayIndexOutOfBoundsException e) {
+            throw explain(e);
         }
         return Arrays.copyOf(found, count);
+    }
+
+    /**
+     * Returns an exception that names the argument which is too short, or else {@code failure}. The constructors
+     * cannot check the lengths, because an argument may be short if the policy does not read it.
+     */
+    ArrayIndexOutOfBoundsException explain(ArrayIndexOutOfBoundsException failure) {
+        int last = Arrays.stream(members).max().orElse(self);
+        String need = " for each peer id from 0 to " + last + ", but has ";
+        String message;
+        if (linkCosts.length <= last) {
+            message = "linkCosts needs a cost (for delays, in microseconds)" + need + linkCosts.length;
+        } else if (weights != null && weights.length <= last) {
+            message = "weights needs a number" + need + weights.length;
+        } else if (overlay.peers() <= last) {
+            message = "overlay needs a peer" + need + overlay.peers();
+        } else {
+            return failure;
+        }
+        var named = new ArrayIndexOutOfBoundsException(message);
+        named.initCause(failure);
+        return named;
     }
 
     /** The problem of a letter has candidates, but no costs. */

@@ -1,0 +1,65 @@
+package egoist.protocol.policy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import egoist.protocol.metric.PathAlgebra;
+import egoist.protocol.overlay.Overlay;
+import egoist.protocol.overlay.Wiring;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class WiringProblemTest {
+    private static final int PEERS = 4;
+
+    private final List<Consumer<WiringProblem>> searches = List.of(
+            new BestResponse()::choose,
+            new BestResponse().bothWays()::choose,
+            problem -> WiringCost.of(problem, Wiring.of(PEERS - 1)));
+
+    /** Returns a problem of four members whose arguments have the given sizes. */
+    private static WiringProblem problem(int overlay, int linkCosts, int weights) {
+        return new WiringProblem(
+                0,
+                2,
+                PathAlgebra.ADDITIVE,
+                new Overlay(overlay, 1),
+                IntStream.range(0, linkCosts)
+                        .map(peer -> peer == 0 ? PathAlgebra.NO_LINK : peer)
+                        .toArray(),
+                IntStream.range(0, PEERS).toArray(),
+                IntStream.rangeClosed(1, weights).toArray(),
+                null,
+                Wiring.of(),
+                0);
+    }
+
+    private static String failure(Consumer<WiringProblem> use, WiringProblem problem) {
+        return String.valueOf(assertThrows(ArrayIndexOutOfBoundsException.class, () -> use.accept(problem))
+                .getMessage());
+    }
+
+    @Test
+    void aShortArgumentIsNamed() {
+        for (int size = 1; size < PEERS; size++) {
+            String need = " for each peer id from 0 to 3, but has " + size;
+            String costs = "linkCosts needs a cost (for delays, in microseconds)" + need;
+            for (var search : searches) {
+                assertEquals("overlay needs a peer" + need, failure(search, problem(size, PEERS, PEERS)));
+                assertEquals(costs, failure(search, problem(PEERS, size, PEERS)));
+                assertEquals("weights needs a number" + need, failure(search, problem(PEERS, PEERS, size)));
+            }
+            for (WiringPolicy policy : List.of(new KClosest(), new KRandom())) {
+                assertEquals(costs, failure(policy::choose, problem(PEERS, size, PEERS)));
+            }
+        }
+    }
+
+    @Test
+    void anArgumentThatIsNotReadMayBeShort() {
+        assertEquals(Wiring.of(1, 2), new KClosest().choose(problem(0, PEERS, 0)));
+        assertEquals(Wiring.of(1, 2), new KRandom().choose(problem(0, 3, 0).withCandidates(new int[] {1, 2})));
+    }
+}
