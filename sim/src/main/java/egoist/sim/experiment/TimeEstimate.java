@@ -29,12 +29,6 @@ public record TimeEstimate(double seconds, int known, long cores) {
     }
 
     /**
-     * The estimated time that every run takes regardless of its length, for generating its network and writing its
-     * results.
-     */
-    private static final double MIN_SECONDS = 0.005;
-
-    /**
      * The measured time in seconds of one best-response decision among 300 peers, before the game has converged. The
      * time grows with the number of peers to the power {@link #TURN_POWER}.
      */
@@ -42,9 +36,6 @@ public record TimeEstimate(double seconds, int known, long cores) {
 
     private static final double TURN_PEERS = 300;
     private static final double TURN_POWER = 1.4;
-
-    /** Among more peers, best response rarely comes to rest. */
-    private static final int RESTING_PEERS = 300;
 
     /** Among this many peers, the first epoch from random links takes one later epoch longer than the others. */
     private static final double FIRST_EPOCH_PEERS = 150;
@@ -56,22 +47,19 @@ public record TimeEstimate(double seconds, int known, long cores) {
     public static final double SAMPLED_SHARE = 0.4;
 
     /** The further time of the first epoch of sampled decisions, in later epochs. It does not grow with the peers. */
-    private static final double SAMPLED_FIRST_EPOCHS = 7;
+    private static final double SAMPLED_FIRST_EPOCHS = 14;
 
-    /** The same time in a simulation, measured among 1,000 peers. */
-    private static final double SAMPLED_JOIN_EPOCHS = 20;
-
-    /** The time of an epoch for each pair of peers, if decisions search no paths. Measuring takes most of it. */
+    /** The time of an epoch for each pair of peers, if decisions search no paths. */
     private static final double PAIR_SECONDS = 25e-9;
 
-    /** The same time if peers decide by their distances to landmarks, once few of them rewire. */
-    private static final double LANDMARK_PAIR_SECONDS = 40e-9;
-
-    /** The further work of such a game while many peers rewire, in later epochs. */
+    /** The further work of a game with landmarks while many peers rewire, in later epochs. */
     private static final double LANDMARK_SETTLING_EPOCHS = 28;
 
-    /** The number of epochs in which the rest of that work falls by a factor of e. */
-    private static final double LANDMARK_DECAY_EPOCHS = 5;
+    /**
+     * The number of epochs in which the further work of an unsettled overlay falls by a factor of e. In a simulation,
+     * that work starts at the level of a settled epoch.
+     */
+    private static final double SETTLING_EPOCHS = 4;
 
     /** The further time for each pair of peers and each link whose deliveries are scored. */
     private static final double SCORED_LINK_SECONDS = 100e-9;
@@ -91,14 +79,6 @@ public record TimeEstimate(double seconds, int known, long cores) {
 
     /** How long those messages last after the last join. */
     private static final double JOIN_MICROS = 1.5e6;
-
-    /** The further work while an overlay settles, in settled epochs. Peers with partial views take longer to find their links. */
-    private static final double FULL_SETTLING_EPOCHS = 2;
-
-    private static final double PARTIAL_SETTLING_EPOCHS = 6;
-
-    /** The number of epochs in which the rest of that work falls by a factor of e. */
-    private static final double DECAY_EPOCHS = 2;
 
     /** The time, for each member, of a decision that computes the distances to landmarks from a full view. */
     private static final double LANDMARK_SECONDS = 3e-6;
@@ -186,43 +166,43 @@ public record TimeEstimate(double seconds, int known, long cores) {
         return gameWork(grid, cell, 1) / gameWork(grid, cell, epochs(grid, cell));
     }
 
-    /** Returns the number of epochs that a game is expected to play. */
+    /** Returns the number of epochs that a game is expected to play. Best response rarely comes to rest. */
     public static int epochs(Grid grid, Cell cell) {
         Scenario scenario = grid.scenario(cell);
-        boolean restless = scenario.policies().get(cell.policy()).made().explores() || keepsSearching(grid, cell);
+        boolean restless = scenario.policies().get(cell.policy()).made().explores()
+                || knowledge(grid, cell) == Knowledge.LINK_STATE;
         return Math.min(
-                restless ? Integer.MAX_VALUE : GameProgress.EPOCHS_TO_REST,
+                restless ? Integer.MAX_VALUE : GameProgress.EVEN_EPOCHS_TO_REST,
                 scenario.game().epochs());
     }
 
     /** Returns the duration of a game's first epoch, in later epochs. A peer with random links or none searches long. */
     public static double firstEpoch(Grid grid, Cell cell) {
         boolean random = grid.scenario(cell).setting("game.start").equals("random");
-        if (!searchesAll(grid, cell)) {
-            return 1 + (random && samples(grid, cell) ? SAMPLED_FIRST_EPOCHS : 0);
+        return 1 + (random ? 1 : grows(grid, cell) ? JOINS_SHARE : 0) * firstSearches(grid, cell);
+    }
+
+    /** Returns the further time of the first decisions from random links, in later epochs. */
+    private static double firstSearches(Grid grid, Cell cell) {
+        if (knowledge(grid, cell) != Knowledge.LINK_STATE) {
+            return 0;
         }
-        return 1 + (random ? 1 : grows(grid, cell) ? JOINS_SHARE : 0) * cell.peers() / FIRST_EPOCH_PEERS;
+        return samples(grid, cell) ? SAMPLED_FIRST_EPOCHS : cell.peers() / FIRST_EPOCH_PEERS;
     }
 
     /** Returns the duration of a small game's first epochs together, in later epochs. */
     public static double gameWork(Grid grid, Cell cell, double epochs) {
         double settling = knowledge(grid, cell) == Knowledge.LANDMARKS
-                ? LANDMARK_SETTLING_EPOCHS * (1 - StrictMath.exp(-epochs / LANDMARK_DECAY_EPOCHS))
+                ? LANDMARK_SETTLING_EPOCHS * (1 - StrictMath.exp(-epochs / SETTLING_EPOCHS))
                 : 0;
         return epochs + Math.min(1, epochs) * (firstEpoch(grid, cell) - 1) + settling;
     }
 
     /** Returns whether the peers of a game join one by one, and each searches from all earlier ones. */
     public static boolean grows(Grid grid, Cell cell) {
-        return searchesAll(grid, cell) && grid.scenario(cell).game().growByJoins();
-    }
-
-    private static boolean searchesAll(Grid grid, Cell cell) {
-        return knowledge(grid, cell) == Knowledge.LINK_STATE && !samples(grid, cell);
-    }
-
-    private static boolean keepsSearching(Grid grid, Cell cell) {
-        return cell.peers() > RESTING_PEERS && knowledge(grid, cell) == Knowledge.LINK_STATE;
+        return knowledge(grid, cell) == Knowledge.LINK_STATE
+                && !samples(grid, cell)
+                && grid.scenario(cell).game().growByJoins();
     }
 
     private static Knowledge knowledge(Grid grid, Cell cell) {
@@ -250,7 +230,6 @@ public record TimeEstimate(double seconds, int known, long cores) {
                         * StrictMath.pow(peers / TURN_PEERS, TURN_POWER);
             case DELIVERIES, DELIVERIES_AND_OWN_COSTS ->
                 peers * peers * (PAIR_SECONDS + SCORED_LINK_SECONDS * grid.links(cell));
-            case LANDMARKS -> peers * peers * LANDMARK_PAIR_SECONDS;
             default -> peers * peers * PAIR_SECONDS;
         };
     }
@@ -266,8 +245,7 @@ public record TimeEstimate(double seconds, int known, long cores) {
         double published = micros / duration * MessageModel.seconds(grid, cell);
         long epochMicros = scenario.protocol().micros("epoch");
         double epochs = epochMicros == 0 ? 0 : (double) micros / epochMicros;
-        double settling = (scenario.partialViews() ? PARTIAL_SETTLING_EPOCHS : FULL_SETTLING_EPOCHS)
-                * (1 - StrictMath.exp(-epochs / DECAY_EPOCHS));
+        double settling = SETTLING_EPOCHS * (1 - StrictMath.exp(-epochs / SETTLING_EPOCHS));
         double workMicros = micros + settling * epochMicros;
         if (scenario.partialViews()) {
             return workMicros / duration * new PartialViewModel(grid, cell).seconds() + published;
@@ -285,22 +263,17 @@ public record TimeEstimate(double seconds, int known, long cores) {
         if (knowledge(grid, cell) == Knowledge.LANDMARKS) {
             return epochs * LANDMARK_SECONDS * cell.peers() * cell.peers();
         }
-        double start = searchesAll(grid, cell)
-                ? cell.peers() / FIRST_EPOCH_PEERS
-                : samples(grid, cell) ? SAMPLED_JOIN_EPOCHS : 0;
-        return (Math.min(1, epochs) * start + epochs) * epochSeconds(grid, cell);
+        return (Math.min(1, epochs) * firstSearches(grid, cell) + epochs) * epochSeconds(grid, cell);
     }
 
     private static double model(Grid grid, Cell cell) {
         Scenario scenario = grid.scenario(cell);
         if (scenario.simulated()) {
-            return MIN_SECONDS + simulationSeconds(grid, cell, scenario.timing().durationMicros());
+            return simulationSeconds(grid, cell, scenario.timing().durationMicros());
         }
         if (scenario.largeGame(cell.peers())) {
             return new LargeGameModel(grid, cell).seconds() + MessageModel.seconds(grid, cell);
         }
-        return MIN_SECONDS
-                + gameWork(grid, cell, epochs(grid, cell)) * epochSeconds(grid, cell)
-                + MessageModel.seconds(grid, cell);
+        return gameWork(grid, cell, epochs(grid, cell)) * epochSeconds(grid, cell) + MessageModel.seconds(grid, cell);
     }
 }

@@ -6,6 +6,7 @@ import egoist.sim.experiment.CellWatch;
 import egoist.sim.experiment.Experiment;
 import egoist.sim.experiment.Grid;
 import egoist.sim.game.GameWatch;
+import egoist.sim.run.internal.CellOrder;
 import egoist.sim.scenario.ScenarioReader;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +17,8 @@ import java.util.Locale;
  * the scenario's text, on one line.
  *
  * <p>The trace starts with that text. Each further line has the CPU seconds so far, and then either the simulated
- * microseconds, or a game's finished epochs, its turns and whether it may end early. A line with only the seconds ends a cell.
+ * microseconds, or a game's finished epochs, its turns and whether it may end early. A cell begins with a line that
+ * gives its index, and ends with one that has only the seconds.
  */
 final class ProgressRecorder implements CellWatch {
     private static final double MIN_GAP_SECONDS = 0.1;
@@ -33,7 +35,7 @@ final class ProgressRecorder implements CellWatch {
         System.out.println(arguments[0]);
         Grid grid = grid(arguments[0]);
         Experiment experiment = new Experiment(grid, grid.cells(), 1, new ProgressRecorder());
-        grid.cells().forEach(cell -> experiment.run(cell, () -> false));
+        CellOrder.of(grid, grid.cells(), 1).forEach(cell -> experiment.run(cell, () -> false));
     }
 
     static Grid grid(String scenario) {
@@ -46,6 +48,7 @@ final class ProgressRecorder implements CellWatch {
     public void began(Cell cell) {
         COUNTED.set(Stopwatch.threadCpuSeconds());
         beganSeconds = seconds;
+        System.out.printf(Locale.ROOT, "%.2f cell %d%n", seconds, cell.index());
         nextSeconds = 0;
     }
 

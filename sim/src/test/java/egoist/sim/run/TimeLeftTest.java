@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
+import egoist.sim.experiment.TimeEstimate;
 import egoist.sim.game.GameProgress;
 import egoist.sim.run.internal.LivePlan;
 import egoist.sim.scenario.ScenarioReader;
@@ -29,6 +30,7 @@ class TimeLeftTest {
     @BeforeEach
     void makeGrid() throws IOException {
         Path scenario = Files.writeString(folder.resolve("s.yaml"), """
+            mode: protocol
             peers: 50
             k: 3
             policies: [k-random, best-response]
@@ -44,18 +46,31 @@ class TimeLeftTest {
         TimeLeft left = new TimeLeft(grid, grid.cells(), atOnce);
         for (int i = 0; i < quick.size(); i++) {
             left.began(quick.get(i), i);
-            left.at(quick.get(i), 1);
             left.ended(quick.get(i), i + 1);
         }
         return left;
     }
 
-    /** Starts a slow cell after the fast ones and reports the given progress for it. */
-    private void underWay(TimeLeft left, Cell cell, double... shares) {
+    /** Starts a slow cell after the fast ones, and reports its first progress and that of a minute later. */
+    private void underWay(TimeLeft left, Cell cell, double first, double later) {
         left.began(cell, quick.size());
-        for (double share : shares) {
-            left.at(cell, share);
+        report(left, cell, first, quick.size());
+        report(left, cell, later, quick.size() + 60);
+    }
+
+    /** Reports the first simulated time at which a cell has done more than a share of its work. */
+    private void report(TimeLeft left, Cell cell, double share, double now) {
+        long before = 0;
+        long after = grid.scenario(cell).timing().durationMicros();
+        while (after - before > 1) {
+            long middle = (before + after) / 2;
+            if (TimeEstimate.shareUntil(grid, cell, middle) > share) {
+                after = middle;
+            } else {
+                before = middle;
+            }
         }
+        left.simulated(cell, after, 0, 1, now);
     }
 
     @Test
@@ -67,19 +82,19 @@ class TimeLeftTest {
                 .orThrow());
         List<Cell> cells = modes.cells();
         TimeLeft left = new TimeLeft(modes, cells, 1, new LivePlan(modes, cells, 1));
-        assertEquals(208, left.seconds(0), 1e-6, "the rehearsal, and two cells with a second to start each");
+        assertEquals(208, left.expected(0), 0.5, "the rehearsal, and two cells with a second to start each");
         left.ran(cells.get(0), 5);
-        assertEquals(213, left.seconds(5), 1e-6);
+        assertEquals(213, left.expected(5), 1e-3);
         left.ran(cells.get(1), 5);
 
         left.began(cells.get(2), 20);
         left.at(cells.get(2), 0);
         left.at(cells.get(2), 0.003);
-        assertEquals(198, left.seconds(22), 1e-6, "a slow start is not extrapolated");
+        assertEquals(198, left.expected(22), 1e-3, "a slow start is not extrapolated");
         left.ended(cells.get(2), 130);
         left.began(cells.get(3), 130);
-        assertEquals(90, left.seconds(140), 1e-6, "a late cell delays the next");
-        assertEquals(0, left.seconds(240));
+        assertEquals(90, left.expected(140), 1e-3, "a late cell delays the next");
+        assertEquals(0, left.expected(240));
     }
 
     @Test
@@ -87,27 +102,27 @@ class TimeLeftTest {
         Cell cell = slow.get(0);
         TimeLeft left = new TimeLeft(grid, List.of(cell), 1);
         left.began(cell, 0);
-        left.afterPreparation(cell, () -> 0, 50);
-        left.afterPreparation(cell, () -> 0.01, 100);
-        left.afterPreparation(cell, () -> 0.11, 110);
-        assertEquals(89, left.seconds(110), 1e-6);
+        left.simulated(cell, 0, 0, 1, 50);
+        report(left, cell, 0.01, 100);
+        report(left, cell, 0.11, 110);
+        assertEquals(89, left.expected(110), 1e-3);
     }
 
     @Test
     void aRunningCellPredictsItsOwnTimeAndThatOfSimilarCells() {
         TimeLeft left = afterTheQuickOnes(1);
-        underWay(left, slow.get(0), 0.001, 0.1);
-        assertEquals(540 + 2 * 600, left.seconds(63), 1e-6);
-        assertEquals(0.1, left.parts(), 1e-9);
+        underWay(left, slow.get(0), 0, 0.1);
+        assertEquals(540 + 2 * 600, left.expected(63), 1e-3);
+        assertEquals(0.1, left.parts(), 1e-3);
     }
 
     @Test
     void remoteCellsPredictSimilarCells() {
         TimeLeft left = new TimeLeft(grid, grid.cells(), 2);
-        assertTrue(Double.isNaN(left.seconds(20)), "starting up tells nothing");
+        assertEquals(left.expected(0), left.expected(20), "starting up tells nothing");
         quick.forEach(cell -> left.ran(cell, 1));
         left.ran(slow.get(0), 100);
-        assertEquals(100, left.seconds(130), 1e-6, "two of 100 s on two machines");
+        assertEquals(100, left.expected(130), 1e-3, "two of 100 s on two machines");
     }
 
     @Test
@@ -115,46 +130,46 @@ class TimeLeftTest {
         TimeLeft left = afterTheQuickOnes(2);
         underWay(left, slow.get(0), 0, 0.1);
         underWay(left, slow.get(1), 0, 0.5);
-        assertEquals(540, left.seconds(63), 1e-6, "more than half of 540, 60 and their mean of 360 s for the third");
+        assertEquals(540, left.expected(63), 1e-3, "more than half of 540, 60 and their mean of 360 s for the third");
         left.ended(slow.get(1), 123);
         left.began(slow.get(2), 123);
-        left.at(slow.get(2), 0);
-        left.at(slow.get(2), 0.9);
-        left.at(slow.get(0), 0.12);
-        assertEquals(0.88 * 120.0 / 0.12, left.seconds(123), 1e-6);
+        report(left, slow.get(0), 0.12, 123);
+        assertEquals(0.88 * 60 / 0.02, left.expected(123), 1e-3, "at the speed of the last minute");
     }
 
     @Test
     void aResumedCellIsPredictedFromItsSpeedSinceResuming() {
         TimeLeft left = afterTheQuickOnes(1);
         underWay(left, slow.get(0), 0.8, 0.9);
-        assertEquals(60 + 2 * 600, left.seconds(63), 1e-6);
+        assertEquals(60 + 2 * 600, left.expected(63), 1e-3);
     }
 
     @Test
     void aCellWithoutProgressTakesAsLongAsSimilarCells() {
         TimeLeft left = afterTheQuickOnes(1);
-        underWay(left, slow.get(0), 1);
+        underWay(left, slow.get(0), 0, 0.6);
         left.ended(slow.get(0), 103);
         left.began(slow.get(1), 103);
-        assertEquals(70 + 100, left.seconds(133), 1e-6);
-        left.at(slow.get(1), 0);
-        left.at(slow.get(1), 0.02);
-        assertEquals(70 + 100, left.seconds(133), 1e-6, "a slow start is not extrapolated");
+        assertEquals(70 + 100, left.expected(133), 1e-3);
+        report(left, slow.get(1), 0, 103);
+        report(left, slow.get(1), 0.02, 133);
+        assertEquals(70 + 100, left.expected(133), 1e-3, "a slow start is not extrapolated");
     }
 
     @Test
-    void thereIsNoEstimateWithoutData() {
+    void theMeasuredEstimateNeedsData() {
         TimeLeft left = new TimeLeft(grid, grid.cells(), 1);
         left.began(slow.get(0), 0);
         assertTrue(Double.isNaN(left.seconds(5)));
+        left.ended(slow.get(0), 5);
+        assertEquals(left.expected(5), left.seconds(5));
     }
 
     @Test
     void aResumedRunIsPredictedFromTheStoredTimes() {
         TimeLeft left = new TimeLeft(grid, slow.subList(1, 3), 1);
         left.ranEarlier(Map.of(slow.get(0), 100.0, slow.get(1), 7.0));
-        assertEquals(200, left.seconds(0), 1e-6);
+        assertEquals(200, left.expected(0), 1e-3);
     }
 
     @Test
@@ -186,7 +201,7 @@ class TimeLeftTest {
         left.began(slow.get(1), 0);
         left.resumed(slow.get(1));
         left.ended(slow.get(1), 2);
-        assertEquals(100, left.seconds(2), 1e-6);
+        assertEquals(100, left.expected(2), 1e-3);
     }
 
     @Test
@@ -194,23 +209,18 @@ class TimeLeftTest {
         TimeLeft left = new TimeLeft(grid, slow, 1);
         left.began(slow.get(0), 0);
         left.resumed(slow.get(0));
-        left.afterPreparation(slow.get(0), () -> 0.5, 1);
-        left.afterPreparation(slow.get(0), () -> 1, 51);
+        report(left, slow.get(0), 0.5, 1);
+        report(left, slow.get(0), 1, 51);
         left.ended(slow.get(0), 51);
-        assertEquals(2 * 100, left.expected(51), 1e-6);
-    }
-
-    @Test
-    void aBoundedGameIsExpectedToTakeItsMeasuredTime() {
-        Grid bounded = ProgressRecorder.grid("{peers: 2000, k: 4, policies: [bounded-best-response]}");
-        assertEquals(12, new TimeLeft(bounded, bounded.cells().subList(0, 1), 1).expected(0), 3);
+        assertEquals(2 * 100, left.expected(51), 1e-3);
     }
 
     @Test
     void theEstimateHoldsWhileJoinsGetSlower() {
         Grid joins = Grid.of(new ScenarioReader()
                 .readSweep(
-                        folder.resolve("s.yaml"), List.of("peers=3000", "policies=best-response", "game.start=joins"))
+                        folder.resolve("s.yaml"),
+                        List.of("mode=game", "peers=3000", "policies=best-response", "game.start=joins"))
                 .orThrow());
         Cell cell = joins.cells().get(0);
         TimeLeft left = new TimeLeft(joins, List.of(cell), 1);
@@ -220,7 +230,7 @@ class TimeLeftTest {
         for (int turn = 600; turn <= 3000; turn += 600) {
             double now = 100 * Math.pow(turn / 3000.0, 2);
             left.played(cell, new GameProgress(0, 40, true, turn, 3000, 0, 1), now);
-            assertEquals(490, now + left.seconds(now), 100);
+            assertEquals(490, now + left.expected(now), 100);
         }
     }
 }
