@@ -77,10 +77,13 @@ final class TodaysLinks {
             return List.of("the row '" + KEY + "' with the overlay's present links is left out: " + why);
         }
         return TodaysRivals.beside(delays).stream()
-                .filter(rivals -> !scenario.degrees().equals(List.of(rivals.degree())))
-                .map(rivals ->
-                        "the row '" + KEY + "' has the same links whatever k is; its rivals have as many only with k = "
-                                + rivals.degree())
+                .filter(rivals ->
+                        rivals.degrees().size() > 1 || !scenario.degrees().equals(rivals.degrees()))
+                .map(rivals -> "the row '" + KEY + "' has the same links whatever k is; "
+                        + (rivals.degrees().size() == 1
+                                ? "its rivals have as many only with k = " + rivals.degreesText()
+                                : "their number lies between those for k = "
+                                        + rivals.degreesText().replace(",", " and ")))
                 .toList();
     }
 

@@ -19,10 +19,10 @@ import java.util.stream.Collectors;
  * Gives the rivals of a real overlay as many links as it has, in the same directions. This resolves {@code k: today}
  * and {@code today-both-ways}.
  *
- * @param degree the least k that gives a rival about as many links as the overlay has
+ * @param degrees the k that gives a rival about as many links as the overlay has, or else the next lower and higher k
  * @param bothWays whether the overlay's links carry traffic in both directions
  */
-record TodaysRivals(int degree, boolean bothWays) {
+record TodaysRivals(List<Integer> degrees, boolean bothWays) {
     static final String BOTH_WAYS_KEY = "today-both-ways";
 
     /** The values of {@code k: today} if the present links are unknown. */
@@ -30,6 +30,9 @@ record TodaysRivals(int degree, boolean bothWays) {
 
     /** A few links beyond k, such as those that are just being replaced, do not call for a larger k. */
     private static final double ENOUGH_LINKS = 0.97;
+
+    /** Reports do not count rows as equal if one has a smaller share of the other's links. */
+    private static final double EQUAL_LINKS = 0.95;
 
     /** The two ends announce a new link at different times, so a few two-way links can lack their reverse. */
     private static final double MIN_MUTUAL_SHARE = 0.9;
@@ -59,7 +62,15 @@ record TodaysRivals(int degree, boolean bothWays) {
                 .count();
         double mean = (double) links.size() / delays.understood().nodes();
         int degree = (int) Math.max(Math.rint(mean), Math.ceil(ENOUGH_LINKS * mean));
-        return Optional.of(new TodaysRivals(degree, mutual >= MIN_MUTUAL_SHARE * links.size()));
+        boolean bothWays = mutual >= MIN_MUTUAL_SHARE * links.size();
+        // A peer opens at least one link, and a two-way link counts twice.
+        boolean between = mean < EQUAL_LINKS * degree && degree > (bothWays ? 2 : 1);
+        return Optional.of(new TodaysRivals(between ? List.of(degree - 1, degree) : List.of(degree), bothWays));
+    }
+
+    /** Returns the degrees as a value of {@code k}. */
+    String degreesText() {
+        return degrees.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
     /** Returns the overrides that resolve both keys. Policies from the command line are kept. */
@@ -75,7 +86,7 @@ record TodaysRivals(int degree, boolean bothWays) {
                 .flatMap(TodaysRivals::beside);
         List<GivenSetting> given = new ArrayList<>();
         if (needsDegree) {
-            String degrees = rivals.map(each -> Integer.toString(each.degree)).orElse(USUAL_DEGREES);
+            String degrees = rivals.map(TodaysRivals::degreesText).orElse(USUAL_DEGREES);
             given.add(GivenSetting.flag("k: " + TodaysLinks.KEY, "k", degrees));
         }
         if (hasPolicies && rivals.filter(TodaysRivals::bothWays).isPresent()) {

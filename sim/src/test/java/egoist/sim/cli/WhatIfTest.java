@@ -11,6 +11,7 @@ import egoist.sim.result.ResultColumn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -87,6 +88,21 @@ class WhatIfTest {
         whatIf(overlay(members, opened, true));
         assertEquals(row("full-mesh").cost().mean(), row("today").cost().mean(), 1e-6);
         assertEquals(6, rows().size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 2", "true, 4"})
+    void linksBetweenTwoValuesOfKMeetRivalsWithFewerAndWithMore(boolean bothWays, int lower) throws IOException {
+        String delays = overlay(10, 2, bothWays);
+        Files.writeString(folder.resolve("mine.links.csv"), "0,5\n5,0\n1,6\n6,1\n", StandardOpenOption.APPEND);
+        String said = whatIf(delays).err().replaceAll("\\s+", " ");
+        assertEquals(
+                List.of(10.0 * lower, 10.0 * (lower + 1)),
+                rows().stream()
+                        .filter(row -> row.policy().equals(bothWays ? "random-regular" : "k-random"))
+                        .map(row -> row.value(ResultColumn.DIRECTED_LINKS))
+                        .toList());
+        assertTrue(said.contains("between those for k = " + lower + " and " + (lower + 1)), said);
     }
 
     @Test
