@@ -69,12 +69,13 @@ public final class MeasurementsCommand implements Callable<Integer> {
                 }
             }
             JsonNode graph = node.client().get("/v1/graph");
+            JsonNode settings = node.client().get("/v1/members").path("members");
             Path links = file.resolveSibling(stem + ".links.csv");
             try (FileChanges changes = new FileChanges(spec.commandLine().getErr()::println)) {
                 changes.watch(names, file, links);
                 write(names, trips.labels());
                 write(file, trips.matrix());
-                String linkReport = new PresentLinks(members, graph).write(links);
+                String linkReport = new PresentLinks(members, graph, settings).write(links);
                 changes.keep();
                 long pairs = trips.size() * (trips.size() - 1L) / 2;
                 printed.println(trips.size() + " nodes, " + trips.measured() + " of " + pairs + " round trips; wrote "

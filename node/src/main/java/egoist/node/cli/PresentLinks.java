@@ -1,11 +1,14 @@
 package egoist.node.cli;
 
+import egoist.node.internal.LinkSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -13,8 +16,9 @@ import tools.jackson.databind.JsonNode;
  *
  * @param members those of {@code /v1/measurements}
  * @param graph the document {@code /v1/graph}
+ * @param settings the members of {@code /v1/members}
  */
-record PresentLinks(JsonNode members, JsonNode graph) {
+record PresentLinks(JsonNode members, JsonNode graph, JsonNode settings) {
     /** The last column has no use in the simulator. It marks the file as one that may be replaced. */
     private static final String HEADER = "from,to,announced_delay_ms\n";
 
@@ -39,18 +43,22 @@ record PresentLinks(JsonNode members, JsonNode graph) {
         if (distinct < names.size()) {
             return "the present links are not written, because the members' names are not distinct; 'egoist sim record' writes them";
         }
+        // The graph has only a nominal cost for the links of these members.
+        Set<String> withOtherMetric = settings.valueStream()
+                .filter(member -> !Set.of("delay", LinkSettings.UNKNOWN)
+                        .contains(member.path("metric").asString("delay")))
+                .map(member -> member.path("id").asString(""))
+                .collect(Collectors.toSet());
         StringBuilder text = new StringBuilder(HEADER);
         int links = 0;
         for (JsonNode link : graph.path("links")) {
             String from = names.get(link.path("from").asString(""));
             String to = names.get(link.path("to").asString(""));
             if (from != null && to != null && link.has("cost")) {
-                text.append(String.format(
-                        Locale.ROOT,
-                        "%s,%s,%.3f\n",
-                        quoted(from),
-                        quoted(to),
-                        link.path("cost").asLong() / 1000.0));
+                String delay = withOtherMetric.contains(link.path("from").asString(""))
+                        ? ""
+                        : String.format(Locale.ROOT, "%.3f", link.path("cost").asLong() / 1000.0);
+                text.append(String.join(",", quoted(from), quoted(to), delay)).append('\n');
                 links++;
             }
         }

@@ -24,6 +24,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Tests the files that {@code egoist node measurements} writes, and the command against a real overlay. */
 @Tag("slow")
@@ -69,6 +71,17 @@ class MeasurementsCommandTest {
             assertEquals(ExitCodes.USAGE, again.code());
             assertTrue(again.err().contains("mine.csv exists already and is not overwritten"), again.err());
         }
+    }
+
+    @Test
+    void theNominalCostOfAnotherMetricIsNoAnnouncedDelay() throws IOException {
+        JsonNode members = JsonMapper.shared().readTree("""
+                [{"id": "1", "name": "a", "metric": "unknown"}, {"id": "2", "name": "b", "metric": "load"}]""");
+        JsonNode graph = JsonMapper.shared().readTree("""
+                {"links": [{"from": "1", "to": "2", "cost": 1500}, {"from": "2", "to": "1", "cost": 1000000}]}""");
+        Path file = folder.resolve("mine.links.csv");
+        new PresentLinks(members, graph, members).write(file);
+        assertEquals("from,to,announced_delay_ms\n\"a\",\"b\",1.500\n\"b\",\"a\",\n", Files.readString(file));
     }
 
     @Test
