@@ -12,6 +12,7 @@ import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
 import egoist.node.config.internal.ConfigSource;
 import egoist.node.doctor.internal.AddressNotes;
+import egoist.node.doctor.internal.DegreeNotes;
 import egoist.node.doctor.internal.SecurityNotes;
 import egoist.node.files.internal.FileChanges;
 import egoist.node.fleet.internal.AdvertiseUpdate;
@@ -221,6 +222,7 @@ final class InviteCommand implements Callable<Integer> {
             Terminal.say(
                     err(),
                     "its tokens pass on " + LinkSettings.of(config.recipe()).text());
+            DegreeNotes.of(config.recipe()).forEach(note -> Terminal.say(err(), "note: " + note));
             setup.report();
             print(token);
             setup.commit();
@@ -307,7 +309,9 @@ final class InviteCommand implements Callable<Integer> {
                     throw new UserError("--" + key + " applies only when founding an overlay, and this one exists. "
                             + (key.equals("name")
                                     ? "Name the invited member with --for or, if the overlay has a shared key, with 'join --name'"
-                                    : "Change the node's configuration and run 'egoist node reload'"));
+                                    : key.matches(TokenLinks.KEYS)
+                                            ? "Give it to 'join', or change this node's configuration and restart it"
+                                            : "Change the node's configuration and run 'egoist node reload'"));
                 });
         // A machine that only holds the authority has no node, and so no address of its own.
         boolean hasNode = configured || SecurityNotes.isChosen(config);
@@ -323,6 +327,9 @@ final class InviteCommand implements Callable<Integer> {
         confirmReplacement(running);
         TokenLinks links = links(config, configured, running);
         List<Endpoint> addresses = addresses(config, own, running);
+        if (!links.values().isEmpty()) {
+            Terminal.say(err(), "the token passes on " + links.text());
+        }
         if (guest == null) {
             print(token(links, config.overlay(), addresses, sharedKey(config)));
         } else {

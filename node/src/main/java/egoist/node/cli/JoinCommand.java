@@ -14,6 +14,7 @@ import egoist.node.client.internal.StoredMembers;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.Secrets;
 import egoist.node.doctor.internal.AddressNotes;
+import egoist.node.doctor.internal.DegreeNotes;
 import egoist.node.doctor.internal.SecurityNotes;
 import egoist.node.fleet.internal.Invitation;
 import egoist.node.fleet.internal.JoinWait;
@@ -22,6 +23,7 @@ import egoist.node.fleet.internal.NameClaim;
 import egoist.node.fleet.internal.NodeRunner;
 import egoist.node.fleet.internal.NodeSetup;
 import egoist.node.fleet.internal.PackageLayout;
+import egoist.node.fleet.internal.TokenLinks;
 import egoist.node.internal.NameMatching;
 import egoist.node.internal.Plural;
 import egoist.node.topic.internal.store.Database;
@@ -164,9 +166,10 @@ final class JoinCommand implements Callable<Integer> {
 
             boolean returns =
                     keepsIdentity && NameMatching.same(previous.orElseThrow().name(), config.name());
-            String result = noStart ? "" : start(setup, config, returns, err);
+            String result = noStart ? "" : start(setup, config, invitation.links(), returns, err);
             setup.commit();
             links.report(invitation.links(), config, NodeSetup.file(options)).forEach(line -> Terminal.say(err, line));
+            DegreeNotes.of(config.recipe()).forEach(note -> Terminal.say(err, "note: " + note));
             setup.report();
             if (!result.isEmpty()) {
                 spec.commandLine().getOut().println(result);
@@ -267,7 +270,7 @@ final class JoinCommand implements Callable<Integer> {
      *
      * @param returns whether the node had the same name and identity before, and so may be the name's owner
      */
-    private String start(NodeSetup setup, NodeConfig config, boolean returns, PrintWriter err)
+    private String start(NodeSetup setup, NodeConfig config, TokenLinks token, boolean returns, PrintWriter err)
             throws IOException, InterruptedException {
         boolean hadMembers = !StoredMembers.in(config.dataDirectory()).isEmpty();
         NodeRunner node = setup.start(config);
@@ -292,8 +295,23 @@ final class JoinCommand implements Callable<Integer> {
             }
             claim.note(returns).ifPresent(note -> Terminal.say(err, "note: " + note));
         }
+        staleNote(token, node, client).ifPresent(note -> Terminal.say(err, "note: " + note));
         return "joined overlay " + config.overlay() + " as " + config.name() + ", one of "
                 + Plural.of(status.path("members").asInt(), "member");
+    }
+
+    /** A node can be ready before it lists its inviter, so a mismatch counts only if it lasts. */
+    private static Optional<String> staleNote(TokenLinks token, NodeRunner node, ApiClient client)
+            throws IOException, InterruptedException {
+        long end = System.nanoTime() + MEMBER_LIST_WAIT.toNanos();
+        while (true) {
+            Optional<String> note =
+                    LinkSetup.staleNote(token, client.get("/v1/members").path("members"));
+            if (note.isEmpty() || System.nanoTime() - end >= 0) {
+                return note;
+            }
+            node.pause();
+        }
     }
 
     private static NameClaim claim(NodeConfig config, ApiClient client) {

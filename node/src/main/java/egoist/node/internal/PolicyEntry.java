@@ -3,9 +3,12 @@ package egoist.node.internal;
 import egoist.program.CheckedPolicy;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.parameter.Parameter;
+import egoist.protocol.parameter.Registry;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.EntryLimits;
 import egoist.protocol.policy.internal.ForwardingPolicy;
+import egoist.protocol.policy.rival.RivalPolicies;
 import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.Map;
@@ -29,21 +32,18 @@ public record PolicyEntry(String name, Map<String, Object> options) {
 
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
+    private static final Registry<WiringPolicy> RIVALS = RivalPolicies.addTo(new Registry<>("policy"));
+
     public PolicyEntry {
         options = Collections.unmodifiableMap(new TreeMap<>(options));
     }
 
-    /** Returns the entry of a node's policy. Options of a built-in policy that repeat its defaults are left out. */
+    /** Returns the entry of a node's policy, in its {@linkplain #canonical canonical} form. */
     public static PolicyEntry of(PeerRecipe recipe) {
         Map<String, Object> options = new TreeMap<>();
         recipe.policyParameters().forEach((key, value) -> options.put(key, scalar(value)));
         WiringPolicy own = recipe.own();
-        if (own == null) {
-            for (Parameter option :
-                    WiringPolicies.registry().get(recipe.policy()).parameters()) {
-                options.remove(option.name(), scalar(String.valueOf(option.defaultValue())));
-            }
-        } else {
+        if (own != null) {
             CheckedPolicy checked = ForwardingPolicy.find(own, CheckedPolicy.class);
             if (checked != null) {
                 checked.program().entry().parameters().stream()
@@ -53,7 +53,40 @@ public record PolicyEntry(String name, Map<String, Object> options) {
                                 (key, old) -> recipe.policyParameters().get(key)));
             }
         }
-        return new PolicyEntry(withoutFolder(recipe.policy()), options);
+        PolicyEntry entry = new PolicyEntry(withoutFolder(recipe.policy()), options);
+        return own == null ? entry.canonical() : entry;
+    }
+
+    /**
+     * Returns the entry with which a scenario runs what a node runs with this one. It omits the options that repeat a
+     * built-in policy's defaults, and states the ring that a node keeps for a model of another system.
+     */
+    public PolicyEntry canonical() {
+        Registry<WiringPolicy> builtIn = WiringPolicies.registry();
+        if (!builtIn.names().contains(name)) {
+            return this;
+        }
+        Map<String, Object> stated = new TreeMap<>(options);
+        stated.replaceAll((key, value) -> shortest(value));
+        for (Parameter option : builtIn.get(name).parameters()) {
+            stated.remove(option.name(), shortest(scalar(String.valueOf(option.defaultValue()))));
+        }
+        if (isRival() && RIVALS.get(name).create(Map.of()).connectivity() == WiringPolicy.Connectivity.RING) {
+            stated.putIfAbsent(EntryLimits.RING.name(), true);
+        }
+        return new PolicyEntry(name, stated);
+    }
+
+    /** Spells equal numbers alike, such as 2 and 2.0. */
+    private static Object shortest(Object value) {
+        return value instanceof BigDecimal number
+                ? new BigDecimal(number.stripTrailingZeros().toPlainString())
+                : value;
+    }
+
+    /** Returns whether the policy is a model of another system. */
+    public boolean isRival() {
+        return RIVALS.names().contains(name);
     }
 
     /** Returns a policy's name on a machine that has its program, if it is one, beside the configuration. */

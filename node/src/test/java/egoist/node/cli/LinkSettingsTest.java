@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import egoist.node.Endpoint;
 import egoist.node.doctor.internal.DegreeNotes;
 import egoist.node.fleet.internal.Invitation;
+import egoist.node.fleet.internal.LinkSetup;
 import egoist.node.fleet.internal.TokenLinks;
 import egoist.node.http.About;
 import egoist.node.http.StatusServer;
 import egoist.node.http.Token;
+import egoist.node.internal.PolicyEntry;
 import egoist.node.view.FakeNode;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.parameter.Registry;
@@ -21,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -28,6 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Tests how commands pass on and show the policy, k, the metric and the protocol settings. */
 @Timeout(600)
@@ -78,6 +83,7 @@ class LinkSettingsTest extends InvitingMachines {
                     .map(option -> "\n" + option.name() + ": " + option.defaultValue())
                     .collect(Collectors.joining("", "policy: " + name + " # pasted\nas: the best, so far", ""));
             join(name + "-b", invite(name, "--policy=" + block, "--k=8", "--protocol.epoch=2 min"));
+            assertEquals(Optional.empty(), staleNote(name, name + "-b"));
             assertEquals(TokenLinks.of(config(name)), TokenLinks.of(config(name + "-b")));
             assertEquals(
                     entry.parameters().size(),
@@ -97,6 +103,7 @@ class LinkSettingsTest extends InvitingMachines {
                 "--protocol.ping=9s");
         String said = run("join", "b", token, "--k=4").err();
         assertTrue(said.contains("except for k: {policy: epsilon-best-response, epsilon: 0.02} on load, k 4"), said);
+        assertTrue(said.contains("win over the inviter's 'k: 7'"), said);
         assertEquals("20s", config("b").recipe().protocol().get("epoch"));
         Files.writeString(file("b"), Files.readString(file("b")).replace("ping: 9s", "ping: 8s"));
         join("b", token);
@@ -121,6 +128,47 @@ class LinkSettingsTest extends InvitingMachines {
         assertEquals(
                 Map.of("policy.policy", "k-closest", "k", "6", "protocol.epoch", "60s", "protocol.boot-delay", "300ms"),
                 TokenLinks.of(config("b")).values());
+    }
+
+    /** Returns the note on one machine's token in an overlay of other machines. */
+    private Optional<String> staleNote(String inviter, String... machines) {
+        ArrayNode members = JsonNodeFactory.instance.arrayNode();
+        for (String machine : machines) {
+            PeerRecipe recipe = config(machine).recipe();
+            members.addObject()
+                    .put("name", machine)
+                    .put("state", "alive")
+                    .put("k", recipe.degree())
+                    .put("policyEntry", PolicyEntry.of(recipe).yaml());
+        }
+        return LinkSetup.staleNote(TokenLinks.of(config(inviter)), members);
+    }
+
+    @Test
+    void aTokenIsOutOfDateIfNoMemberHasItsPolicyAndK() {
+        String token = invite("a", "--policy={policy: cardano, in-links: 20.0, churn: .50, validation: 1 s}", "--k=4");
+        join("same", token);
+        join("more", token, "--k=6");
+        join("other", token, "--policy=k-closest");
+        assertEquals(Optional.empty(), staleNote("a", "more", "same"));
+        assertEquals(Optional.empty(), staleNote("a", "a"));
+        assertTrue(staleNote("a", "other", "more").orElseThrow().contains("other runs k-closest with k 4"));
+    }
+
+    @Test
+    void theRingThatOnlyANodeKeepsIsStatedAndNoted() {
+        String entry = "{policy: gossipsub, ring: true} on delay, k 4";
+        CommandRun founded = run("invite", "a", "", "--policy=gossipsub", "--k=4");
+        for (String said :
+                List.of(founded.err(), run("join", "b", founded.out()).err())) {
+            assertTrue(said.contains(entry) && said.contains("runs it without"), said);
+        }
+        String explicit = run("join", "c", founded.out(), "--policy={policy: gossipsub, ring: true}")
+                .err();
+        assertTrue(
+                explicit.contains("as its inviter does: " + entry) && !explicit.contains("runs it without"), explicit);
+        assertTrue(run("invite", "a", "").err().contains("the token passes on " + entry));
+        assertRefused(run("invite", "a", "", "--k=6"), "Give it to 'join'");
     }
 
     private String tokenWith(Map<String, String> settings) {

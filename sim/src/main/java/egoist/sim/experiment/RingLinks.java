@@ -1,7 +1,6 @@
 package egoist.sim.experiment;
 
 import egoist.protocol.overlay.Wiring;
-import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.RingSetting;
 import egoist.sim.measure.Measured;
@@ -16,22 +15,15 @@ final class RingLinks {
 
     /**
      * Returns a model of another system without the ring, unless its entry sets {@code ring} or its own rules cannot keep
-     * an overlay connected. They can if links are used both ways, and a peer opens at least two, not all to its nearest peers.
+     * an overlay connected.
      * With partial views there is no ring, and a peer donates a link only to heal a partition, which no model does itself.
      */
     static Scenario.Chosen<WiringPolicy> byDefault(
             Scenario scenario, Scenario.Chosen<WiringPolicy> choice, int k, int peers) {
         WiringPolicy policy = choice.made();
-        if (scenario.partialViews()
-                || !PolicyProfile.orOwn(choice.name()).has(PolicyProfile.Trait.OTHER_SYSTEM)
-                || RingSetting.isSet(policy)) {
-            return choice;
-        }
-        int opened = policy.degree(k, peers);
-        boolean connects = policy.linkUse() == WiringPolicy.LinkUse.BOTH_WAYS
-                && opened >= 2
-                && policy.reads(opened).count(Input.NEAREST) < opened;
-        return connects && policy.connectivity() == WiringPolicy.Connectivity.RING
+        return !scenario.partialViews()
+                        && PolicyProfile.orOwn(choice.name()).has(PolicyProfile.Trait.OTHER_SYSTEM)
+                        && RingSetting.isDispensable(policy, policy.degree(k, peers))
                 ? new Scenario.Chosen<>(choice.selection(), new RingSetting(policy, false))
                 : choice;
     }

@@ -1,8 +1,10 @@
 package egoist.node.doctor.internal;
 
+import egoist.node.internal.PolicyEntry;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.RingSetting;
 import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -45,6 +47,11 @@ public final class DegreeNotes {
             notes.add(
                     "short-random-rings needs the link costs of all pairs, and a node measures only its own,"
                             + " so its links will not form the rings of a simulation; choose another policy, such as close-random");
+        }
+        PeerConfig config = recipe.config();
+        if (PolicyEntry.of(recipe).isRival() && RingSetting.isDispensable(config.policy(), config.degree())) {
+            notes.add("by default, a node runs " + recipe.policy() + " with the ring that repairs a split overlay, and"
+                    + " a scenario runs it without; set 'ring: true' or 'ring: false' in both entries");
         }
         return notes;
     }

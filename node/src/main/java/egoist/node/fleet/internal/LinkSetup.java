@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Writes a node's link settings: each one that the operator has not chosen gets the overlay's value. */
 public final class LinkSetup {
@@ -132,7 +133,7 @@ public final class LinkSetup {
 
     /** Returns a line on how the configured node links, and notes on what it could not take from the token. */
     public List<String> report(TokenLinks inviter, NodeConfig config, Path file) {
-        Map<String, String> own = TokenLinks.of(config).stated();
+        Map<String, String> own = TokenLinks.of(config).canonical();
         String runs = LinkSettings.of(config.recipe()).text()
                 + own.entrySet().stream()
                         .filter(one -> one.getKey().startsWith("protocol.")
@@ -142,7 +143,7 @@ public final class LinkSetup {
         if (inviter.values().isEmpty()) {
             return List.of("the token does not name the inviter's policy; this node runs " + runs);
         }
-        Map<String, String> stated = inviter.stated();
+        Map<String, String> stated = inviter.canonical();
         List<String> different = Stream.concat(stated.keySet().stream(), own.keySet().stream())
                 .distinct()
                 .filter(key -> !Objects.equals(
@@ -152,14 +153,44 @@ public final class LinkSetup {
         lines.add("links as its inviter does"
                 + (different.isEmpty() ? "" : ", except for " + String.join(", ", different)) + ": " + runs);
         Map<String, String> accepted = inviter.accepted();
+        List<String> overridden = new ArrayList<>();
         for (String key : different) {
             if (key.equals("policy") && NodePrograms.isProgram(inviter.policy().name())) {
                 lines.add(programNote(inviter.policy(), config, file));
-            } else if (!Objects.equals(stated.get(key), accepted.get(key))) {
+            } else if (!Objects.equals(inviter.stated().get(key), accepted.get(key))) {
                 lines.add("note: this version does not take '" + key + ": " + stated.get(key) + "' from a token");
+            } else {
+                overridden.add("'" + key + ": " + stated.getOrDefault(key, defaults.get(key)) + "'");
             }
         }
+        if (!overridden.isEmpty()) {
+            lines.add("note: this node's own flags, variables and file win over the inviter's "
+                    + String.join(", ", overridden));
+        }
         return lines.stream().map(PolicyEntry::printable).toList();
+    }
+
+    /**
+     * Returns a note if no other member has the token's policy and k, as after a change of the overlay's policy.
+     *
+     * @param members the items of {@code /v1/members}
+     */
+    public static Optional<String> staleNote(TokenLinks token, JsonNode members) {
+        List<JsonNode> others = members.valueStream()
+                .filter(member -> !member.path("self").asBoolean(false)
+                        && member.path("state").asString("").equals("alive")
+                        && member.has("policyEntry"))
+                .toList();
+        if (token.values().isEmpty() || others.stream().anyMatch(token::describes)) {
+            return Optional.empty();
+        }
+        return others.stream()
+                .findFirst()
+                .map(member -> PolicyEntry.printable("the token may be out of date: no other member reports its"
+                        + " policy and k, and " + member.path("name").asString("") + " runs "
+                        + member.path("policyEntry").asString("") + " with k "
+                        + member.path("k").asInt(0)
+                        + ". Compare them in 'egoist node members'"));
     }
 
     private static String programNote(PolicyEntry policy, NodeConfig config, Path file) {

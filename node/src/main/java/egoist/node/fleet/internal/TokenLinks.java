@@ -6,6 +6,7 @@ import egoist.node.client.internal.RunningNode;
 import egoist.node.config.NodeConfig;
 import egoist.node.doctor.internal.DegreeNotes;
 import egoist.node.internal.PolicyEntry;
+import egoist.program.internal.NodePrograms;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.metric.Metrics;
 import egoist.protocol.parameter.Parameter;
@@ -100,6 +101,29 @@ public record TokenLinks(boolean bothWays, Map<String, String> values) {
             }
         });
         return stated;
+    }
+
+    /** Returns the stated settings in the form in which they are compared and printed. */
+    Map<String, String> canonical() {
+        Map<String, String> canonical = stated();
+        canonical.put("policy", policy().canonical().yaml());
+        return canonical;
+    }
+
+    /** Returns the policy, the metric and k in the words of {@code status}. The token must state its settings. */
+    public String text() {
+        return policy().canonical().yaml() + " on " + values.getOrDefault("metric", "delay") + ", k " + values.get("k");
+    }
+
+    /** Returns whether an item of {@code /v1/members} has this policy and k. A program is compared by its name. */
+    boolean describes(JsonNode member) {
+        PolicyEntry policy = policy();
+        return member.path("k").asString("").equals(values.get("k"))
+                && (NodePrograms.isProgram(policy.name())
+                        ? member.path("policy").asString("").equals(policy.name())
+                        : member.path("policyEntry")
+                                .asString("")
+                                .equals(policy.canonical().yaml()));
     }
 
     /** Returns the stated settings that are built in and valid. Best response stands in for any other policy. */

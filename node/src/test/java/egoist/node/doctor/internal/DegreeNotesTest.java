@@ -44,7 +44,7 @@ class DegreeNotesTest {
     @Test
     void aPolicyThatNeedsTheCostsOfAllPairsIsAcceptedWithANote() {
         assertTrue(notes(4, "short-random-rings").get(0).contains("will not form the rings of a simulation"));
-        assertEquals(2, notes(5, "short-random-rings").size());
+        assertEquals(3, notes(5, "short-random-rings").size(), "also the odd k and the ring");
     }
 
     @Test

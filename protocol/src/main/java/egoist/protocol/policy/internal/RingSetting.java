@@ -1,5 +1,6 @@
 package egoist.protocol.policy.internal;
 
+import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
 
 /** Turns the ring on or off, whatever the policy's own {@link WiringPolicy#connectivity}. */
@@ -16,6 +17,18 @@ public record RingSetting(WiringPolicy policy, boolean ring) implements Forwardi
     /** Returns whether the ring of a policy has been turned on or off. */
     public static boolean isSet(WiringPolicy policy) {
         return ForwardingPolicy.find(policy, RingSetting.class) != null;
+    }
+
+    /**
+     * Returns whether a policy has the ring only by default, although its own rules can keep an overlay connected. They
+     * can if links are used both ways, and a peer opens at least two, not all to its nearest peers.
+     */
+    public static boolean isDispensable(WiringPolicy policy, int opened) {
+        return !isSet(policy)
+                && policy.connectivity() == Connectivity.RING
+                && policy.linkUse() == LinkUse.BOTH_WAYS
+                && opened >= 2
+                && policy.reads(opened).count(Input.NEAREST) < opened;
     }
 
     @Override
