@@ -18,6 +18,9 @@ public final class NodeCli {
         if (service) {
             hangUps.listen(); // install early: without a handler, SIGHUP terminates the process
             Names.shortenJavaCache();
+        }
+        boolean runsNodes = service || (args.length > 0 && args[0].equals("dev"));
+        if (runsNodes) {
             LogSetup.queueOutput();
             Thread.currentThread().setUncaughtExceptionHandler((thread, error) -> {
                 thread.getThreadGroup().uncaughtException(thread, error);
@@ -25,7 +28,7 @@ public final class NodeCli {
             });
         }
         int code = NodeCommand.commandLineFor(System.getenv(), hangUps, args).execute(args);
-        if (service) {
+        if (runsNodes) {
             LogSetup.drain();
         }
         System.exit(service ? code : Program.exitCode(code, ExitCodes.ERROR));

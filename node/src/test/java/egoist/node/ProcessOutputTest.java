@@ -46,12 +46,28 @@ class ProcessOutputTest {
         assertTrue(node.waitFor(Await.DEADLINE_MILLIS, TimeUnit.MILLISECONDS), "SIGTERM does not end it");
     }
 
-    @Test
-    void aNodeStartsAndEndsAlthoughNobodyReadsItsOutput() throws Exception {
-        ProcessBuilder builder = node("");
+    private static Process startWithFullPipe(ProcessBuilder builder) throws IOException {
         List<String> command = new ArrayList<>(List.of("sh", "-c", "head -c 2000000 /dev/zero & exec \"$@\"", "sh"));
         command.addAll(builder.command());
-        Process node = builder.command(command).start();
+        return builder.command(command).start();
+    }
+
+    @Test
+    void aTrialOverlayEndsAlthoughNobodyReadsItsOutput() throws Exception {
+        Process dev = startWithFullPipe(
+                new ProcessBuilder(ClassPath.nodeCommand("dev", "--nodes=3", "--for=1", "--api-port=0"))
+                        .redirectErrorStream(true));
+        try {
+            assertTrue(dev.waitFor(5, TimeUnit.MINUTES), "it does not end");
+            assertEquals(0, dev.exitValue());
+        } finally {
+            dev.destroyForcibly();
+        }
+    }
+
+    @Test
+    void aNodeStartsAndEndsAlthoughNobodyReadsItsOutput() throws Exception {
+        Process node = startWithFullPipe(node(""));
         try {
             awaitApi(node);
             terminate(node);

@@ -176,6 +176,7 @@ public final class DevCommand implements Callable<Integer> {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        LogSetup.drain();
     }
 
     private void serve(PeerRecipe recipe, Path data) throws Exception {

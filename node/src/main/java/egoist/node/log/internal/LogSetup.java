@@ -10,6 +10,8 @@ import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.EncoderBase;
 import egoist.node.config.NodeConfig;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
@@ -25,7 +27,11 @@ public final class LogSetup {
     /** Sends the log and the standard streams through a queue, so that no thread of this process waits for their reader. */
     public static void queueOutput() {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
-            QueuedLog log = new QueuedLog(System.out, System.err, encoder(context, false), encoder(context, true));
+            QueuedLog log = new QueuedLog(
+                    new LineOutput(new FileOutputStream(FileDescriptor.out)),
+                    new LineOutput(new FileOutputStream(FileDescriptor.err)),
+                    encoder(context, false),
+                    encoder(context, true));
             log.setName(QUEUE);
             attach(context, log);
             System.setOut(new PrintStream(log.out, true, Charset.defaultCharset()));

@@ -7,8 +7,8 @@ import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import ch.qos.logback.core.encoder.Encoder;
 import egoist.node.files.internal.WriteQueue;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.OutputStream;
-import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,17 +29,22 @@ final class QueuedLog extends UnsynchronizedAppenderBase<ILoggingEvent> {
     private static final int LAST_BYTES = 1 << 14;
 
     private static final Duration END_TIMEOUT = Duration.ofSeconds(2);
+    private static final String SLOW_READER = "the log's reader was too slow";
 
     final Printed out;
     final Printed err;
-    private final WriteQueue queue = new WriteQueue("log", MAX_BYTES, this::reportGap);
+    private final WriteQueue queue = new WriteQueue("log", MAX_BYTES, this::countDropped);
     private final Encoder<ILoggingEvent> textEncoder;
     private final Encoder<ILoggingEvent> jsonEncoder;
     private volatile boolean json;
     private volatile boolean stalled;
     private volatile @Nullable RotatingOutput rotation;
 
-    QueuedLog(PrintStream out, PrintStream err, Encoder<ILoggingEvent> text, Encoder<ILoggingEvent> json) {
+    // Only the queue's thread uses these two.
+    private long dropped;
+    private String dropCause = SLOW_READER;
+
+    QueuedLog(OutputStream out, OutputStream err, Encoder<ILoggingEvent> text, Encoder<ILoggingEvent> json) {
         this.out = new Printed("stdout", Level.INFO, out);
         this.err = new Printed("stderr", Level.WARN, err);
         this.textEncoder = text;
@@ -77,19 +82,35 @@ final class QueuedLog extends UnsynchronizedAppenderBase<ILoggingEvent> {
         return event;
     }
 
-    private void add(PrintStream target, byte[] line) {
+    private void add(OutputStream target, byte[] line) {
         queue.add(line.length, () -> write(target, line));
     }
 
-    private void reportGap(long lines) {
-        write(err.target, warning("the log's reader was too slow; lines dropped: " + lines));
+    private void countDropped(long lines) {
+        dropped += lines;
     }
 
-    private void write(PrintStream target, byte[] line) {
+    private void write(OutputStream target, byte[] line) {
+        if (dropped > 0 && tryWrite(err.target, warning(dropCause + "; lines dropped: " + dropped))) {
+            dropped = 0;
+            dropCause = SLOW_READER;
+        }
+        if (!tryWrite(target, line)) {
+            dropped++;
+        }
+    }
+
+    private boolean tryWrite(OutputStream target, byte[] line) {
         RotatingOutput file = rotation;
-        PrintStream stream = file == null ? target : file.prepare(target);
-        stream.writeBytes(line);
-        stream.flush();
+        try {
+            OutputStream stream = file == null ? target : file.prepare(target);
+            stream.write(line);
+            stream.flush();
+            return true;
+        } catch (IOException e) {
+            dropCause = "the log could not be written: " + e.getMessage();
+            return false;
+        }
     }
 
     /** Waits briefly for the queued lines, and then for the last ones only. A stalled reader is waited for once. */
@@ -106,10 +127,10 @@ final class QueuedLog extends UnsynchronizedAppenderBase<ILoggingEvent> {
     final class Printed extends OutputStream {
         private final String logger;
         private final Level level;
-        private final PrintStream target;
+        private final OutputStream target;
         private final ByteArrayOutputStream line = new ByteArrayOutputStream();
 
-        private Printed(String logger, Level level, PrintStream target) {
+        private Printed(String logger, Level level, OutputStream target) {
             this.logger = logger;
             this.level = level;
             this.target = target;

@@ -3,8 +3,7 @@ package egoist.node.log.internal;
 import egoist.node.FileTrouble;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.Charset;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
@@ -21,7 +20,7 @@ final class RotatingOutput {
     private final Function<String, byte[]> warning;
 
     private @Nullable Object openKey;
-    private @Nullable PrintStream reopened;
+    private @Nullable OutputStream reopened;
     private boolean failing;
 
     RotatingOutput(NodeLog log, Function<String, byte[]> warning) {
@@ -31,7 +30,7 @@ final class RotatingOutput {
     }
 
     /** Returns the stream for the next line, which is the standard stream until the file has been moved. */
-    PrintStream prepare(PrintStream standard) {
+    OutputStream prepare(OutputStream standard) throws IOException {
         try {
             if (!Objects.equals(openKey, fileKey())) {
                 reopen();
@@ -41,7 +40,7 @@ final class RotatingOutput {
         } catch (IOException e) {
             if (!failing) {
                 Objects.requireNonNullElse(reopened, standard)
-                        .writeBytes(warning.apply("the log could not be rotated: " + FileTrouble.text(e)));
+                        .write(warning.apply("the log could not be rotated: " + FileTrouble.text(e)));
             }
             failing = true;
         }
@@ -52,11 +51,12 @@ final class RotatingOutput {
         log.create();
         Object key = fileKey(); // first, so that a move during this method is noticed at the next line
         FileOutputStream file = new FileOutputStream(log.file().toFile(), true);
-        if (reopened != null) {
-            reopened.close();
-        }
-        reopened = new PrintStream(file, false, Charset.defaultCharset());
+        OutputStream previous = reopened;
+        reopened = new LineOutput(file);
         openKey = key;
+        if (previous != null) {
+            previous.close();
+        }
     }
 
     /** Returns the identity of the file that has the log's name, or null if there is none. */

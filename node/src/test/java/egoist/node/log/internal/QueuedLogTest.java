@@ -6,13 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import ch.qos.logback.classic.LoggerContext;
 import egoist.node.Await;
 import java.io.ByteArrayOutputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
@@ -71,5 +76,51 @@ class QueuedLogTest {
         String line = "x".repeat(200_000) + "end\n";
         err.print(line);
         assertEquals(line, readUntil("end"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "2, true"})
+    void aFullDiskCostsWholeLinesWhichAreCounted(int seed, boolean append, @TempDir Path folder) throws Exception {
+        Path file = folder.resolve("log");
+        Random random = new Random(seed);
+        try (LineOutput disk = new LineOutput(new FileOutputStream(file.toFile(), append) {
+            private int writes;
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                boolean full = writes++ < 90 && random.nextBoolean();
+                super.write(bytes, offset, full ? random.nextInt(length) : length);
+                if (full) {
+                    throw new IOException("full");
+                }
+            }
+        })) {
+            QueuedLog stored =
+                    new QueuedLog(disk, disk, LogSetup.encoder(context, false), LogSetup.encoder(context, true));
+            stored.useJson(true);
+            stored.out.write(("line\n".repeat(99) + "last\n").getBytes(StandardCharsets.UTF_8));
+            Await.until("the last line", () -> Files.readString(file).matches("(?s).*last.*\n"), () -> file);
+        }
+        int count = 0;
+        for (String line : Files.readAllLines(file)) {
+            String[] gap = JsonMapper.shared()
+                    .readTree(line)
+                    .path("message")
+                    .asString()
+                    .split("full; lines dropped: ", 2);
+            count += gap.length == 2 ? Integer.parseInt(gap[1]) : 1;
+        }
+        assertEquals(100, count);
+    }
+
+    @Test
+    void aTruncatedFileGetsNoHoleAlthoughItWasNotOpenedForAppending(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("log");
+        try (LineOutput output = new LineOutput(new FileOutputStream(file.toFile()))) {
+            output.write("old\n".getBytes(StandardCharsets.UTF_8));
+            Files.writeString(file, "");
+            output.write("new\n".getBytes(StandardCharsets.UTF_8));
+        }
+        assertEquals("new\n", Files.readString(file));
     }
 }

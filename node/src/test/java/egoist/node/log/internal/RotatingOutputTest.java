@@ -35,7 +35,7 @@ class RotatingOutputTest {
         try (PrintStream standard = appended(file)) {
             RotatingOutput output = rotating(file);
             for (String day : List.of("monday", "tuesday", "wednesday")) {
-                output.prepare(standard).print(day);
+                output.prepare(standard).write(day.getBytes(StandardCharsets.UTF_8));
                 Path old = folder.resolve(day);
                 assertEquals(
                         day,
@@ -47,8 +47,8 @@ class RotatingOutputTest {
             try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
                 sparse.setLength(NodeLog.MAX_BYTES - 1);
             }
-            output.prepare(standard).print("end\n");
-            output.prepare(standard).print("next");
+            output.prepare(standard).write("end\n".getBytes(StandardCharsets.UTF_8));
+            output.prepare(standard).write("next".getBytes(StandardCharsets.UTF_8));
         }
         assertEquals("next", Files.readString(file));
         assertEquals(NodeLog.MAX_BYTES + 3, Files.size(folder.resolve("node.log.1")));
@@ -61,10 +61,10 @@ class RotatingOutputTest {
             RotatingOutput output = rotating(file);
             Path old = Files.move(file, folder.resolve("old"));
             Files.createDirectory(file);
-            output.prepare(standard).print("a");
-            output.prepare(standard).print("b");
+            output.prepare(standard).write("a".getBytes(StandardCharsets.UTF_8));
+            output.prepare(standard).write("b".getBytes(StandardCharsets.UTF_8));
             Files.delete(file);
-            output.prepare(standard).print("c");
+            output.prepare(standard).write("c".getBytes(StandardCharsets.UTF_8));
             assertTrue(Files.readString(old).matches("the log could not be rotated: .*\nab"), Files.readString(old));
             assertEquals("c", Files.readString(file));
         }
