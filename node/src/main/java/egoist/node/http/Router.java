@@ -198,11 +198,14 @@ final class Router {
      */
     private List<Reply> refuse(HttpExchange exchange, String path) {
         String method = POST_PATHS.contains(path) ? "POST" : "GET";
-        if (!hosts.allow(exchange.getRequestHeaders().getFirst("Host"))) {
+        // By default, HAProxy checks with OPTIONS and without a host. A browser always names one.
+        boolean healthCheck = path.equals("/healthz") || path.equals("/readyz");
+        String host = exchange.getRequestHeaders().getFirst("Host");
+        if (!hosts.allow(host) && !(healthCheck && host == null)) {
             return List.of(Reply.error(421, hosts.text()));
         }
         String asked = exchange.getRequestMethod();
-        boolean reading = method.equals("GET") && asked.equals("HEAD");
+        boolean reading = (method.equals("GET") && asked.equals("HEAD")) || (healthCheck && asked.equals("OPTIONS"));
         if (!asked.equals(method) && !reading) {
             exchange.getResponseHeaders().set("Allow", method.equals("GET") ? "GET, HEAD" : method);
             return List.of(Reply.error(405, "this path requires the method " + method));

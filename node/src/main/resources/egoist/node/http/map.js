@@ -362,7 +362,8 @@
   /* --- data --- */
 
   async function ask(path) {
-    const response = await fetch(path, { cache: "no-store" });
+    // A relative URL would inherit a proxy's login from the page's address, and fetch refuses such URLs.
+    const response = await fetch(new URL(path, location.origin + location.pathname), { cache: "no-store" });
     if (!response.ok) throw new Error(path + ": " + response.status);
     return response.json();
   }

@@ -234,6 +234,15 @@ class StatusServerTest {
     }
 
     @Test
+    void onlyHealthChecksNeedNoHost() throws Exception {
+        for (String request : List.of("GET /healthz", "OPTIONS /healthz", "HEAD /readyz", "OPTIONS /readyz")) {
+            assertTrue(raw(request + " HTTP/1.0\r\n\r\n").startsWith("HTTP/1.1 200"), request);
+            assertTrue(raw(request + " HTTP/1.0\r\nHost: evil.example\r\n\r\n").startsWith("HTTP/1.1 421"), request);
+        }
+        assertTrue(raw("GET /v1/status HTTP/1.0\r\n\r\n").startsWith("HTTP/1.1 421"));
+    }
+
+    @Test
     void pagesOfOtherSitesReadNothing() throws Exception {
         String answer = raw("GET /v1/status HTTP/1.1\r\nHost: evil.example\r\nConnection: close\r\n\r\n");
         assertTrue(answer.startsWith("HTTP/1.1 421"), answer);
