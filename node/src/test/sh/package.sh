@@ -46,10 +46,9 @@ step "join in the container's layout"
 as root 'systemctl disable --now egoist-node; rm -r /lib/systemd/system/egoist-node.service /etc/egoist /var/lib/egoist'
 as root "$(sed -n 's/^RUN .*&& \(install -d .*\)/\1/p' "$here/../../../packaging/Containerfile")"
 as ann 'cd founder; egoist node invite --for boxed >../token'
-variables=$(sed -n 's/^ENV //p' "$here/../../../packaging/Containerfile")
-container="cd /etc/egoist; env $variables unshare --pid --fork --mount-proc --kill-child setpriv --reuid=61223 --regid=61223 --clear-groups egoist node"
+container='cd /etc/egoist; unshare --pid --fork --mount-proc --kill-child setpriv --reuid=61223 --regid=61223 --clear-groups egoist node'
 as root "($container join) <token"
-as root "$container start >/log 2>&1 &"
+as root "$container start --config /etc/egoist/node.yaml --data-dir /var/lib/egoist >/log 2>&1 &"
 eventually as root "egoist node status --wait 5 $config"
 as root '[ ! -e /etc/egoist/egoist-data ]'
 eventually as ann 'cd founder; egoist node members | grep -E "^boxed +alive"'

@@ -7,6 +7,7 @@ import egoist.node.Endpoint;
 import egoist.node.FileTrouble;
 import egoist.node.client.internal.ApiAccess;
 import egoist.node.client.internal.ApiClient;
+import egoist.node.client.internal.ContainerNode;
 import egoist.node.client.internal.LocalNode;
 import egoist.node.client.internal.NodePresence;
 import egoist.node.config.NodeConfig;
@@ -117,8 +118,12 @@ final class ClientOptions {
         }
     }
 
+    private Map<String, String> nodeEnvironment() {
+        return ContainerNode.addTo(environment, file.named());
+    }
+
     private @Nullable Path source() {
-        Path named = file.named();
+        Path named = file.named(nodeEnvironment());
         return named == null && Files.exists(ConfigSource.DEFAULT_FILE) ? ConfigSource.DEFAULT_FILE : named;
     }
 
@@ -153,7 +158,7 @@ final class ClientOptions {
             throw new UserError(named + (Files.exists(named) ? ": permission denied" : ": no such file"));
         }
         Path from = source();
-        NodeConfigReader reader = NodeConfigReader.withoutPrograms(environment);
+        NodeConfigReader reader = NodeConfigReader.withoutPrograms(nodeEnvironment());
         NodeConfig config = reader.read(from, List.of()).value();
         if (config != null) {
             NodeConfig beside = from == null ? config : LocalNode.startedBeside(from, config, reader);
@@ -165,7 +170,7 @@ final class ClientOptions {
         if (essential != null && NodePresence.isRunning(essential.dataDirectory())) {
             return LocalNode.of(essential, true);
         }
-        LocalNode guessed = LocalNode.inspect(from, environment.get("EGOIST_DATA_DIR"));
+        LocalNode guessed = LocalNode.inspect(from, nodeEnvironment().get("EGOIST_DATA_DIR"));
         if (from != null && NodePresence.apiAddress(guessed.dataDirectory()).isEmpty()) {
             Terminal.say(
                     command.commandLine().getErr(),

@@ -22,7 +22,13 @@ final class ConfigFileOption {
     /** Returns the file that the option or, without it, the environment names; null if neither does. */
     @Nullable
     Path named() {
-        String variable = environment.get("EGOIST_CONFIG");
+        return named(environment);
+    }
+
+    /** Returns the file like {@link #named()}, for other variables. */
+    @Nullable
+    Path named(Map<String, String> variables) {
+        String variable = variables.get("EGOIST_CONFIG");
         return file != null || variable == null ? file : Path.of(variable);
     }
 

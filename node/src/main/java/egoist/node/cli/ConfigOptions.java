@@ -4,12 +4,12 @@ import egoist.cli.UserError;
 import egoist.cli.internal.Terminal;
 import egoist.config.Checked;
 import egoist.config.GivenSetting;
+import egoist.node.client.internal.ContainerNode;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
 import egoist.node.config.NodeFormat;
 import egoist.node.config.internal.ConfigSource;
 import egoist.node.doctor.internal.DegreeNotes;
-import egoist.node.fleet.internal.PackageLayout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -88,14 +88,17 @@ final class ConfigOptions implements ConfigSource {
         };
     }
 
+    /** Returns the variables. In a container they locate the running node, unless the command is about another. */
     @Override
     public Map<String, String> environment() {
-        return environment;
+        boolean ownNode =
+                NodeCommand.isService(command.name()) || command.name().equals("join") || describesOwnNode(Map.of());
+        return ownNode ? environment : ContainerNode.addTo(environment, file.named());
     }
 
     @Override
     public @Nullable Path file() {
-        return file.named();
+        return file.named(environment());
     }
 
     /**
@@ -107,16 +110,14 @@ final class ConfigOptions implements ConfigSource {
     Path source() {
         if (!sourceChosen) {
             sourceChosen = true;
-            source = file() == null && Files.exists(DEFAULT_FILE) && !describesOwnNode() ? DEFAULT_FILE : file();
-            // The container's environment always names its file, but flags and variables may do without one.
-            if (source != null && !file.isGiven() && Files.notExists(source) && PackageLayout.SYSTEM.owns(source)) {
-                source = null;
-            }
+            source = file() == null && Files.exists(DEFAULT_FILE) && !describesOwnNode(environment)
+                    ? DEFAULT_FILE
+                    : file();
         }
         return source;
     }
 
-    private boolean describesOwnNode() {
+    private boolean describesOwnNode(Map<String, String> environment) {
         Stream<String> variables = NodeFormat.settings().stream()
                 .filter(setting -> environment.containsKey(setting.variable()))
                 .map(NodeFormat.Setting::path);
@@ -189,7 +190,7 @@ final class ConfigOptions implements ConfigSource {
 
     /** Returns a configuration for managing members. It starts no policy, and bears errors in the policy and rules. */
     NodeConfig essential(@Nullable Path from) {
-        NodeConfigReader reader = NodeConfigReader.withoutPrograms(environment);
+        NodeConfigReader reader = NodeConfigReader.withoutPrograms(environment());
         Checked<NodeConfig> whole = reader.read(from, given());
         if (whole.value() != null || from == null) {
             return ConfigSource.valid(whole);

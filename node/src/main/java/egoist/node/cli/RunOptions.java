@@ -5,6 +5,7 @@ import egoist.cli.UserError;
 import egoist.cli.internal.Terminal;
 import egoist.node.FileTrouble;
 import egoist.node.NodeSettings;
+import egoist.node.client.internal.ContainerNode;
 import egoist.node.client.internal.NodePresence;
 import egoist.node.client.internal.RunningNode;
 import egoist.node.config.NodeConfig;
@@ -68,6 +69,13 @@ final class RunOptions {
             return ExitCodes.OK;
         }
 
+        try {
+            ContainerNode.publish(options.environment(), options.source(), config.dataDirectory());
+        } catch (IOException e) {
+            err.println(
+                    "egoist node: commands in this container may need -c, because $EGOIST_RUN_DIR cannot be written: "
+                            + FileTrouble.text(e));
+        }
         hangUps.listen();
         new ServiceRun(
                         first,

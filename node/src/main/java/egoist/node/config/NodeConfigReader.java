@@ -138,6 +138,7 @@ public final class NodeConfigReader {
         List<String> known = new ArrayList<>(List.of("EGOIST_API", "EGOIST_API_TOKEN_FILE", "EGOIST_CONFIG"));
         known.add("EGOIST_DATA_MIRROR"); // read by the simulator, which may run in the same shell
         known.add("EGOIST_PYTHON");
+        known.add("EGOIST_RUN_DIR");
         NodeFormat.settings().forEach(setting -> known.add(setting.variable()));
         return environment.keySet().stream()
                 .filter(name -> name.startsWith("EGOIST_") && !known.contains(name) && !describesService(name))

@@ -7,6 +7,8 @@ import com.sun.net.httpserver.HttpServer;
 import egoist.node.Await;
 import egoist.node.ClassPath;
 import egoist.node.Loopback;
+import egoist.node.client.internal.ContainerNode;
+import egoist.node.client.internal.NodePresence;
 import egoist.node.http.internal.SlowClientLimits;
 import egoist.node.log.internal.NodeLog;
 import java.io.IOException;
@@ -14,10 +16,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Runs the commands of the Containerfile with its variables, in a folder that stands for the image. */
@@ -30,13 +35,15 @@ class ContainerTest {
     private String instruction(String name) throws IOException {
         return Files.readAllLines(Path.of("packaging", "Containerfile")).stream()
                 .filter(line -> line.startsWith(name + " "))
-                .findFirst()
+                .reduce((earlier, later) -> later) // that of the last stage
                 .orElseThrow()
                 .substring(name.length() + 1);
     }
 
     private String[] words(String name) throws IOException {
         String line = instruction(name)
+                .replace("/etc/egoist", root + "/etc/egoist")
+                .replace("/var/lib/egoist", root + "/var/lib/egoist")
                 .replace(
                         "/usr/lib/egoist/bin",
                         Path.of("packaging").toAbsolutePath().toString());
@@ -44,8 +51,10 @@ class ContainerTest {
     }
 
     private ProcessBuilder inside(List<String> command) throws IOException {
-        ProcessBuilder builder =
-                new ProcessBuilder(command).directory(root.toFile()).redirectErrorStream(true);
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .directory(Files.createDirectories(Path.of(root + instruction("WORKDIR")))
+                        .toFile())
+                .redirectErrorStream(true);
         for (String variable : instruction("ENV").split(" ", -1)) {
             String[] parts = variable.split("=", 2);
             builder.environment().put(parts[0], root + parts[1]);
@@ -60,26 +69,44 @@ class ContainerTest {
         return output;
     }
 
-    @Test
-    void commandsAndTheHealthCheckFindTheNode() throws Exception {
+    /** The data must stay where the image of version 0.11 had it. An empty command stands for the image's. */
+    @ParameterizedTest
+    @CsvSource({
+        "'', node.yaml, 'data-dir: ignored', var/lib/egoist",
+        "start -c own.yaml, own.yaml, 'data-dir: ../../own', own",
+        "start, node.yaml, '', etc/egoist/egoist-data"
+    })
+    void commandsAndTheHealthCheckFindTheNode(String command, String file, String setting, String data)
+            throws Exception {
         Files.writeString(
-                Files.createDirectories(root.resolve("etc/egoist")).resolve("node.yaml"),
-                "name: boxed\nlisten: 127.0.0.1:0\nsecurity.insecure: true\napi.listen: " + Loopback.freeEndpoint());
+                Files.createDirectories(root.resolve("etc/egoist")).resolve(file),
+                setting + "\nname: boxed\nlisten: 127.0.0.1:0\nsecurity.insecure: true\napi.listen: "
+                        + Loopback.freeEndpoint());
         List<String> check = List.of(words("HEALTHCHECK"));
         NodeLog log = new NodeLog(root.resolve("log"));
-        Process node = inside(ClassPath.nodeCommand(words("CMD")))
+        Process node = inside(ClassPath.nodeCommand(command.isEmpty() ? words("CMD") : command.split(" ", -1)))
                 .redirectOutput(log.file().toFile())
                 .start();
         try {
-            Await.until("the start", log::showsStart, () -> node);
+            Await.until("the start", () -> log.showsStart() || !node.isAlive(), () -> node);
+            assertTrue(NodePresence.isRunning(root.resolve(data)), log.lastMessage());
             Await.until("its health", () -> inside(check).start().waitFor() == 0, () -> node);
             assertTrue(
                     output(0, ClassPath.nodeCommand("reload", "--timeout=120")).contains("unchanged"));
             assertTrue(output(0, ClassPath.nodeCommand("identity", "show")).contains("boxed"));
+            assertAnotherNodeIsKeptApart(root.resolve(data));
         } finally {
             node.destroyForcibly().waitFor();
         }
         output(1, check);
+    }
+
+    private void assertAnotherNodeIsKeptApart(Path data) throws IOException {
+        Map<String, String> variables = inside(List.of()).environment();
+        Path other = Files.createFile(root.resolve("other.yaml"));
+        ContainerNode.publish(variables, other, root.resolve("other"));
+        assertEquals(variables, ContainerNode.addTo(variables, other));
+        assertTrue(Files.isSameFile(data, root.resolve("tmp/egoist-run/data")));
     }
 
     @Test
@@ -94,7 +121,7 @@ class ContainerTest {
         api.start();
         try {
             Files.writeString(
-                    Files.createDirectories(root.resolve("var/lib/egoist")).resolve("api.address"),
+                    Files.createDirectories(root.resolve("tmp/egoist-run/data")).resolve("api.address"),
                     Loopback.HOST + ":" + api.getAddress().getPort() + "\n");
             assertTrue(output(1, List.of(words("HEALTHCHECK"))).endsWith("stuck for 200 s\n"));
         } finally {

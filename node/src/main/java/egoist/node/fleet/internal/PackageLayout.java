@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The places at which the Debian package and the container expect a node's files. Both name the data directory outside
- * the configuration, so a configuration for them must name the same one, or the node would get two identities.
+ * The places at which the Debian package and the container expect a node's files. Both name the data directory on the
+ * node's command line, so a configuration for them must name the same one, or the node would get two identities.
  *
  * @param root the root of the file system
  */
@@ -35,7 +35,7 @@ public record PackageLayout(Path root) {
     }
 
     /** Returns whether a file is the configuration of the package's service or of the container. */
-    public boolean owns(Path file) {
+    boolean owns(Path file) {
         return isConfiguration(file) && (hasUnit() || Files.isDirectory(dataDirectory()));
     }
 
