@@ -19,6 +19,7 @@ import egoist.node.demo.internal.DevMessages;
 import egoist.node.demo.internal.DevStreams;
 import egoist.node.demo.internal.PlaneDelays;
 import egoist.node.demo.internal.RecipeSettings;
+import egoist.node.doctor.internal.DegreeNotes;
 import egoist.node.http.About;
 import egoist.node.http.StatusServer;
 import egoist.node.http.Token;
@@ -227,6 +228,8 @@ public final class DevCommand implements Callable<Integer> {
                     .with("boot-delay", "2s")
                     .with("repair", "immediate");
             recipe.config();
+            DegreeNotes.of(recipe)
+                    .forEach(note -> Terminal.say(spec.commandLine().getErr(), "note: " + note));
             return recipe;
         } catch (IllegalArgumentException e) {
             throw new UserError(String.valueOf(e.getMessage()));

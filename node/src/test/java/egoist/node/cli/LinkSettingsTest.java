@@ -168,6 +168,9 @@ class LinkSettingsTest extends InvitingMachines {
         assertTrue(
                 explicit.contains("as its inviter does: " + entry) && !explicit.contains("runs it without"), explicit);
         assertTrue(run("invite", "a", "").err().contains("the token passes on " + entry));
+        CommandRun trial =
+                CommandRun.with(Map.of(), "dev", "--for=1", "--api-port=0", "--nodes=5", "--k=4", "--policy=gossipsub");
+        assertTrue(trial.err().contains("runs it without"), trial.err());
         assertRefused(run("invite", "a", "", "--k=6"), "Give it to 'join'");
     }
 
