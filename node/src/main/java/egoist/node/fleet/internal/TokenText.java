@@ -18,7 +18,7 @@ import org.bouncycastle.util.encoders.Base32;
  * version 0.6 all of them, so a flag must be safe to ignore. Because only letters and digits count and the length is
  * known, line breaks, quotation marks and surrounding text do no harm, and a truncated token can be recognised.
  *
- * <p>Since version 0.12 (after commit ce2de9ff), a flag may announce an appendix: a second header, contents and
+ * <p>Since version 0.12 (commit 9934464c), a flag may announce an appendix: a second header, contents and
  * checksum. Earlier versions take it for surrounding text.
  */
 final class TokenText {
