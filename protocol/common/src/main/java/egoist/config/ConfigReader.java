@@ -187,16 +187,16 @@ public final class ConfigReader {
         }
         Set<KeyPath> bad = new HashSet<>();
         Map<KeyPath, Object> made = new HashMap<>();
-        new ValueCheck(format, map, bad, made, fromFiles, problems).check(format.root());
+        Map<String, Object> fitted = new ValueCheck(format, map, bad, made, fromFiles, problems).check(format.root());
         for (Problem problem : List.copyOf(problems)) {
             if (!needsFiles && problem.code().equals(ConfigCodes.FILE)) {
                 problems.remove(problem);
                 bad.removeIf(path -> path.toString().equals(problem.path()));
             }
         }
-        YamlValue filled = Defaults.fill(format.root(), map);
+        YamlValue filled = Defaults.fill(format.root(), Defaults.put(map, KeyPath.ROOT, fitted));
         YamlMap full = filled instanceof YamlMap block ? block : new YamlMap(Map.of(), map.origin());
-        full = Defaults.replace(
+        full = Defaults.put(
                 full,
                 KeyPath.ROOT,
                 crossCheck.fittedDefaults(new Section(format.root(), full, KeyPath.ROOT, bad, made)));

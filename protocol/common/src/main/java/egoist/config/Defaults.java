@@ -8,30 +8,42 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * Normalizes a configuration: adds defaults for missing keys, expands a bare registry name to a map, and wraps a
  * single item in a list. A value of the wrong shape is left unchanged, because validation has already reported it.
  */
 final class Defaults {
-    private static final Origin FITTED = Origin.whole(Source.defaults("fitted default"));
+    static final Origin FITTED = Origin.whole(Source.defaults("fitted default"));
 
     private Defaults() {}
 
-    /** Replaces defaults in a filled block and its nested blocks with the values for their dotted keys. */
-    static YamlMap replace(YamlMap block, KeyPath path, Map<String, Object> fitted) {
+    /** Puts fitted defaults into a block and the blocks within it, at their dotted keys. */
+    static YamlMap put(YamlMap block, KeyPath path, Map<String, Object> fitted) {
         if (fitted.isEmpty()) {
             return block;
         }
         Map<String, YamlMap.Entry> entries = new LinkedHashMap<>(block.entries());
-        entries.replaceAll((key, entry) -> {
-            if (entry.value() instanceof YamlMap inner) {
-                return new YamlMap.Entry(entry.keyOrigin(), replace(inner, path.child(key), fitted));
+        entries.replaceAll((key, entry) ->
+                new YamlMap.Entry(entry.keyOrigin(), putWithin(entry.value(), path.child(key), fitted)));
+        fitted.forEach((dotted, value) -> {
+            String key = dotted.substring(dotted.lastIndexOf('.') + 1);
+            if (path.child(key).toString().equals(dotted)) {
+                entries.put(key, new YamlMap.Entry(FITTED, new YamlScalar(value, value.toString(), FITTED)));
             }
-            Object value = fitted.get(path.child(key).toString());
-            return value == null ? entry : new YamlMap.Entry(FITTED, new YamlScalar(value, value.toString(), FITTED));
         });
         return new YamlMap(entries, block.origin());
+    }
+
+    private static YamlValue putWithin(YamlValue value, KeyPath path, Map<String, Object> fitted) {
+        if (value instanceof YamlList list) {
+            List<YamlValue> items = IntStream.range(0, list.items().size())
+                    .mapToObj(i -> putWithin(list.items().get(i), path.child(i), fitted))
+                    .toList();
+            return new YamlList(items, list.origin());
+        }
+        return value instanceof YamlMap block ? put(block, path, fitted) : value;
     }
 
     static YamlValue fill(Shape shape, YamlValue value) {

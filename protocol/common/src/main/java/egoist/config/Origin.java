@@ -23,6 +23,11 @@ public record Origin(Source source, int line, int column, int length) {
         return new Origin(source, 0, 0, 1);
     }
 
+    /** Returns whether this is a default that was changed, because it would conflict with a given setting. */
+    public boolean isFitted() {
+        return equals(Defaults.FITTED);
+    }
+
     public boolean isDefault() {
         return source.kind() == Source.Kind.DEFAULT;
     }

@@ -3,6 +3,7 @@ package egoist.config;
 import egoist.config.YamlValue.YamlList;
 import egoist.config.YamlValue.YamlMap;
 import egoist.config.YamlValue.YamlScalar;
+import egoist.protocol.error.internal.ConflictException;
 import egoist.protocol.parameter.Durations;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Percentages;
@@ -34,6 +35,7 @@ final class ValueCheck {
     private final Map<KeyPath, Object> made;
     private final Map<FromFile, Object> fromFiles;
     private final List<Problem> problems;
+    private final Map<String, Object> fitted = new LinkedHashMap<>();
 
     /** The cache key of an object that a registry entry built from a data file. */
     record FromFile(String kind, String name, Map<String, Object> values) {}
@@ -59,8 +61,10 @@ final class ValueCheck {
         this.problems = problems;
     }
 
-    void check(Shape shape) {
+    /** Returns, by dotted key, the values for omitted parameters whose defaults would conflict with given ones. */
+    Map<String, Object> check(Shape shape) {
         check(shape, shape, root, KeyPath.ROOT);
+        return fitted;
     }
 
     /**
@@ -190,10 +194,27 @@ final class ValueCheck {
         if (bad.stream().noneMatch(path::covers)) {
             Map<String, Object> values = value instanceof YamlMap map ? values(entry.parameters(), map) : Map.of();
             try {
-                made.put(path, make(selected.registry().kind(), entry, values));
+                String kind = selected.registry().kind();
+                // A user's program may pass on the conflict of a built-in policy, whose parameters are not its own.
+                boolean builtIn = selected.registry().entries().contains(entry);
+                made.put(path, builtIn ? makeFitted(kind, entry, values, path) : make(kind, entry, values));
             } catch (IllegalArgumentException e) {
                 found(path, refusal(selected, entry, value, path, String.valueOf(e.getMessage())));
             }
+        }
+    }
+
+    /** Changes a default only after the factory has refused it, and at most once. */
+    private Object makeFitted(String kind, Registry.Entry<?> entry, Map<String, Object> values, KeyPath path) {
+        try {
+            return make(kind, entry, values);
+        } catch (ConflictException conflict) {
+            Map.Entry<String, Object> solution =
+                    conflict.solutionKeeping(values.keySet()).orElseThrow(() -> conflict);
+            Map<String, Object> solved = new LinkedHashMap<>(values);
+            solved.put(solution.getKey(), solution.getValue());
+            fitted.put(path.child(solution.getKey()).toString(), solution.getValue());
+            return makeFitted(kind, entry, solved, path);
         }
     }
 

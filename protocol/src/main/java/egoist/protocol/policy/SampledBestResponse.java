@@ -1,6 +1,6 @@
 package egoist.protocol.policy;
 
-import egoist.protocol.error.internal.RefusalException;
+import egoist.protocol.error.internal.ConflictException;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.RandomSample;
@@ -9,6 +9,7 @@ import egoist.protocol.policy.internal.CompactReader;
 import egoist.protocol.policy.internal.SeeksAllPaths;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -26,6 +27,11 @@ import java.util.stream.Stream;
  * large game, these searches take nine tenths of a decision.
  */
 public final class SampledBestResponse implements WiringPolicy, CompactReader, SeeksAllPaths {
+    static final int MAX_DRAWN = 100_000;
+
+    /** The ratio of the defaults. A fitted default keeps it, because equal values would remove the bias. */
+    private static final long DRAWN_PER_CANDIDATE = 5;
+
     private final int sample;
     private final int drawn;
     private final int radius;
@@ -44,8 +50,13 @@ public final class SampledBestResponse implements WiringPolicy, CompactReader, S
 
     private SampledBestResponse(int sample, int drawn, int radius, BestResponse search) {
         if (drawn < sample) {
-            throw new RefusalException(
-                    "'drawn' must be at least 'sample', of which it is chosen: " + drawn + " < " + sample);
+            throw new ConflictException(
+                    "'drawn' must be at least 'sample', of which it is chosen: " + drawn + " < " + sample,
+                    Map.of(
+                            "drawn",
+                            Math.min(MAX_DRAWN, DRAWN_PER_CANDIDATE * sample),
+                            "sample",
+                            Math.max(1, drawn / DRAWN_PER_CANDIDATE)));
         }
         this.sample = sample;
         this.drawn = drawn;

@@ -142,7 +142,7 @@ public final class WiringPolicies {
                                             "drawn",
                                             100,
                                             1,
-                                            100_000,
+                                            SampledBestResponse.MAX_DRAWN,
                                             "m', number of random peers that the sample is chosen from"),
                                     Parameter.integer("radius", 2, 0, 100, "r, radius of the neighbourhood in hops"),
                                     SAMPLED_GAIN),

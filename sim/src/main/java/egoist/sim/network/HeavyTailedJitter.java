@@ -1,11 +1,12 @@
 package egoist.sim.network;
 
-import egoist.protocol.error.internal.RefusalException;
+import egoist.protocol.error.internal.ConflictException;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.sim.random.SeedStreams;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Jitter that is usually small and occasionally large, like that of measured delays. It has three components, each a
@@ -71,10 +72,17 @@ final class HeavyTailedJitter implements JitterModel {
         });
         this.messages = Quantiles.factorTable(u -> 1 + Quantiles.pieces(messageMedian, messageP90, messageP99, u));
         this.shiftMicros = parameters.micros("shift-duration");
-        double probability = parameters.number("shift-rate") * shiftMicros / MICROS_PER_DAY;
+        double rate = parameters.number("shift-rate");
+        double probability = rate * shiftMicros / MICROS_PER_DAY;
         if (probability > 1) {
-            throw new RefusalException("'shift-rate' times 'shift-duration' is " + probability
-                    + " days of shifts per day; it must be at most 1");
+            throw new ConflictException(
+                    "'shift-rate' times 'shift-duration' is " + probability
+                            + " days of shifts per day; it must be at most 1",
+                    Map.of(
+                            "shift-rate",
+                            MICROS_PER_DAY / 2 / shiftMicros,
+                            "shift-duration",
+                            (long) (MICROS_PER_DAY / 2 / rate / 1000) + "ms"));
         }
         this.shiftThreshold = Math.round(probability * 0x1.0p53);
         double size = parameters.number("shift-size");
@@ -83,8 +91,10 @@ final class HeavyTailedJitter implements JitterModel {
 
     private static void ordered(String a, double low, String b, double middle, String c, double high) {
         if (low > middle || middle > high) {
-            throw new RefusalException("'" + a + "' (" + low + ") must not exceed '" + b + "' (" + middle
-                    + "), nor that '" + c + "' (" + high + ")");
+            throw new ConflictException(
+                    "'" + a + "' (" + low + ") must not exceed '" + b + "' (" + middle + "), nor that '" + c + "' ("
+                            + high + ")",
+                    low > middle ? Map.of(a, middle, b, low) : Map.of(b, high, c, middle));
         }
     }
 

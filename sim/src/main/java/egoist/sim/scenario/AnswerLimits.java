@@ -37,7 +37,11 @@ final class AnswerLimits {
         Map<Point, List<UnusedRules.Rule>> rules = new HashMap<>();
         sweep.scenarios().forEach((point, scenario) -> {
             rules.put(point, UnusedRules.of(scenario));
-            Stream.of(freeKnowledge(scenario), unseenFaults(scenario).stream(), lateJoins(scenario).stream())
+            Stream.of(
+                            freeKnowledge(scenario),
+                            unseenFaults(scenario).stream(),
+                            lateJoins(scenario).stream(),
+                            shortTimeout(scenario).stream())
                     .flatMap(notes -> notes)
                     .forEach(note -> pointsByNote
                             .computeIfAbsent(note, key -> new ArrayList<>())
@@ -96,6 +100,23 @@ final class AnswerLimits {
         return Optional.of(NoteKind.LATE_JOINS
                 .note("about ", (int) Math.max(1, Math.round(100 * (1 - joined))), " % of the peers " + effect)
                 .advising(Remedy.set("join-over", scenario.speedUp().written(timing.warmupMicros() / 2))));
+    }
+
+    /** Returns a note if the default timeout has followed {@code ping} to below a round trip. */
+    private static Optional<Note> shortTimeout(Scenario scenario) {
+        boolean fitted = scenario.settings().stream()
+                .anyMatch(setting -> setting.path().equals("protocol.ping-timeout")
+                        && setting.origin().isFitted());
+        long roundTrip = fitted && scenario.simulated() ? SpeedUpNotes.longestRoundTrip(scenario) : 0;
+        if (roundTrip < scenario.protocol().micros("ping-timeout")) {
+            return Optional.empty();
+        }
+        return Optional.of(NoteKind.SHORT_TIMEOUT
+                .note(
+                        "'protocol.ping-timeout' was shortened to fit 'protocol.ping', but a round trip takes up to ",
+                        (int) (roundTrip / 1000),
+                        " ms, so distant peers may seem dead")
+                .advising("lengthen 'protocol.ping'"));
     }
 
     /** Returns notes on the faults that the costs cannot show, so that the policies would seem to withstand them. */

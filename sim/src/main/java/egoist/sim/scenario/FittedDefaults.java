@@ -16,7 +16,7 @@ import org.apache.commons.math3.util.ArithmeticUtils;
  * otherwise be refused. All times are in microseconds.
  */
 final class FittedDefaults {
-    /** A shorter timeout would silently take distant peers for dead, so the user must ask for it. */
+    /** The shortest timeout that a speed-up alone leads to, because it is meant to leave the results as they are. */
     static final long MIN_PING_TIMEOUT = 1_000_000;
 
     private static final long MILLISECOND = 1000;
@@ -125,7 +125,11 @@ final class FittedDefaults {
         long timeout = protocol.micros("ping-timeout");
         if (ping > 0 && timeout > ping) {
             if (isDefault("protocol.ping-timeout")) {
-                fit("protocol.ping-timeout", ping, MIN_PING_TIMEOUT, timeout);
+                fit(
+                        "protocol.ping-timeout",
+                        ping,
+                        isDefault("protocol.ping") ? MIN_PING_TIMEOUT : MILLISECOND,
+                        timeout);
             } else if (!speedUp.shortens()) {
                 fit("protocol.ping", timeout, 0, DAY);
             }

@@ -68,7 +68,7 @@ final class SpeedUpNotes {
                                 && !setting.value().equals("none"));
     }
 
-    private static long longestRoundTrip(Scenario scenario) {
+    static long longestRoundTrip(Scenario scenario) {
         int peers = Math.min(PEERS, Collections.max(scenario.peers()));
         SeedStreams seeds = new SeedStreams(scenario.seed());
         long longest = 0;

@@ -10,14 +10,18 @@ import egoist.config.Problem;
 import egoist.config.Selection;
 import egoist.config.Setting;
 import egoist.protocol.error.internal.RefusalException;
+import egoist.protocol.forwarding.ForwardingRules;
+import egoist.protocol.parameter.Durations;
 import egoist.protocol.parameter.Registry;
 import egoist.protocol.policy.FullMesh;
 import egoist.protocol.policy.Preference;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.sim.report.Numbers;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
@@ -25,6 +29,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -218,6 +223,7 @@ class ScenarioReaderTest {
         "k:, degree:, 'k'",
         "policies, polices, 'policies'",
         "k-random, nearest, 'k-closest'",
+        "seeds, runs, 'seeds'",
         "seeds, rounds, 'epochs'"
     })
     void oneMistakeGivesOneErrorWithOneSuggestion(String right, String wrong, String meant) throws IOException {
@@ -253,6 +259,14 @@ class ScenarioReaderTest {
         "warmup=2h, duration, 3h",
         "warmup=59m, duration, 1h",
         "protocol.ping=2s, protocol.ping-timeout, 2s",
+        "protocol.ping=500ms, protocol.ping-timeout, 500ms",
+        "'policies={policy: scramble, close: 0.8}', policies[0].random, 0.2",
+        "'policies=[k-random, {policy: scramble, random: 90%}]', policies[1].close, 0.1",
+        "'policies={policy: scramble, close: 0.67}', policies[0].random, 0.33",
+        "'policies={policy: topology-biased-best-response, sample: 200}', policies[0].drawn, 1000",
+        "'policies={policy: topology-biased-best-response, sample: 100}', policies[0].drawn, 100",
+        "'policies={policy: topology-biased-best-response, drawn: 10}', policies[0].sample, 2",
+        "'network.jitter={model: heavy-tailed, p99: 0.001}', network.jitter.median, 0.001",
         "protocol.ping=0s, protocol.ping-timeout, 3s",
         "protocol.ping-timeout=1m, protocol.ping, 1m",
         "speed-up=20, protocol.ping-timeout, 1750ms",
@@ -299,6 +313,68 @@ class ScenarioReaderTest {
                     keys.forEach(each -> assertEquals(setting(unfitted, each), setting(fitted, each), given));
                 }
             }
+        }
+    }
+
+    @Test
+    void givenParametersThatConflictAreRefused() throws IOException {
+        assertEquals(List.of("E021"), codes(SMALL, "policies={policy: scramble, close: 0.8, random: 0.33}"));
+        assertEquals(List.of("E021"), codes(SMALL, "network.jitter={model: heavy-tailed, median: 0.1, p99: 0.05}"));
+    }
+
+    @Test
+    @Tag("slow")
+    void noSingleParameterConflictsWithTheDefaultsOfItsEntry() throws IOException {
+        ScenarioRegistries all = ScenarioRegistries.standard();
+        Map<String, Registry<?>> places = Map.of(
+                "policies={policy: ", all.policies(),
+                "preferences={model: ", all.preferences(),
+                "network.latency={model: ", all.latencies(),
+                "network.jitter={model: ", all.jitters(),
+                "network.load={model: ", all.loads(),
+                "network.bandwidth={model: ", all.bandwidths(),
+                "churn={model: ", all.churns(),
+                "faults={fault: ", all.faults(),
+                "applications={application: ", all.applications(),
+                "messages.forwarding={rule: ", ForwardingRules.withPieceRules());
+        List<String> conflicts = new ArrayList<>();
+        for (Map.Entry<String, Registry<?>> place : places.entrySet()) {
+            for (Registry.Entry<?> entry : place.getValue().entries()) {
+                for (Map<String, String> given : refusedBounds(entry)) {
+                    String setting = place.getKey() + entry.name() + ", "
+                            + given.toString().substring(1).replace("=", ": ");
+                    read(SMALL, setting)
+                            .problems()
+                            .forEach(problem -> conflicts.add(setting + " " + problem.message()));
+                }
+            }
+        }
+        assertEquals(List.of(), conflicts);
+    }
+
+    /** Returns the least and greatest values that the factory refuses, although it accepts its defaults. */
+    private static List<Map<String, String>> refusedBounds(Registry.Entry<?> entry) {
+        if (refuses(entry, Map.of())) {
+            return List.of();
+        }
+        return entry.parameters().stream()
+                .flatMap(parameter -> Stream.of(parameter.min(), parameter.max())
+                        .map(bound -> switch (parameter.kind()) {
+                            case INTEGER -> Map.of(parameter.name(), Long.toString(bound.longValue()));
+                            case NUMBER -> Map.of(parameter.name(), Numbers.text(bound));
+                            case DURATION -> Map.of(parameter.name(), Durations.text(bound.longValue()));
+                            default -> Map.<String, String>of();
+                        }))
+                .filter(given -> refuses(entry, given))
+                .toList();
+    }
+
+    private static boolean refuses(Registry.Entry<?> entry, Map<String, String> given) {
+        try {
+            entry.create(given);
+            return false;
+        } catch (IllegalArgumentException e) {
+            return true;
         }
     }
 

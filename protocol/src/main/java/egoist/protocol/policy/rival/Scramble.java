@@ -1,6 +1,6 @@
 package egoist.protocol.policy.rival;
 
-import egoist.protocol.error.internal.RefusalException;
+import egoist.protocol.error.internal.ConflictException;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Deliveries;
 import egoist.protocol.policy.KClosest;
@@ -9,7 +9,9 @@ import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.UnenforcedReads;
+import java.math.BigDecimal;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -42,13 +44,19 @@ public final class Scramble implements WiringPolicy {
 
     private Scramble(double close, double random, int blocks, boolean weighted) {
         if (close + random > 1) {
-            throw new RefusalException(
-                    "'close' and 'random' are shares of the links, together at most 1, not " + (close + random));
+            throw new ConflictException(
+                    "'close' and 'random' are shares of the links, together at most 1, not " + close + " + " + random,
+                    Map.of("close", rest(random), "random", rest(close)));
         }
         this.close = close;
         this.random = random;
         this.blocks = blocks;
         this.weighted = weighted;
+    }
+
+    /** Subtracts in decimal, so that 0.8 leaves 0.2, as a user would write it. */
+    private static double rest(double share) {
+        return BigDecimal.ONE.subtract(BigDecimal.valueOf(share)).doubleValue();
     }
 
     @Override

@@ -56,6 +56,8 @@ public enum NoteKind {
     // The scenario and the measurements
     NO_EFFECT,
     UNSEEN_FAULT,
+    /** A timeout that was fitted to a short period ends before some answers can arrive. */
+    SHORT_TIMEOUT,
     /** A forwarding rule knows of departures earlier than a real peer could. */
     FORESIGHT,
     OVERLOAD,
