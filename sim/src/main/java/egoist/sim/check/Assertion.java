@@ -265,6 +265,7 @@ public final class Assertion {
         Set<String> reasons = new LinkedHashSet<>();
         int checked = 0;
         int unclear = 0;
+        boolean oneSeed = true;
         DoubleSummaryStatistics delivered = new DoubleSummaryStatistics();
         for (Map.Entry<Setting, Map<Reference, List<Finding>>> setting : settings.entrySet()) {
             for (Scope scope : Scope.of(setting.getValue(), groups)) {
@@ -276,7 +277,10 @@ public final class Assertion {
                         failures.add("at " + setting.getKey() + scope + ": " + digits(leftValue, rightValue)
                                 + " against " + digits(rightValue, leftValue));
                     } else {
-                        unclear += scope.isUnclear(doubts, left, right) ? 1 : 0;
+                        if (scope.isUnclear(doubts, left, right)) {
+                            unclear++;
+                            oneSeed &= scope.hasOneSeed(doubts);
+                        }
                         scope.delivered(doubts).forEach(delivered);
                         scope.doubts(doubts).forEach((doubted, doubt) -> {
                             ToDoubleFunction<Reference> worst =
@@ -298,13 +302,12 @@ public final class Assertion {
             return new Outcome(text, false, String.join("; ", reasons));
         }
         if (failures.isEmpty()) {
+            String doubt = oneSeed ? "; one seed allows no test" : "; the difference is unclear";
             return new Outcome(
                     text,
                     true,
                     (checked == 1 ? "in the one setting" : "in all " + checked + " settings")
-                            + (unclear == 0
-                                    ? ""
-                                    : "; the difference is unclear" + (checked == 1 ? "" : " in " + unclear))
+                            + (unclear == 0 ? "" : doubt + (checked == 1 ? "" : " in " + unclear))
                             + (delivered.getCount() == 0
                                     ? ""
                                     : String.format(

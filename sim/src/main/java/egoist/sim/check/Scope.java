@@ -80,6 +80,10 @@ record Scope(Map<Reference, List<Finding>> findings, List<String> policies, List
         });
     }
 
+    boolean hasOneSeed(Doubts source) {
+        return terms().values().stream().anyMatch(source::hasOneSeed);
+    }
+
     /** Returns the percentages that are delivered, for the terms that leave out a notable share. */
     DoubleStream delivered(Doubts source) {
         return terms().values().stream().flatMapToDouble(term -> source.delivered(term).stream());

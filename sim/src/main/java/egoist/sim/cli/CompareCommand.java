@@ -254,7 +254,7 @@ final class CompareCommand implements Callable<Integer> {
                                 && entry.candidate().mean(Beside.NO_PATH) > 0)) {
             Terminal.say(
                     err,
-                    "note: the cost includes a penalty for pairs without a path; --figure path-cost and --figure unreachable-share compare the two parts separately");
+                    "note: the cost includes a penalty for pairs without a path; --by path-cost and --by unreachable-share compare the two parts separately");
         }
         if (differences && answer.question().by().equals(ResultColumn.BITS.name())) {
             Terminal.say(

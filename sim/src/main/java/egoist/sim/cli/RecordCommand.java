@@ -9,7 +9,6 @@ import egoist.sim.recording.internal.MemberApi;
 import egoist.sim.recording.internal.Recorder;
 import egoist.sim.recording.internal.RecordingFiles;
 import egoist.sim.recording.internal.StoppableClock;
-import egoist.sim.report.ResultTable;
 import egoist.sim.run.Interruption;
 import egoist.sim.run.RunFolder;
 import java.io.IOException;
@@ -175,7 +174,7 @@ final class RecordCommand implements Callable<Integer> {
                                 + why);
             }
             RecordingFiles files = RecordingFiles.write(recorder.recording(), out, end == Recorder.End.COMPLETE);
-            spec.commandLine().getOut().print(ResultTable.of(files.rows(), output.format()));
+            spec.commandLine().getOut().print(files.summary(out, output.format()));
             spec.commandLine().getOut().flush();
             files.notes().forEach(note -> Terminal.say(spec.commandLine().getErr(), "note: " + note));
             spec.commandLine().getErr().flush();

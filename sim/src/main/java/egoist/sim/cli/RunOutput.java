@@ -22,11 +22,8 @@ import egoist.sim.result.internal.Question;
 import egoist.sim.run.RunFolder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import tools.jackson.databind.node.NullNode;
 
 /**
  * Presents the answer of a finished run in each format. The answer to the default question has two layouts: a terminal
@@ -112,10 +109,7 @@ final class RunOutput {
     }
 
     String json() {
-        Map<String, Object> fields =
-                new TreeMap<>(table.map(AnswerTable::json).orElseGet(() -> AnswerNotes.json(limits, List.of())));
-        fields.putIfAbsent(AnswerTable.FIELD, NullNode.getInstance());
-        return ResultTable.json(rows, fields);
+        return ResultTable.json(rows, AnswerTable.json(table, limits));
     }
 
     /** Returns the tables of the groups, of the measures and of the modes. */

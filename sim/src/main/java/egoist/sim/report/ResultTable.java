@@ -140,7 +140,9 @@ public final class ResultTable {
         table.add("links", row -> Numbers.fixed(row.value(ResultColumn.DIRECTED_LINKS), 0));
         table.add("verdict on cost", row -> Verdict.in(verdicts, row).word());
         AnswerTable.extend(table, answered);
-        return table.markdown();
+        // Scripts may rely on the heading, so it stays the same when the paths are ranked.
+        return table.markdown()
+                + (Answer.ranksPaths(answered) ? "\nThe verdict, the change and p refer to `paths only`.\n" : "");
     }
 
     /** Formats the rows as a JSON document that also has the given fields. */

@@ -36,9 +36,7 @@ final class TerminalTable {
     private TerminalTable(List<Summary.Row> rows, List<Answer.Setting> answered) {
         this.rows = rows;
         this.table = new Table<>(rows);
-        this.onPaths = answered.stream()
-                .anyMatch(setting ->
-                        ResultColumn.PATH_COST.isCalled(setting.outcome().name()));
+        this.onPaths = Answer.ranksPaths(answered);
         this.verdicts = Answer.verdicts(rows, answered);
     }
 

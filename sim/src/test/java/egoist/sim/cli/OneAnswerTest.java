@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.sim.Effort;
 import egoist.sim.report.Numbers;
+import egoist.sim.report.plot.LatexTable;
+import egoist.sim.report.results.ResultFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -155,7 +157,7 @@ class OneAnswerTest {
         String out = flat(Run.egoist(run(PROTOCOL + CHURN + ", k: 2, seeds: 2, policies: [k-regular, best-response]")));
         assertTrue(
                 out.contains(
-                        "| k | policy | links | cost with penalty | ratio to BR | paths only | no path % | rewired | verdict | delivered % |"),
+                        "| k | policy | links | cost with penalty | ratio to BR | paths only | no path % | rewired | verdict | change % |"),
                 out);
         assertTrue(out.indexOf("| k-regular") < out.indexOf("| best-response"), out);
     }
@@ -180,6 +182,7 @@ class OneAnswerTest {
             value = {
                 "seeds: 2, k: 2..6, policies: [k-random]|k-random: the cost ranges from \\S+ ms \\(k = 6\\) to \\S+ ms \\(k = 2\\)",
                 "seeds: 2, k: 2..6, policies: [full-mesh, k-random]|k-random: the cost ranges from",
+                "seeds: 2, k: [2, 3], policies: [k-random]|k-random: the cost ranges from",
                 "seeds: 9, k: 2, policies: [direct, one-relay]|one-relay has the lowest cost",
                 "seeds: 2, k: 2, policies: [direct, one-relay, k-random]|k-random is the only one that can be ranked",
                 "seeds: 1, k: 2..6, policies: [k-random, best-response]|One seed allows no test. Of 5 settings, best-response leads in 5"
@@ -188,6 +191,46 @@ class OneAnswerTest {
         String out = flat(Run.inTerminal(80, run(GAME + keys)));
         assertTrue(Pattern.compile(expected).matcher(out).find(), out);
         assertFalse(out.contains("no clear winner") || out.contains("not significant"), out);
+    }
+
+    @Test
+    void anAssertionOnOneSeedIsNotCalledUnclear() throws IOException {
+        String keys = "k: 2, seeds: 1, assert: cost.best-response < cost.k-closest";
+        String err = Run.egoist(run(GAME + RIVALS + keys)).expect(0).err();
+        assertTrue(err.contains("(in the one setting; one seed allows no test)"), err);
+    }
+
+    @Test
+    void aTableOfCostsSaysWhatItsVerdictsJudge() throws IOException {
+        String study = PROTOCOL + RIVALS + CHURN + ", k: 2, seeds: 2";
+        assertTrue(flat(Run.egoist(run(study, "--format=markdown"))).contains("refer to `paths only`"));
+        assertTrue(latex().contains("judge only the existing paths"));
+        String details = flat(Run.egoist(run(study + ", compare: {by: efficiency}", "--details")));
+        assertTrue(details.contains("verdict: on the cost with penalty alone"), details);
+        assertTrue(latex().contains("judge only the cost with penalty"));
+        assertFalse(flat(Run.egoist(run(study + ", penalty: 900", "--format=markdown")))
+                .contains("refer to"));
+        assertFalse(latex().contains("judge only"));
+    }
+
+    private String latex() {
+        return LatexTable.of(new ResultFolder(Path.of(results())));
+    }
+
+    @Test
+    void aNoteOnBothRunsAppearsOnce() throws IOException {
+        Run.egoist(run(GAME + "seeds: 2, k: 2, policies: [k-closest]")).expect(0);
+        String out = flat(Run.egoist("compare", results(), results()));
+        assertEquals(1, Pattern.compile("a ring that").matcher(out).results().count(), out);
+        assertTrue(out.contains("in both runs, a ring"), out);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100ms, false", "600ms, true"})
+    void aFittedTimeoutBelowARoundTripGetsANote(String side, boolean noted) throws IOException {
+        String out = flat(Run.egoist(run(PROTOCOL + "k: 3, seeds: 1, policies: [k-random], protocol: {ping: 500ms},"
+                + " network: {latency: {model: euclidean, side: " + side + "}}")));
+        assertEquals(noted, out.contains("distant peers may seem dead"), out);
     }
 
     @Test

@@ -35,6 +35,11 @@ public interface Doubts {
         return OptionalDouble.empty();
     }
 
+    /** Returns whether a term rests on a single seed, which allows no test. */
+    default boolean hasOneSeed(Term term) {
+        return false;
+    }
+
     /** Returns whether the seeds fail to show that a margin, which is a function of some terms' values, differs from 0. */
     default boolean isUnclear(Collection<Term> terms, ToDoubleFunction<ToDoubleFunction<Term>> margin) {
         return false;

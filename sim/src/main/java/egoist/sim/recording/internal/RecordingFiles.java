@@ -12,7 +12,13 @@ import egoist.sim.history.internal.HistoryWriter;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.recording.internal.Recording.Sample;
 import egoist.sim.report.Numbers;
+import egoist.sim.report.ResultTable;
 import egoist.sim.report.Summary;
+import egoist.sim.report.compare.internal.Answer;
+import egoist.sim.report.compare.internal.AnswerTable;
+import egoist.sim.report.results.ResultFolder;
+import egoist.sim.result.internal.Note;
+import egoist.sim.result.internal.NoteKind;
 import egoist.sim.run.RunFolder;
 import egoist.sim.run.RunSpec;
 import egoist.sim.scenario.Sweep;
@@ -23,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -103,6 +110,17 @@ public record RecordingFiles(List<Summary.Row> rows, List<String> notes, boolean
         boolean gaps =
                 present.stream().anyMatch(a -> present.stream().anyMatch(b -> delays[a][b] == MeasuredDelays.UNKNOWN));
         return new RecordingFiles(rows, scenario.notes(), gaps);
+    }
+
+    /** Formats the summary of the recording in a folder. JSON has the same fields as that of a run. */
+    public String summary(Path directory, ResultTable.Format format) {
+        if (format != ResultTable.Format.JSON) {
+            return ResultTable.of(rows, format);
+        }
+        List<Note> own = notes.stream().map(NoteKind.OTHER::note).toList();
+        Optional<AnswerTable> table = Answer.ofStudy(new ResultFolder(directory), note -> {})
+                .map(answer -> new AnswerTable(answer.with(own)));
+        return ResultTable.json(rows, AnswerTable.json(table, own));
     }
 
     /** Each event has the time of the first sample that shows it. */

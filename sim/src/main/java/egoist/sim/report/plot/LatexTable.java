@@ -37,9 +37,10 @@ public final class LatexTable {
     /** Returns the table, with one row per policy and setting. Settings that do not vary get no column. */
     public static String of(ResultFolder folder) {
         List<Summary.Row> rows = folder.summary();
-        Optional<Answer> byCost = Answer.ofStudy(folder, note -> {})
-                .filter(answer -> !answer.rankingOfCosts().isEmpty()
-                        && answer.question().where().isEmpty())
+        Optional<Answer> study = Answer.ofStudy(folder, note -> {});
+        Optional<Answer> byCost = study.filter(
+                        answer -> !answer.rankingOfCosts().isEmpty()
+                                && answer.question().where().isEmpty())
                 .or(() -> Answer.byCost(folder));
         Map<Treatment, Verdict> verdicts =
                 Answer.verdicts(rows, byCost.map(Answer::settings).orElse(List.of()));
@@ -84,15 +85,21 @@ public final class LatexTable {
             figures.values().forEach(figure -> cells.add(number(row, rows, figure)));
             lines.add(cells);
         }
+        List<String> notes = new ArrayList<>();
+        byCost.ifPresent(answer -> {
+            // A printed table lacks the comments, and its marks may differ from the study's answer or the first column.
+            if (!byCost.equals(study) || Answer.ranksPaths(answer.settings())) {
+                notes.add("bold names and daggers judge only the "
+                        + (Answer.ranksPaths(answer.settings())
+                                ? "existing paths"
+                                : figures.keySet().iterator().next()));
+            }
+            notes.addAll(new AnswerNotes(answer).texts(false));
+        });
         return "% " + folder.name().replaceAll("\\s+", " ")
                 + ": means and half their 95 % confidence intervals over the seeds.\n"
                 + "% Bold: significantly best of its setting. Dagger: significantly worse than the best. Circle: some cells were still rewiring.\n"
-                + tabular(
-                        head,
-                        names,
-                        lines,
-                        byCost.map(answer -> new AnswerNotes(answer).texts(false))
-                                .orElse(List.of()));
+                + tabular(head, names, lines, notes);
     }
 
     /** Returns the table of an answer, with the cells of the terminal and its notes as the last rows. */

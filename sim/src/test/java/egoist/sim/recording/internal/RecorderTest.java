@@ -12,6 +12,7 @@ import egoist.protocol.PeerConfig;
 import egoist.sim.Programs;
 import egoist.sim.cli.SimCli;
 import egoist.sim.history.HistoryRows;
+import egoist.sim.report.ResultTable;
 import egoist.sim.report.Summary;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.result.ResultColumn;
@@ -423,6 +424,19 @@ class RecorderTest {
         assertTrue(row("real", "mine.py").cost().mean() > 0);
         assertTrue(Files.readString(folder.resolve("real/scenario.yaml")).contains("policies: [{policy: mine.py}]"));
         assertThrows(UserError.class, () -> RecordingFiles.prepare(folder.resolve("real")));
+    }
+
+    @Test
+    void theJsonOfARecordingHasItsAnswerAndNotes() throws IOException {
+        overlay.stopAt = 4 * SECOND;
+        RecordingFiles files = record(600, Recorder.End.STOPPED);
+        JsonNode json = JsonMapper.shared().readTree(files.summary(folder.resolve("real"), ResultTable.Format.JSON));
+        assertEquals(
+                files.rows().get(0).cost().mean(),
+                json.at("/answer/values/0/mean").asDouble(),
+                1e-6);
+        assertTrue(json.path("notes").toString().contains("covers 3s of 10m"), json::toString);
+        assertEquals(json.path("notes").size(), json.path("note_data").size());
     }
 
     @Test

@@ -195,6 +195,7 @@ public record Answer(
         List<Candidate> candidates = new ArrayList<>();
         List<Note> limits = new ArrayList<>(MeasureVersions.notes(a, b, question.by()));
         limits.addAll(ModeChoice.notes(a, b));
+        Map<Note, String> runsByLimit = new LinkedHashMap<>();
         for (boolean first : new boolean[] {true, false}) {
             String name = first ? nameA : nameB + (nameB.equals(nameA) ? " again" : "");
             ObservationTable observations = ObservationTable.of(first ? a : b, true);
@@ -203,9 +204,11 @@ public record Answer(
                             selectedIn(first ? a : b, observations, ofEach))
                     .toList();
             own.forEach(each -> candidates.add(each.at(ComparedAxis.FOLDER.with(name, each.treatment()))));
-            ShownLimits.of(first ? a : b, observations, own, "")
-                    .forEach(limit -> limits.add(limit.prefixed("in " + name + ", ")));
+            ShownLimits.of(first ? a : b, observations, own, "").stream()
+                    .distinct()
+                    .forEach(limit -> runsByLimit.merge(limit, name, (one, other) -> "both runs"));
         }
+        runsByLimit.forEach((limit, runs) -> limits.add(limit.prefixed("in " + runs + ", ")));
         if (candidates.stream().anyMatch(each -> each.mean(Beside.NO_PATH) > 0 && each.mean(Beside.DELIVERED) < 100)) {
             candidates.replaceAll(Candidate::countingMissingPaths);
         }
@@ -370,6 +373,11 @@ public record Answer(
         return with(notes, isDefault);
     }
 
+    /** Returns a copy with further notes. */
+    public Answer with(List<Note> notes) {
+        return with(notes, isDefault);
+    }
+
     private Answer with(List<Note> notes, boolean byDefault) {
         return new Answer(
                 question,
@@ -453,6 +461,13 @@ public record Answer(
         return Stream.concat(ofCosts(costs).stream(), answered.stream())
                 .flatMap(setting -> setting.entries().stream())
                 .collect(Collectors.toMap(Entry::treatment, Entry::verdict, (own, given) -> given));
+    }
+
+    /** Returns whether some settings are ranked by the paths that exist, instead of the cost. */
+    public static boolean ranksPaths(List<Setting> settings) {
+        return settings.stream()
+                .anyMatch(setting ->
+                        ResultColumn.PATH_COST.isCalled(setting.outcome().name()));
     }
 
     /** Returns the entries of some settings. */

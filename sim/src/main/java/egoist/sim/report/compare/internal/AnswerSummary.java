@@ -29,9 +29,14 @@ public final class AnswerSummary {
                 : Paragraphs.fitted(List.of(overview()), columns);
     }
 
-    /** Returns whether the settings are too many for a sentence each. */
+    /** Returns whether the settings are too many for a sentence each, or a range says all about them. */
     public boolean needsOverview() {
-        return answer.settings().size() > MAX_SENTENCES;
+        boolean hasRange = isUnrivalled()
+                && answer.settings().stream()
+                        .map(Answer.Setting::leader)
+                        .allMatch(leader ->
+                                leader.competes() && !leader.candidate().cutOff());
+        return answer.settings().size() > (hasRange ? 1 : MAX_SENTENCES);
     }
 
     /** Returns the sentences of a few settings, or the overview of many. */
@@ -46,12 +51,15 @@ public final class AnswerSummary {
 
     /** Counts the settings in which each value leads, or gives the range of a value that has no rival. */
     public String overview() {
-        boolean unrivalled = answer.settings().stream()
+        String ranges = isUnrivalled() ? ranges() : "";
+        return (ranges.isEmpty() ? leaders() : ranges) + doubts();
+    }
+
+    private boolean isUnrivalled() {
+        return answer.settings().stream()
                 .allMatch(setting -> setting.entries().stream()
                         .skip(1)
                         .allMatch(entry -> entry.verdict().isOfMesh()));
-        String ranges = unrivalled ? ranges() : "";
-        return (ranges.isEmpty() ? leaders() : ranges) + doubts();
     }
 
     /** Returns a sentence for each value and metric, because the metrics have different units. */
@@ -75,7 +83,7 @@ public final class AnswerSummary {
         Answer.Setting high = Collections.max(settings, byMean);
         return single.name(low.leader()) + ": the " + single.title(low.metric())
                 + (low.equals(high)
-                        ? " is " + single.amount(low.leader())
+                        ? " is " + (settings.size() == 1 ? amountAt(low) : single.amount(low.leader()))
                         : " ranges from " + amountAt(low) + " to " + amountAt(high))
                 + ".";
     }

@@ -6,6 +6,7 @@ import egoist.sim.report.Summary;
 import egoist.sim.report.internal.Paragraphs;
 import egoist.sim.report.internal.Table;
 import egoist.sim.report.results.Treatment;
+import egoist.sim.result.internal.Note;
 import egoist.sim.result.internal.NumberStyle;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.Question;
@@ -20,6 +21,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.NullNode;
 
 /** Lays out an answer as a table, with the same cells in the terminal, in Markdown, in LaTeX and in the report. */
 public final class AnswerTable {
@@ -75,8 +77,9 @@ public final class AnswerTable {
     /** Appends to a table of costs the columns of the answer that has ranked its rows, and returns their legend. */
     public static List<String> extend(Table<Summary.Row> table, List<Answer.Setting> answered) {
         Map<Treatment, Answer.Entry> entries = Answer.byTreatment(answered);
-        Map<String, Function<Answer.Entry, String>> further =
-                furtherColumns(List.of(Beside.DELIVERED), entries.values());
+        // The share delivered would only repeat the share without a path.
+        List<Beside> shares = table.headings().contains(Beside.NO_PATH.heading) ? List.of() : List.of(Beside.DELIVERED);
+        Map<String, Function<Answer.Entry, String>> further = furtherColumns(shares, entries.values());
         further.forEach((heading, cell) -> table.add(
                 heading,
                 row -> Optional.ofNullable(entries.get(Verdict.treatment(row)))
@@ -196,6 +199,14 @@ public final class AnswerTable {
         Map<String, Object> document = notes.json();
         document.put(FIELD, fields);
         return document;
+    }
+
+    /** Like {@link #json()}. Without an answer, its field is null, and the notes are the given ones. */
+    public static Map<String, Object> json(Optional<AnswerTable> table, List<Note> otherwise) {
+        Map<String, Object> fields =
+                table.map(each -> each.json()).orElseGet(() -> AnswerNotes.json(otherwise, List.of()));
+        fields.putIfAbsent(FIELD, NullNode.getInstance());
+        return fields;
     }
 
     /** Explains the verdicts, with a mark before that of the winner. */

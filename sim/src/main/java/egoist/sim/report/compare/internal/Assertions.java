@@ -184,6 +184,11 @@ public final class Assertions implements Doubts {
                 && (untested || Judge.pValue(margins) >= Ranking.LEVEL);
     }
 
+    @Override
+    public boolean hasOneSeed(Term term) {
+        return bySeed(term).seeds().size() == 1;
+    }
+
     private SeedValues bySeed(Term term) {
         Candidate own = candidate(term);
         Treatment of = own.treatment();
