@@ -156,7 +156,8 @@ class DependencyRulesTest {
                         .and()
                         .areTopLevelClasses()
                         .and()
-                        .haveNameNotMatching(".*\\.(Listing|RunMessages|SimExitCodes|SparkLaunch|package-info)")
+                        .haveNameNotMatching(
+                                ".*\\.(Listing|RunMessages|RunOutput|SimExitCodes|SparkLaunch|package-info)")
                         .should()
                         .dependOnClassesThat()
                         .resideInAPackage("picocli..")

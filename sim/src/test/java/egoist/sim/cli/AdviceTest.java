@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import egoist.sim.Programs;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.AnswerNotes;
-import egoist.sim.report.compare.internal.AnswerText;
 import egoist.sim.report.compare.internal.Ranking;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.result.internal.Note;
@@ -71,7 +70,7 @@ class AdviceTest {
         return Answer.stored(results, ignored -> {})
                 .or(() -> Answer.byCost(results))
                 .orElseThrow()
-                .noting(AnswerText.hint(results).stream().toList());
+                .noting(Answer.hint(results).stream().toList());
     }
 
     /** Returns the notes on the compared figure, whether or not they matter. */

@@ -107,7 +107,10 @@ class FirstScreenTest {
                         "--set=mode=game,protocol",
                         "--out=" + out)
                 .out();
-        assertTrue(text.contains("With mode = protocol, k-random") && !text.contains("winner"), text);
+        assertTrue(
+                text.replaceAll("\\s+", " ").matches(".*k-random: the cost ranges from .*\\(mode = protocol\\).*")
+                        && !text.contains("winner"),
+                text);
     }
 
     @Test

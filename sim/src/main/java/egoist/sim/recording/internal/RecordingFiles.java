@@ -119,7 +119,7 @@ public record RecordingFiles(List<Summary.Row> rows, List<String> notes, boolean
         }
         List<Note> own = notes.stream().map(NoteKind.OTHER::note).toList();
         Optional<AnswerTable> table = Answer.ofStudy(new ResultFolder(directory), note -> {})
-                .map(answer -> new AnswerTable(answer.with(own)));
+                .map(answer -> new AnswerTable(answer.noting(own)));
         return ResultTable.json(rows, AnswerTable.json(table, own));
     }
 

@@ -239,8 +239,13 @@ public record Answer(
                 has(folder, ResultColumn.PATH_COST) ? Question.defaultIn(folder.manifest()) : Question.DEFAULT;
         return has(folder, ResultColumn.COST)
                 ? Optional.of(of(folder, question, level, tolerance)
-                        .with(AnswerText.hint(folder).stream().toList(), true))
+                        .with(hint(folder).stream().toList(), true))
                 : Optional.empty();
+    }
+
+    /** Returns a note that suggests a question, unless the run has one. */
+    public static Optional<Note> hint(ResultFolder folder) {
+        return storedQuestion(folder).isPresent() ? Optional.empty() : ShownLimits.suggestedQuestion(folder);
     }
 
     /** Ranks the policies by their cost, whatever the run's question is; empty if no cell has a cost. */
@@ -370,11 +375,6 @@ public record Answer(
 
     /** Returns a copy with further limits. */
     public Answer noting(List<Note> notes) {
-        return with(notes, isDefault);
-    }
-
-    /** Returns a copy with further notes. */
-    public Answer with(List<Note> notes) {
         return with(notes, isDefault);
     }
 

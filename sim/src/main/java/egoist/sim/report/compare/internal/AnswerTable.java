@@ -47,7 +47,8 @@ public final class AnswerTable {
         this.text = new AnswerText(answer);
         this.summary = new AnswerSummary(answer);
         this.beside = Stream.of(Beside.values())
-                .filter(column -> answer.entries().anyMatch(column::appliesTo))
+                .filter(column -> answer.entries()
+                        .anyMatch(entry -> column.appliesTo(entry.candidate().mean(column))))
                 .toList();
         if (answer.entries().anyMatch(entry -> !entry.candidate().values().isComplete())) {
             add(
@@ -65,11 +66,14 @@ public final class AnswerTable {
         Map<String, Function<Answer.Entry, String>> further = new LinkedHashMap<>();
         beside.stream()
                 .filter(column -> column != Beside.MAX_LINKS)
-                .forEach(column -> further.put(column.heading, column::text));
+                .forEach(column -> further.put(
+                        column.heading, entry -> column.text(entry.candidate().mean(column))));
         further.put(
                 "change %", ofTest(test -> (test.relative() > 0 ? "+" : "") + Numbers.fixed(100 * test.relative(), 1)));
         further.put("p", ofTest(test -> test.pValue() < 0.0005 ? "<0.001" : Numbers.fixed(test.pValue(), 3)));
-        further.put(Beside.MAX_LINKS.heading, Beside.MAX_LINKS::text);
+        further.put(
+                Beside.MAX_LINKS.heading,
+                entry -> Beside.MAX_LINKS.text(entry.candidate().mean(Beside.MAX_LINKS)));
         further.values().removeIf(cell -> isBlank(entries.stream().map(cell)));
         return further;
     }

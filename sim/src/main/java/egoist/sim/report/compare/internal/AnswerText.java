@@ -1,28 +1,18 @@
 package egoist.sim.report.compare.internal;
 
-import egoist.sim.application.Applications;
 import egoist.sim.measure.internal.MeasureLabels;
-import egoist.sim.messages.internal.MessageLoad;
 import egoist.sim.report.Numbers;
-import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
-import egoist.sim.result.internal.Note;
-import egoist.sim.result.internal.NoteKind;
 import egoist.sim.result.internal.NumberStyle;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.Question;
-import egoist.sim.result.internal.Remedy;
 import egoist.sim.sweep.Point;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,28 +20,6 @@ import java.util.stream.Stream;
 public record AnswerText(Answer answer) {
 
     private static final int MAX_NAMES = 8;
-
-    /** Returns a note that points to the key {@code compare}, if a run has messages or applications but no question. */
-    public static Optional<Note> hint(ResultFolder folder) {
-        if (Answer.storedQuestion(folder).isPresent()) {
-            return Optional.empty();
-        }
-        Set<String> sources = new HashSet<>(Applications.registry().names());
-        sources.add(MessageLoad.KEY);
-        return folder.measureMeans().stream()
-                .map(mean -> mean.measure() + (mean.at().isEmpty() ? "" : ":" + mean.at()))
-                .distinct()
-                .filter(name -> Outcomes.find(name)
-                        .filter(declared -> sources.contains(declared.source().split(" ", 2)[0]))
-                        .isPresent())
-                .min(Comparator.comparing(name -> !name.endsWith("-p90-ms")))
-                .map(name -> NoteKind.NO_QUESTION
-                        .note("the verdict is on the cost")
-                        .advising(new Remedy(
-                                "for another, add 'compare: {by: " + name + "}'", Map.of("compare.by", name)))
-                        .withDetail("That compares the "
-                                + Outcomes.column(name, false).title()));
-    }
 
     /** Returns a heading such as {@code Time until 90 % have a message, by policy}. */
     public String heading() {

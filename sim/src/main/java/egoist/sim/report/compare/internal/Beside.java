@@ -36,12 +36,11 @@ public enum Beside {
         return heading + ": " + meaning;
     }
 
-    boolean appliesTo(Answer.Entry entry) {
-        double mean = entry.candidate().mean(this);
+    boolean appliesTo(double mean) {
         return mean > 0 || (mean == 0 && this == DELIVERED);
     }
 
-    String text(Answer.Entry entry) {
-        return Numbers.fixed(entry.candidate().mean(this), decimals);
+    String text(double mean) {
+        return Numbers.fixed(mean, decimals);
     }
 }

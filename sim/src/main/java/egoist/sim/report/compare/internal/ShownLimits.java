@@ -1,19 +1,25 @@
 package egoist.sim.report.compare.internal;
 
+import egoist.sim.application.Applications;
+import egoist.sim.messages.internal.MessageLoad;
 import egoist.sim.report.internal.ResultNotes;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.ObservationTable;
 import egoist.sim.result.internal.Note;
 import egoist.sim.result.internal.NoteKind;
+import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.Question;
+import egoist.sim.result.internal.Remedy;
 import egoist.sim.sweep.Point;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -62,6 +68,25 @@ final class ShownLimits {
         notes.addAll(ResultNotes.ring(
                 folder.measureMeans().stream().filter(mean -> limits.shown.contains(mean.treatment()))));
         return notes;
+    }
+
+    /** Returns a note that points to the key {@code compare}, if a run has messages or applications. */
+    static Optional<Note> suggestedQuestion(ResultFolder folder) {
+        Set<String> sources = new HashSet<>(Applications.registry().names());
+        sources.add(MessageLoad.KEY);
+        return folder.measureMeans().stream()
+                .map(mean -> mean.measure() + (mean.at().isEmpty() ? "" : ":" + mean.at()))
+                .distinct()
+                .filter(name -> Outcomes.find(name)
+                        .filter(declared -> sources.contains(declared.source().split(" ", 2)[0]))
+                        .isPresent())
+                .min(Comparator.comparing(name -> !name.endsWith("-p90-ms")))
+                .map(name -> NoteKind.NO_QUESTION
+                        .note("the verdict is on the cost")
+                        .advising(new Remedy(
+                                "for another, add 'compare: {by: " + name + "}'", Map.of("compare.by", name)))
+                        .withDetail("That compares the "
+                                + Outcomes.column(name, false).title()));
     }
 
     /** Removes the axes that a question has added, such as that of the groups. */

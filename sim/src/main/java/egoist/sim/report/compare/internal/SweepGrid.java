@@ -71,7 +71,8 @@ record SweepGrid(Answer answer, String axis, Function<Answer.Entry, String> mean
         if (answer.entries().anyMatch(entry -> entry.candidate().mean(Beside.DELIVERED) < 100)) {
             row.add(last.apply(Beside.DELIVERED));
         }
-        if (answer.entries().anyMatch(Beside.MAX_LINKS::appliesTo)) {
+        if (answer.entries()
+                .anyMatch(entry -> Beside.MAX_LINKS.appliesTo(entry.candidate().mean(Beside.MAX_LINKS)))) {
             row.add(last.apply(Beside.MAX_LINKS));
         }
         return row.toArray(String[]::new);
@@ -80,9 +81,10 @@ record SweepGrid(Answer answer, String axis, Function<Answer.Entry, String> mean
     /** Returns the range of a value's further column over all settings. */
     private String range(String name, Beside column) {
         List<String> values = answer.entries()
-                .filter(entry -> entry.name().equals(name) && column.appliesTo(entry))
+                .filter(entry -> entry.name().equals(name)
+                        && column.appliesTo(entry.candidate().mean(column)))
                 .sorted(Comparator.comparingDouble(entry -> entry.candidate().mean(column)))
-                .map(column::text)
+                .map(entry -> column.text(entry.candidate().mean(column)))
                 .distinct()
                 .toList();
         return values.size() < 2 ? String.join("", values) : values.get(0) + "-" + values.get(values.size() - 1);
