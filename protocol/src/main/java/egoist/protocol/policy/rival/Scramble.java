@@ -46,7 +46,7 @@ public final class Scramble implements WiringPolicy {
         if (close + random > 1) {
             throw new ConflictException(
                     "'close' and 'random' are shares of the links, together at most 1, not " + close + " + " + random,
-                    Map.of("close", rest(random), "random", rest(close)));
+                    Map.of("close", halfOfRest(random), "random", halfOfRest(close)));
         }
         this.close = close;
         this.random = random;
@@ -54,9 +54,9 @@ public final class Scramble implements WiringPolicy {
         this.weighted = weighted;
     }
 
-    /** Subtracts in decimal, so that 0.8 leaves 0.2, as a user would write it. */
-    private static double rest(double share) {
-        return BigDecimal.ONE.subtract(BigDecimal.valueOf(share)).doubleValue();
+    /** Leaves the other half for scored links, as the defaults do. It subtracts in decimal, so that 0.8 gives 0.1. */
+    private static double halfOfRest(double share) {
+        return BigDecimal.ONE.subtract(BigDecimal.valueOf(share)).doubleValue() / 2;
     }
 
     @Override
