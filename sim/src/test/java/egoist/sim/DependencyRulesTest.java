@@ -156,8 +156,7 @@ class DependencyRulesTest {
                         .and()
                         .areTopLevelClasses()
                         .and()
-                        .haveNameNotMatching(
-                                ".*\\.(Listing|RunMessages|RunOutput|SimExitCodes|SparkLaunch|package-info)")
+                        .haveNameNotMatching(".*\\.(Listing|RunMessages|SimExitCodes|SparkLaunch|package-info)")
                         .should()
                         .dependOnClassesThat()
                         .resideInAPackage("picocli..")

@@ -6,6 +6,7 @@ import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.result.internal.Note;
 import egoist.sim.run.RunFolder;
+import egoist.sim.run.internal.RunOutput;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;

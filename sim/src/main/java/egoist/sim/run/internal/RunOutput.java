@@ -1,4 +1,4 @@
-package egoist.sim.cli;
+package egoist.sim.run.internal;
 
 import egoist.cli.internal.Terminal;
 import egoist.sim.report.MeasureSummary;
@@ -29,7 +29,7 @@ import java.util.Set;
  * Presents the answer of a finished run in each format. The answer to the default question has two layouts: a terminal
  * gets the answer's own table, and a pipe gets the table of all costs, whose rows and columns scripts rely on.
  */
-final class RunOutput {
+public final class RunOutput {
     /** The sources of the measures that a scenario has without asking for them. */
     private static final Set<String> ROUTINE = Set.of("figure", "overlay", "churn", "protocol");
 
@@ -44,7 +44,7 @@ final class RunOutput {
     private final boolean details;
     private final int columns;
 
-    RunOutput(
+    public RunOutput(
             RunFolder run, String reference, Optional<Answer> answer, List<Note> limits, boolean details, int columns) {
         this.run = run;
         this.reference = reference;
@@ -58,11 +58,11 @@ final class RunOutput {
         this.columns = columns;
     }
 
-    List<String> notes() {
+    public List<String> notes() {
         return answer.map(each -> new AnswerNotes(each).texts(details)).orElseGet(() -> Note.texts(limits));
     }
 
-    String table(List<String> policyNotes) {
+    public String table(List<String> policyNotes) {
         String closing = table.map(each -> each.closing(columns)).orElseGet(() -> BriefNotes.of(limits, columns));
         if (rows.isEmpty()) {
             return BriefNotes.of(limits, columns);
@@ -96,7 +96,7 @@ final class RunOutput {
                                 .orElse("");
     }
 
-    String markdown() {
+    public String markdown() {
         String costs = ResultTable.of(rows, ResultTable.Format.MARKDOWN, asked ? List.of() : notes(), ranked)
                 + ModeTables.of(run.modes(), ResultTable.Format.MARKDOWN, columns);
         return asked
@@ -104,11 +104,11 @@ final class RunOutput {
                 : costs + table.map(each -> "\n" + each.markdownAnswer()).orElse("");
     }
 
-    String csv() {
+    public String csv() {
         return ResultTable.of(rows, ResultTable.Format.CSV);
     }
 
-    String json() {
+    public String json() {
         return ResultTable.json(rows, AnswerTable.json(table, limits));
     }
 
