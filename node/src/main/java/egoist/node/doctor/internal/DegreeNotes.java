@@ -4,7 +4,9 @@ import egoist.node.internal.PolicyEntry;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.protocol.policy.internal.RingSetting;
+import egoist.protocol.policy.rival.ShortAndRandomRings;
 import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -42,13 +44,13 @@ public final class DegreeNotes {
 
     public static List<String> of(PeerRecipe recipe) {
         List<String> notes = new ArrayList<>(oddDegree(recipe));
+        PeerConfig config = recipe.config();
         // Only a warning, because released versions accept the policy in their settings.
-        if (recipe.own() == null && recipe.policy().equals("short-random-rings")) {
+        if (ForwardingPolicy.unwrap(config.policy()) instanceof ShortAndRandomRings) {
             notes.add(
-                    "short-random-rings needs the link costs of all pairs, and a node measures only its own,"
+                    recipe.policy() + " needs the link costs of all pairs, and a node measures only its own,"
                             + " so its links will not form the rings of a simulation; choose another policy, such as close-random");
         }
-        PeerConfig config = recipe.config();
         if (PolicyEntry.of(recipe).isRival() && RingSetting.isDispensable(config.policy(), config.degree())) {
             notes.add("by default, a node runs " + recipe.policy() + " with the ring that repairs a split overlay, and"
                     + " a scenario runs it without; set 'ring: true' or 'ring: false' in both entries");

@@ -26,7 +26,13 @@ public final class LinkSetup {
 
     private static final TokenLinks NEW_OVERLAY = new TokenLinks(
             true,
-            Map.of("policy.policy", "best-response", "policy.links", "both-ways", "k", DegreeNotes.BOTH_WAYS_DEGREE));
+            Map.of(
+                    "policy.policy",
+                    TokenLinks.DEFAULT_POLICY,
+                    "policy.links",
+                    "both-ways",
+                    "k",
+                    DegreeNotes.BOTH_WAYS_DEGREE));
 
     /** Begins the comment that repeats the inherited settings, so that an edited one counts as the operator's. */
     private static final String INHERITED = "# inherited from the overlay: ";

@@ -8,6 +8,7 @@ import egoist.node.doctor.internal.DegreeNotes;
 import egoist.node.internal.PolicyEntry;
 import egoist.program.internal.NodePrograms;
 import egoist.protocol.PeerConfig;
+import egoist.protocol.PeerRecipe;
 import egoist.protocol.metric.Metrics;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
@@ -35,6 +36,8 @@ import tools.jackson.databind.JsonNode;
  *     empty if the token states none
  */
 public record TokenLinks(boolean bothWays, Map<String, String> values) {
+    static final String DEFAULT_POLICY = PeerRecipe.bestResponse(1).policy();
+
     public static final TokenLinks NONE = new TokenLinks(false, Map.of());
 
     /** Matches the keys of link settings. */
@@ -130,7 +133,7 @@ public record TokenLinks(boolean bothWays, Map<String, String> values) {
     Map<String, String> accepted() {
         Map<String, String> accepted = stated();
         accepted.keySet().removeIf(key -> !accepts(key, values.getOrDefault(key, "")));
-        accepted.putIfAbsent("policy", bothWays ? DegreeNotes.BOTH_WAYS_POLICY : "best-response");
+        accepted.putIfAbsent("policy", bothWays ? DegreeNotes.BOTH_WAYS_POLICY : DEFAULT_POLICY);
         return accepted;
     }
 

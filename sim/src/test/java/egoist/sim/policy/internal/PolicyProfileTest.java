@@ -27,6 +27,7 @@ class PolicyProfileTest {
             "DevCommand.java", "best-response", // the default of an option
             "DataCommand.java", "wirings", // the policy whose reader shows a file of links
             "EngineAnswers.java", "best-response", // a query that scripts can send
+            "Nearest.java", "k-closest", // the suggestion for 'nearest'
             "GameConfig.java", "sampled-best-response"); // the policy that 'start: sampled' selects
 
     private static final Pattern LITERAL = Pattern.compile("(\\.add\\(\\s*|profile\\(\\s*)?[\"']([a-z-]+)[\"']");
