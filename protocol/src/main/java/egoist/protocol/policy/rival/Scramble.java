@@ -9,10 +9,10 @@ import egoist.protocol.policy.Reads.Input;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.UnenforcedReads;
-import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.commons.math3.util.Precision;
 
 /**
  * SCRamble (Kolyvas, Antonov, Voulgaris, ICDCN 2026, arXiv 2601.10277): a peer has C links to the closest peers, and S
@@ -54,9 +54,9 @@ public final class Scramble implements WiringPolicy {
         this.weighted = weighted;
     }
 
-    /** Leaves the other half for scored links, as the defaults do. It subtracts in decimal, so that 0.8 gives 0.1. */
+    /** Leaves the other half for scored links, as the defaults do. It rounds, so that 0.8 gives 0.1. */
     private static double halfOfRest(double share) {
-        return BigDecimal.ONE.subtract(BigDecimal.valueOf(share)).doubleValue() / 2;
+        return Precision.round(1 - share, 12) / 2;
     }
 
     @Override
