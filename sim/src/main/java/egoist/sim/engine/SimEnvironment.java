@@ -61,6 +61,7 @@ final class SimEnvironment implements Environment {
         peer = incarnation;
         incarnations++;
         joinedMicros = simulator.nowMicros();
+        simulator.presenceChanged(id);
     }
 
     long joinedMicros() {
@@ -72,6 +73,7 @@ final class SimEnvironment implements Environment {
             letterDropped();
         }
         peer = null;
+        simulator.presenceChanged(id);
         simulator.records().left(id, simulator.nowMicros());
     }
 

@@ -33,6 +33,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +78,9 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
     private final DecisionExecutor decisions;
     private final RewiringCounter rewirings;
     private final List<Invariant> invariants = new ArrayList<>();
+    private final CarryingLinks links;
     private RecordListener records = RecordListener.NONE;
+    private Consumer<OverlayEvent> linkListener = event -> {};
 
     private long events;
 
@@ -135,6 +138,7 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
                 policy, MixedPolicy.hasScript(policy) || Talk.isUsedBy(policy) ? 1 : options.threads(), tickets);
         this.rewirings = state.rewirings();
         this.events = state.events();
+        this.links = new CarryingLinks(population, truth, setting.config().degree());
         population.attachTo(this);
     }
 
@@ -174,6 +178,11 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
     /** Sets the receiver of what the policies record. A checkpoint does not include it. */
     public void reportRecordsTo(RecordListener listener) {
         records = listener;
+    }
+
+    /** Sets the receiver of what the peers report about their own links. A checkpoint does not include it. */
+    public void reportLinksTo(Consumer<OverlayEvent> listener) {
+        linkListener = listener;
     }
 
     RecordListener records() {
@@ -387,6 +396,8 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
 
     void linkChanged(OverlayEvent.Kind kind, int id, int other, OverlayEvent.Cause cause) {
         rewirings.note(kind, id);
+        links.changed(id);
+        linkListener.accept(new OverlayEvent(nowMicros(), kind, id, other, cause));
         if (population.history != null) {
             population.history.linkChanged(nowMicros(), kind, id, other, cause);
         }
@@ -398,7 +409,12 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
         }
     }
 
+    void presenceChanged(int id) {
+        links.changed(id);
+    }
+
     void carryingChanged(int id, OverlayPeer peer) {
+        links.changed(id);
         if (population.history != null) {
             int[] twoWay = Arrays.stream(peer.carrying().toArray())
                     .filter(this::opensBothWays)
@@ -487,6 +503,11 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
     }
 
     @Override
+    public @Nullable Overlay linksIfChanged() {
+        return links.ifChanged(nowMicros());
+    }
+
+    @Override
     public Overlay view(int id) {
         return PeerView.of(life(id), peers());
     }
@@ -501,10 +522,10 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
      * leaves. A checkpoint does not include them.
      */
     public UnrepairedMessages carry(Function<RunningLinks, UnrepairedMessages> create) {
-        SimulatedLinks links = new SimulatedLinks(queue, population, network);
-        churnDriver.links = links;
-        links.messages = create.apply(links);
-        return links.messages;
+        SimulatedLinks running = new SimulatedLinks(queue, population, network);
+        churnDriver.links = running;
+        running.messages = create.apply(running);
+        return running.messages;
     }
 
     /** Returns the measures of the published messages. It must be called once, at the end of the run. */
@@ -525,7 +546,7 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
         return rewirings.links();
     }
 
-    @Override
+    /** Returns the number of requests for links that were refused since the last sample. */
     public long refusedRequests() {
         return rewirings.refusals();
     }

@@ -29,6 +29,7 @@ import egoist.sim.measure.PaperOverhead;
 import egoist.sim.measure.PathQuantiles;
 import egoist.sim.measure.SampledCosts;
 import egoist.sim.measure.internal.MeasureLabels;
+import egoist.sim.measure.internal.MissingPaths;
 import egoist.sim.misbehaviour.Claims;
 import egoist.sim.network.World;
 import egoist.sim.realtime.internal.Distortion;
@@ -310,16 +311,21 @@ public final class Experiment implements CellRun {
                 RingLinks.count(cell.peers(), peer -> run.wirings()[peer], true),
                 RingLinks.count(cell.peers(), peer -> run.wirings()[peer], false));
         List<Measured> start = RandomStart.measured(RandomStart.isKept(scenario, cell));
-        return finished(scenario, run.with(ring).with(start).with(published), end, game::finalPaths);
+        return finished(scenario, run.with(ring).with(start).with(published), end, game::finalPaths, null);
     }
 
     /**
      * Adds the results of the applications and of the groups, and the path costs if some peers refuse to relay.
      *
      * @param paths finds the paths that peers take in the final overlay
+     * @param missing the missing paths over time; null in a game
      */
     private Replication finished(
-            Scenario scenario, Replication played, Surroundings overlay, Supplier<SampledCosts.Paths> paths) {
+            Scenario scenario,
+            Replication played,
+            Surroundings overlay,
+            Supplier<SampledCosts.Paths> paths,
+            @Nullable MissingPaths missing) {
         Replication run = overlay.silent().isEmpty()
                 ? played
                 : played.withPathQuantiles(PathQuantiles.of(
@@ -328,7 +334,7 @@ public final class Experiment implements CellRun {
         if (end.groups().isEmpty()) {
             return run.with(tried(scenario, end));
         }
-        GroupMeasures groups = new GroupMeasures(scenario, run, worlds.of(run.cell()), end, paths.get());
+        GroupMeasures groups = new GroupMeasures(scenario, run, worlds.of(run.cell()), end, paths.get(), missing);
         return groups.addTo(run.with(tried(scenario, end)));
     }
 
@@ -414,17 +420,14 @@ public final class Experiment implements CellRun {
             if (simulator == null) {
                 return null;
             }
-            double epochs = (double) config.rewiring().epochMicros() / timing.sampleMicros();
-            int[] present = IntStream.range(0, simulator.peers())
-                    .filter(simulator::present)
-                    .toArray();
+            int[] present = simulator.presentIds();
             int relays = choice.made().mostRelays();
-            Replication observed = SimulationResults.observed(scenario, cell, simulator, observations, epochs)
-                    .with(SimulationResults.underChurn(scenario, cell, churn, observations))
+            Replication observed = SimulationResults.observed(scenario, cell, simulator, observations);
+            observed = observed.with(SimulationResults.underChurn(scenario, observed, churn, observations))
                     .with(
                             claims.honest()
                                     ? List.of()
-                                    : observations.seen().misled.against(honest.seen().misled));
+                                    : observations.seen().misled.against(honest.seen().misled, observed));
             observed = observations
                     .withShape(observed, present, costs, simulator.nowMicros())
                     .with(
@@ -451,7 +454,8 @@ public final class Experiment implements CellRun {
                     scenario,
                     observed.with(SimulationResults.overhead(observed)),
                     end,
-                    () -> observations.paths(simulator, end.overlay()));
+                    () -> observations.paths(simulator, end.overlay()),
+                    observations.seen().missing);
         }
     }
 
@@ -489,13 +493,13 @@ public final class Experiment implements CellRun {
         long penalty = penalty(scenario, shared, metric);
         boolean sampled = scenario.sampled(cell.peers());
         Observations observations = new Observations(
-                metric,
-                cell.peers(),
+                scenario,
+                cell,
                 weights,
                 penalty,
-                scenario.timing().warmupMicros(),
                 keepsRewirings(cell) && !sampled ? new RewiringLog(metric.algebra(), weights, penalty, policy) : null,
                 policy.mostRelays());
+        observations.checkWith(new PathChecker(scenario, cell, shared.groups, weights, penalty));
         return sampled
                 ? observations.fromSources(
                         CellSettings.costs(scenario, metric, shared),

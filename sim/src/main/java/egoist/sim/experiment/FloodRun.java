@@ -1,6 +1,5 @@
 package egoist.sim.experiment;
 
-import egoist.protocol.metric.Metric;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.engine.FloodWorkload;
 import egoist.sim.engine.Simulator;
@@ -48,17 +47,15 @@ final class FloodRun {
     /** Runs the cell; returns null if it was stopped. */
     @Nullable
     Replication run(CellWatch watch, BooleanSupplier stopped) {
-        Metric metric = scenario.metric(cell.metric()).made();
         long penalty = scenario.penalty() > 0 ? scenario.penalty() : (long) cell.peers() * MAX_LINK_MICROS;
-        Observations observations = new Observations(
-                metric, cell.peers(), null, penalty, scenario.timing().warmupMicros(), null, WiringPolicy.ANY_RELAYS);
+        Observations observations = new Observations(scenario, cell, null, penalty, null, WiringPolicy.ANY_RELAYS);
         SimulationRun run = new SimulationRun(
                 cell, LiveRun.Stage.ONLY, workload.setting(), workload::beginning, observations, watch);
         try (Simulator simulator = run.simulator()) {
             if (!run.runToEnd(simulator, scenario.timing(), stopped)) {
                 return null;
             }
-            return SimulationResults.observed(scenario, cell, simulator, observations, 0)
+            return SimulationResults.observed(scenario, cell, simulator, observations)
                     .with(List.of(new Measured("delivered-messages", observations.delivered(simulator))));
         }
     }

@@ -229,7 +229,7 @@ final class GameRun {
         if (claims.honest()) {
             return List.of();
         }
-        return misled(claims, result).against(misled(claims, honest));
+        return misled(claims, result).against(misled(claims, honest), played(result));
     }
 
     private MisbehaviourCosts misled(Claims claims, GameResult result) {

@@ -11,6 +11,7 @@ import egoist.sim.group.internal.Group;
 import egoist.sim.group.internal.Membership;
 import egoist.sim.measure.Measured;
 import egoist.sim.measure.SampledCosts;
+import egoist.sim.measure.internal.MissingPaths;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.GroupColumns;
 import egoist.sim.result.internal.GroupResult;
@@ -21,10 +22,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Measures each group of peers on the final overlay of a cell. Costs are defined as in {@code OverlayCosts}, so a group
- * of all peers has the figures of the whole overlay.
+ * Measures each group of peers on the final overlay of a cell. Outside a game, its missing paths are means over time
+ * instead. Costs are defined as in {@code OverlayCosts}, so a group of all peers has the figures of the whole overlay.
  */
 final class GroupMeasures {
     /** The number of messages per group in a large overlay whose scenario does not ask for propagation times. */
@@ -38,6 +40,7 @@ final class GroupMeasures {
     private final long penalty;
     private final boolean large;
     private final Sums[] sums;
+    private final MissingPaths overTime;
 
     /** The sums of one group. Each source's weights of all its targets add up to 1. */
     private static final class Sums {
@@ -60,9 +63,15 @@ final class GroupMeasures {
      * Measures the links and the paths. Messages are sent only by {@link #addTo}, because they advance a simulation.
      *
      * @param paths finds the paths that peers take, which are not the best ones if some peers lie
+     * @param missing the missing paths over time; null if they were not checked
      */
     GroupMeasures(
-            Scenario scenario, Replication run, Worlds.Shared shared, Surroundings end, SampledCosts.Paths paths) {
+            Scenario scenario,
+            Replication run,
+            Worlds.Shared shared,
+            Surroundings end,
+            SampledCosts.Paths paths,
+            @Nullable MissingPaths missing) {
         this.scenario = scenario;
         this.shared = shared;
         this.groups = shared.groups;
@@ -74,6 +83,7 @@ final class GroupMeasures {
         this.sums = IntStream.range(0, groups.groups().size())
                 .mapToObj(group -> new Sums())
                 .toArray(Sums[]::new);
+        this.overTime = missing == null ? new MissingPaths(sums.length) : missing;
         countLinks(run.wirings());
         long[] costs = new long[end.peers()];
         for (int group = 0; group < sums.length; group++) {
@@ -174,11 +184,10 @@ final class GroupMeasures {
         }
         for (int group = 0; group < sums.length; group++) {
             Sums own = sums[group];
-            if (own.missedTo > 0) {
+            double missedTo = orFinal(overTime.weightedTo(group), own.missedTo / (own.missedTo + own.reachedTo));
+            if (missedTo > 0) {
                 measured.add(new Measured(
-                        "unreachable-to-share",
-                        "group-" + groups.names().get(group),
-                        own.missedTo / (own.missedTo + own.reachedTo)));
+                        "unreachable-to-share", "group-" + groups.names().get(group), missedTo));
             }
         }
         return run.with(measured).withGroups(results(first));
@@ -190,7 +199,7 @@ final class GroupMeasures {
         for (int group = 0; group < sums.length; group++) {
             String name = groups.names().get(group);
             if (!name.equals(Group.OTHERS) || groups.ids(group).length > 0) {
-                Map<ResultColumn, Double> figures = figures(sums[group]);
+                Map<ResultColumn, Double> figures = figures(group);
                 figures.put(GroupColumns.PROPAGATION_P50, times.sent(group).p50Millis());
                 figures.put(GroupColumns.PROPAGATION_P90, times.sent(group).p90Millis());
                 figures.put(GroupColumns.RECEPTION_P50, times.received(group).p50Millis());
@@ -206,15 +215,24 @@ final class GroupMeasures {
                 new Parameters(Propagation.PARAMETERS, large ? Map.of("sources", FEW_MESSAGES) : Map.of()));
     }
 
-    private Map<ResultColumn, Double> figures(Sums group) {
-        double charged = algebra == PathAlgebra.ADDITIVE ? penalty * group.missedFrom : 0;
+    private static double orFinal(double overTime, double atEnd) {
+        return Double.isNaN(overTime) ? atEnd : overTime;
+    }
+
+    private Map<ResultColumn, Double> figures(int index) {
+        Sums group = sums[index];
+        double charged = algebra == PathAlgebra.ADDITIVE ? (double) penalty : 0;
+        double paths = group.pathsFrom / group.reachedFrom;
+        double finalCost = (group.pathsFrom + charged * group.missedFrom) / group.sourcesWithTargets;
         double pairs = (double) group.sources * (end.present().length - 1);
         Map<ResultColumn, Double> figures = new HashMap<>();
         figures.put(GroupColumns.PEERS, (double) group.peers);
-        figures.put(ResultColumn.PATH_COST, group.pathsFrom / group.reachedFrom / 1000);
+        figures.put(ResultColumn.PATH_COST, paths / 1000);
         figures.put(GroupColumns.PATH_COST_TO, group.pathsTo / group.reachedTo / 1000);
-        figures.put(ResultColumn.UNREACHABLE_SHARE, pairs > 0 ? group.unreachablePairs / pairs : Double.NaN);
-        figures.put(ResultColumn.COST, (group.pathsFrom + charged) / group.sourcesWithTargets / 1000);
+        figures.put(
+                ResultColumn.UNREACHABLE_SHARE,
+                orFinal(overTime.share(index), pairs > 0 ? group.unreachablePairs / pairs : Double.NaN));
+        figures.put(ResultColumn.COST, TimeMeans.cost(paths, charged, overTime.weightedFrom(index), finalCost) / 1000);
         figures.put(GroupColumns.LINKS_OUT, (double) group.linksOut / group.peers);
         figures.put(GroupColumns.LINKS_IN, (double) group.linksIn / group.peers);
         figures.put(GroupColumns.LINKS_DONATED, (double) group.linksDonated / group.peers);

@@ -70,6 +70,7 @@ record LiveRun(
 
     @Override
     public void happened(OverlayEvent event) {
+        observations.happened(event);
         HistoryWriter history = recorder.history();
         if (history != null) {
             history.accept(event);
@@ -95,5 +96,10 @@ record LiveRun(
     @Override
     public void sample(long atMicros, ObservedPeers peers) {
         observations.sample(atMicros, peers);
+    }
+
+    @Override
+    public void check(long atMicros, ObservedPeers peers) {
+        observations.check(atMicros, peers);
     }
 }

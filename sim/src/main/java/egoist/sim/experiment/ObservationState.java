@@ -5,6 +5,7 @@ import egoist.protocol.overlay.Wiring;
 import egoist.sim.engine.Traffic;
 import egoist.sim.game.EpochSample;
 import egoist.sim.history.internal.HistoryWriter;
+import egoist.sim.measure.internal.MissingPaths;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,8 +26,15 @@ final class ObservationState {
     /** The number of links that peers opened, summed over the same samples. */
     long openedLinks;
 
-    /** The number of requests for links that were refused in the same samples. */
-    long refusedRequests;
+    /** The changes of links after the warm-up. */
+    final EpochRewirings rewirings;
+
+    /** The missing paths of all checks so far; null before the first that had two peers. */
+    @Nullable
+    MissingPaths missing;
+
+    /** The number of those checks. */
+    long checks;
     /** Whether every user's policy has left its random start. A resumed run has new instances of them, which do not know. */
     boolean leftRandomStart;
     /** The size of the file of the history at the last checkpoint. */
@@ -48,7 +56,8 @@ final class ObservationState {
     /** The costs of misbehaving and of honest peers. */
     final MisbehaviourCosts misled = new MisbehaviourCosts();
 
-    ObservationState(int peers) {
+    ObservationState(int peers, EpochRewirings rewirings) {
+        this.rewirings = rewirings;
         this.wirings = new Wiring[peers];
         Arrays.fill(wirings, Wiring.EMPTY);
         this.overlay = new Overlay(peers, 1);

@@ -3,7 +3,9 @@ package egoist.sim.experiment;
 import egoist.protocol.message.Message;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.overlay.Overlay;
+import egoist.protocol.overlay.OverlayEvent;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.engine.Traffic;
 import egoist.sim.engine.internal.ObservedPeers;
 import egoist.sim.game.EpochSample;
@@ -14,18 +16,24 @@ import egoist.sim.measure.OverlayCosts;
 import egoist.sim.measure.OverlayShape;
 import egoist.sim.measure.RoutedPaths;
 import egoist.sim.measure.SampledCosts;
+import egoist.sim.measure.internal.MissingPaths;
 import egoist.sim.misbehaviour.Claims;
+import egoist.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Samples a running cell at regular times: the true costs over the open links, the rewirings, and the traffic. */
+/**
+ * Measures a running cell. Samples give the true costs over the open links, and the far more frequent checks give the missing
+ * paths. Rewirings and traffic are counted from the end of the warm-up.
+ */
 final class Observations {
     private static final Message.Kind[] KINDS = Message.Kind.values();
     /**
@@ -48,6 +56,9 @@ final class Observations {
 
     /** Null if the paths of all peers are measured. */
     private @Nullable SampledPaths sampled;
+
+    /** Null if the links never change. */
+    private @Nullable PathChecker checker;
     /** Whether paths are computed in the background while the simulation continues. */
     private boolean inBackground;
     /**
@@ -61,25 +72,26 @@ final class Observations {
      *
      * @param weights for each peer its row of preference weights, or null for uniform preferences
      * @param penalty M, the cost of an unreachable target
-     * @param warmupMicros the initial time without measurements
      * @param log records each rewiring; null if they are not needed
      * @param mostRelays the maximum number of intermediate peers on a path
      */
     Observations(
-            Metric metric,
-            int peers,
+            Scenario scenario,
+            Cell cell,
             int @Nullable [] @Nullable [] weights,
             long penalty,
-            long warmupMicros,
             @Nullable RewiringLog log,
             int mostRelays) {
         this.mostRelays = mostRelays;
-        this.metric = metric;
+        this.metric = scenario.metric(cell.metric()).made();
         this.weights = weights;
         this.penalty = penalty;
-        this.warmupMicros = warmupMicros;
+        this.warmupMicros = scenario.timing().warmupMicros();
         this.log = log;
-        this.seen = new ObservationState(peers);
+        this.seen = new ObservationState(
+                cell.peers(),
+                new EpochRewirings(
+                        cell.peers(), scenario.timing(), scenario.protocol().micros("epoch")));
     }
 
     /** Returns the observations so far, after waiting for a pending sample. */
@@ -126,6 +138,11 @@ final class Observations {
         return this;
     }
 
+    /** Makes the observer check for missing paths between its samples. */
+    void checkWith(PathChecker own) {
+        checker = own;
+    }
+
     /** Adds the measures of the final overlay's shape to a result. */
     Replication withShape(Replication run, int[] present, CostTable direct, long atMicros) {
         return sampled != null
@@ -155,20 +172,65 @@ final class Observations {
         return seen.views;
     }
 
-    /** Returns whether samples read {@link ObservedPeers#view}. */
+    /** Returns whether samples and checks read {@link ObservedPeers#view}. */
     boolean readsViews() {
         return seen.views != null || claims != null;
     }
 
+    /** Counts an event of the overlay. */
+    void happened(OverlayEvent event) {
+        seen.rewirings.add(event);
+    }
+
+    /** Returns the first time after the given one at which {@link #check} is due. */
+    long nextCheckMicros(long micros) {
+        return checker == null ? Long.MAX_VALUE : checker.times().after(micros);
+    }
+
+    /** Ends the warm-up, or makes the check that is due at {@code nowMicros}. */
+    void check(long nowMicros, ObservedPeers running) {
+        if (nowMicros <= warmupMicros) {
+            noteWarmup(running);
+            return;
+        }
+        PathChecker own = Objects.requireNonNull(checker);
+        int[] present = own.read(running, claims == null && mostRelays == WiringPolicy.ANY_RELAYS);
+        if (present.length < 2) {
+            return;
+        }
+        long check = seen.checks++;
+        MissingPaths missing = seen.missing == null ? new MissingPaths(own.groups()) : seen.missing;
+        seen.missing = missing;
+        boolean added = own.addAll(missing);
+        if (added && seen.views == null) {
+            return;
+        }
+        Overlay now = running.overlay();
+        SampledCosts.Paths paths = paths(running, now);
+        if (!added) {
+            OverlayCosts costs = own.addSome(missing, check, now, paths);
+            if (claims != null) {
+                seen.misled.add(costs, present, claims);
+            }
+        }
+        if (seen.views != null) {
+            seen.views.check(running, now, present, metric.algebra(), check, paths);
+        }
+    }
+
+    private void noteWarmup(ObservedPeers running) {
+        seen.warmup = running.traffic().copy();
+        seen.warmupMessages = running.messages();
+    }
+
     /** Takes the sample that is due at {@code nowMicros}. */
     void sample(long nowMicros, ObservedPeers running) {
-        int[] present =
-                IntStream.range(0, running.peers()).filter(running::present).toArray();
+        int[] present = running.presentIds();
         Overlay now = running.overlay();
         // seen() waits until the previous sample has been computed in the background, because that computation may
         // still be using the log of rewirings.
         List<EpochSample> samples = seen().samples;
-        Supplier<OverlayCosts> costs = costs(nowMicros, running, now, present);
+        Supplier<OverlayCosts> costs = costs(running, now, present);
         Supplier<List<Rewiring>> rewirings = rewirings(running, now, present);
         int rewired = running.rewiredPeers();
         int changed = Math.toIntExact(running.linksChanged());
@@ -186,10 +248,8 @@ final class Observations {
             seen.views.sample(running, now, present, metric.algebra());
         }
         if (nowMicros <= warmupMicros) {
-            seen.warmup = running.traffic().copy();
-            seen.warmupMessages = running.messages();
+            noteWarmup(running);
         } else {
-            seen.refusedRequests += running.refusedRequests();
             seen.donatedLinks += RingLinks.count(running.peers(), running::wiring, true);
             seen.openedLinks += RingLinks.count(running.peers(), running::wiring, false);
         }
@@ -200,7 +260,7 @@ final class Observations {
      * Returns a supplier of the sample's costs. With misbehaviour they are computed at once, because they depend on
      * the peers' current views.
      */
-    private Supplier<OverlayCosts> costs(long nowMicros, ObservedPeers running, Overlay now, int[] present) {
+    private Supplier<OverlayCosts> costs(ObservedPeers running, Overlay now, int[] present) {
         SampledPaths sources = sampled;
         if (sources != null) {
             return () -> sources.costs(now, present);
@@ -210,9 +270,6 @@ final class Observations {
         }
         OverlayCosts costs =
                 OverlayCosts.routed(running::view, now, metric.algebra(), present, silent, weights, penalty);
-        if (nowMicros > warmupMicros) {
-            seen.misled.add(costs, present, claims);
-        }
         return () -> costs;
     }
 
@@ -252,12 +309,12 @@ final class Observations {
                 .toList();
     }
 
-    /** Returns the traffic sent since the last observation of the warm-up. */
+    /** Returns the traffic sent since the warm-up. */
     Traffic measured(ObservedPeers running) {
         return running.traffic().since(seen.warmup);
     }
 
-    /** Returns the number of messages delivered since the last observation of the warm-up. */
+    /** Returns the number of messages delivered since the warm-up. */
     long delivered(ObservedPeers running) {
         return running.messages() - seen.warmupMessages;
     }

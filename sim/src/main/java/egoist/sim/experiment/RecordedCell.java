@@ -1,6 +1,7 @@
 package egoist.sim.experiment;
 
 import egoist.protocol.metric.Metric;
+import egoist.protocol.overlay.OverlayEvent;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.churn.ChurnEvent;
 import egoist.sim.engine.internal.ObservedPeers;
@@ -9,20 +10,24 @@ import egoist.sim.scenario.Scenario;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 
-/** Measures the samples of a real overlay as those of a simulation, without the figures that one member cannot see. */
+/**
+ * Measures the samples of a real overlay as those of a simulation, without the figures that one member cannot see. The samples
+ * are also its only checks for missing paths.
+ */
 record RecordedCell(Scenario scenario, Cell cell, Worlds.Shared shared, Observations observations) {
     /** @param ownLinks whether the peers' wirings have only the links that they chose */
     Replication measure(List<ObservedPeers> samples, boolean ownLinks) {
         samples.forEach(sample -> observations.sample(sample.nowMicros(), sample));
+        for (int i = 1; i < samples.size(); i++) {
+            countNewLinks(samples.get(i - 1), samples.get(i));
+        }
         ObservedPeers end = samples.get(samples.size() - 1);
         Scenario.Timing timing = scenario.timing();
-        double epochs = (double) scenario.protocol().micros("epoch") / timing.sampleMicros();
         List<ChurnEvent> churn =
                 shared.groups.churn(scenario.churn(), shared.world.resolver(), timing.durationMicros(), shared.seeds);
-        Replication run = SimulationResults.observed(scenario, cell, end, observations, epochs)
-                .with(SimulationResults.underChurn(scenario, cell, churn, observations));
+        Replication run = SimulationResults.observed(scenario, cell, end, observations);
+        run = run.with(SimulationResults.underChurn(scenario, run, churn, observations));
         Map<ResultColumn, Double> figures = new LinkedHashMap<>(run.figures());
         figures.put(ResultColumn.BITS, Double.NaN);
         if (!ownLinks) {
@@ -31,7 +36,7 @@ record RecordedCell(Scenario scenario, Cell cell, Worlds.Shared shared, Observat
         }
         Metric metric = scenario.metric(cell.metric()).made();
         WiringPolicy policy = scenario.policies().get(cell.policy()).made();
-        int[] present = IntStream.range(0, end.peers()).filter(end::present).toArray();
+        int[] present = end.presentIds();
         return observations
                 .withShape(
                         new ReplicationBuilder().from(run).figures(figures).build(),
@@ -39,5 +44,15 @@ record RecordedCell(Scenario scenario, Cell cell, Worlds.Shared shared, Observat
                         shared.costs(metric),
                         end.nowMicros())
                 .routed(policy.mostRelays());
+    }
+
+    /** Counts the links that a sample shows first, as if they had opened just before it. */
+    private void countNewLinks(ObservedPeers before, ObservedPeers now) {
+        for (int peer : now.presentIds()) {
+            for (int other : now.wiring(peer).neighboursNotIn(before.wiring(peer))) {
+                observations.happened(new OverlayEvent(
+                        now.nowMicros() - 1, OverlayEvent.Kind.OPEN, peer, other, OverlayEvent.Cause.OBSERVED));
+            }
+        }
     }
 }

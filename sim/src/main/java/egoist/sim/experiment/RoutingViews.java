@@ -4,6 +4,8 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.sim.engine.internal.ObservedPeers;
 import egoist.sim.measure.RoutedPaths;
+import egoist.sim.measure.SampledCosts;
+import java.util.Arrays;
 import java.util.BitSet;
 
 /**
@@ -13,6 +15,7 @@ import java.util.BitSet;
  */
 final class RoutingViews {
     private static final int SOURCES = 64;
+    private static final int CHECKED_SOURCES = 2;
     private static final BitSet NOBODY = new BitSet();
 
     private final RoutedPaths paths = new RoutedPaths();
@@ -20,6 +23,11 @@ final class RoutingViews {
     private double efficiencySum;
     private double undeliveredSum;
     private int samples;
+
+    /** Sums over the checked sources: the share of their targets that have a path but no working route, and their weights. */
+    private double misroutedSum;
+
+    private double checkedWeight;
 
     /**
      * Adds a sample.
@@ -50,13 +58,42 @@ final class RoutingViews {
         samples++;
     }
 
-    /** Returns the mean efficiency over the samples, in 1/ms; NaN before the first sample. */
-    double efficiency() {
-        return samples == 0 ? Double.NaN : efficiencySum / samples;
+    /**
+     * Adds a check. It estimates only by how much the failed routes exceed the missing paths, which are known more precisely.
+     *
+     * @param measured finds the paths that count for the cost
+     */
+    void check(
+            ObservedPeers peers,
+            Overlay truth,
+            int[] present,
+            PathAlgebra algebra,
+            long check,
+            SampledCosts.Paths measured) {
+        costs = costs.length < truth.peers() ? new long[truth.peers()] : costs;
+        PathChecker.Turn turn = PathChecker.Turn.of(present, CHECKED_SOURCES, check);
+        for (int source : turn.sources()) {
+            paths.from(peers.view(source), truth, algebra, source, NOBODY, costs);
+            long failed = unreached(present, algebra);
+            measured.from(source, costs);
+            misroutedSum += turn.weight() * (failed - unreached(present, algebra)) / (present.length - 1);
+            checkedWeight += turn.weight();
+        }
     }
 
-    /** Returns the mean share of ordered pairs without a working route; NaN before the first sample. */
-    double undelivered() {
-        return samples == 0 ? Double.NaN : undeliveredSum / samples;
+    private long unreached(int[] present, PathAlgebra algebra) {
+        return Arrays.stream(present)
+                .filter(target -> costs[target] == algebra.unreachable())
+                .count();
+    }
+
+    /** Returns the mean efficiency in 1/ms, given the share of pairs without a path; NaN before the first sample. */
+    double efficiency(double unreachable) {
+        return TimeMeans.efficiency(efficiencySum / samples, undeliveredSum / samples, undelivered(unreachable));
+    }
+
+    /** Returns the mean share of ordered pairs without a working route, given that without a path; NaN before the first check. */
+    double undelivered(double unreachable) {
+        return Math.max(0, Math.min(1, unreachable + misroutedSum / checkedWeight));
     }
 }

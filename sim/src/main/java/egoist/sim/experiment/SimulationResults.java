@@ -6,13 +6,13 @@ import egoist.sim.churn.ChurnEvent;
 import egoist.sim.churn.ChurnRate;
 import egoist.sim.engine.internal.ObservedPeers;
 import egoist.sim.game.EpochSample;
-import egoist.sim.history.internal.RewiringCounter;
 import egoist.sim.measure.Measured;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.RunSamples;
 import egoist.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -25,27 +25,22 @@ final class SimulationResults {
      * Returns the churn measures of the EGOIST paper (CoNEXT 2008, section 4.4): the churn rate and the efficiency of
      * the overlay. Peers with partial views have no routes, so the measures of their routing are left out.
      */
-    static List<Measured> underChurn(Scenario scenario, Cell cell, List<ChurnEvent> churn, Observations observations) {
+    static List<Measured> underChurn(
+            Scenario scenario, Replication run, List<ChurnEvent> churn, Observations observations) {
         if (churn.isEmpty()) {
             return List.of();
         }
         Scenario.Timing timing = scenario.timing();
-        ChurnRate rate = ChurnRate.of(churn, cell.peers(), timing.warmupMicros(), timing.durationMicros());
-        List<EpochSample> measured = observations.afterWarmup();
+        ChurnRate rate = ChurnRate.of(churn, run.cell().peers(), timing.warmupMicros(), timing.durationMicros());
+        double unreachable = run.value(ResultColumn.UNREACHABLE_SHARE);
         RoutingViews views = observations.views();
         return Stream.of(
                         new Measured("churn-per-s", rate.perSecond()),
                         new Measured("mean-present", rate.meanPresent()),
-                        new Measured(
-                                "efficiency-per-ms",
-                                RunSamples.mean(
-                                        measured, sample -> sample.costs().efficiencyMean())),
-                        views == null ? null : new Measured("routed-efficiency-per-ms", views.efficiency()),
-                        new Measured(
-                                "unreachable-share",
-                                RunSamples.mean(
-                                        measured, sample -> sample.costs().unreachableShare())),
-                        views == null ? null : new Measured("undelivered-share", views.undelivered()))
+                        new Measured("efficiency-per-ms", run.value(ResultColumn.EFFICIENCY)),
+                        views == null ? null : new Measured("routed-efficiency-per-ms", views.efficiency(unreachable)),
+                        new Measured("unreachable-share", unreachable),
+                        views == null ? null : new Measured("undelivered-share", views.undelivered(unreachable)))
                 .filter(Objects::nonNull)
                 .toList();
     }
@@ -62,13 +57,8 @@ final class SimulationResults {
         return measured;
     }
 
-    /**
-     * Builds the result of a simulation, with the figures that every simulation has.
-     *
-     * @param epochs the number of samples per epoch, which converts rewirings per sample to rewirings per epoch
-     */
-    static Replication observed(
-            Scenario scenario, Cell cell, ObservedPeers simulator, Observations observations, double epochs) {
+    /** Builds the result of a simulation, with the figures that every simulation has. */
+    static Replication observed(Scenario scenario, Cell cell, ObservedPeers simulator, Observations observations) {
         List<EpochSample> measured = observations.afterWarmup();
         double seconds = (scenario.timing().durationMicros() - scenario.timing().warmupMicros()) / 1e6;
         double bits = observations.measured(simulator).bits() / seconds;
@@ -76,17 +66,18 @@ final class SimulationResults {
                 .mapToInt(sample -> sample.costs().perMember().length)
                 .average()
                 .orElse(cell.peers());
+        ObservationState seen = observations.seen();
+        RunSamples samples =
+                new RunSamples(observations.all(), measured, measured, 1, bits / Math.max(1, present), false);
+        Map<ResultColumn, Double> figures = ResultColumn.of(samples, ResultColumn.ALL);
+        figures.put(ResultColumn.REWIRED, seen.rewirings.peers());
+        figures.put(ResultColumn.LINKS, seen.rewirings.links());
+        if (seen.missing != null) {
+            TimeMeans.correct(figures, seen.missing);
+        }
         return new Replication(
                         cell,
-                        ResultColumn.of(
-                                new RunSamples(
-                                        observations.all(),
-                                        measured,
-                                        measured,
-                                        epochs,
-                                        bits / Math.max(1, present),
-                                        false),
-                                ResultColumn.ALL),
+                        figures,
                         observations.all(),
                         IntStream.range(0, cell.peers())
                                 .mapToObj(simulator::wiring)
@@ -96,7 +87,7 @@ final class SimulationResults {
                         observations.byKind(simulator, seconds * Math.max(1, present)),
                         leftOut(measured),
                         WiringPolicy.ANY_RELAYS)
-                .with(RewiringCounter.refused(observations.seen().refusedRequests, measured.size() / epochs))
+                .with(seen.rewirings.refused())
                 .with(RealSizes.measures(scenario, observations.measured(simulator), seconds * Math.max(1, present)));
     }
 

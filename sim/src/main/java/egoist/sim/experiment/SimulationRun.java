@@ -127,6 +127,7 @@ final class SimulationRun {
     boolean runToEnd(Simulator simulator, Scenario.Timing timing, BooleanSupplier stopped) {
         UnrepairedMessages beside = messages == null ? null : messages.beside(simulator);
         simulator.reportRecordsTo(recorder == null ? RecordListener.NONE : afterSamples(recorder, timing));
+        simulator.reportLinksTo(observations::happened);
         HistoryWriter history = recorder == null ? null : recorder.history();
         HistoryLog log = history == null ? null : simulator.history();
         Observer observer = (atMicros, seen) -> {
@@ -137,7 +138,7 @@ final class SimulationRun {
         BooleanSupplier pauses = progress.pauses();
         // The messages need the links of an exact time, and such a cell has no checkpoint to pause for.
         LongConsumer advanceLinks = untilMicros -> {
-            while (!simulator.run(untilMicros, timing.sampleMicros(), observer, pauses)) {
+            while (!advance(simulator, untilMicros, timing, observer, pauses)) {
                 report(simulator.nowMicros());
             }
         };
@@ -149,10 +150,11 @@ final class SimulationRun {
                 return false;
             }
             long sampleAt = (now / timing.sampleMicros() + 1) * timing.sampleMicros();
-            simulator.countAheadUntil(Math.min(sampleAt, timing.durationMicros()));
+            long periodEnd = now < timing.warmupMicros() ? timing.warmupMicros() : timing.durationMicros();
+            simulator.countAheadUntil(Math.min(sampleAt, periodEnd));
             long stepEnd = Math.min((now / STEP_MICROS + 1) * STEP_MICROS, timing.durationMicros());
             if (beside == null) {
-                now = simulator.run(stepEnd, timing.sampleMicros(), observer, pauses) ? stepEnd : simulator.nowMicros();
+                now = advance(simulator, stepEnd, timing, observer, pauses) ? stepEnd : simulator.nowMicros();
             } else if (beside.runUntil(stepEnd, advanceLinks, stopped)) {
                 advanceLinks.accept(stepEnd);
                 now = stepEnd;
@@ -175,6 +177,20 @@ final class SimulationRun {
         // An application may let more time pass.
         simulator.reportRecordsTo(RecordListener.NONE);
         return true;
+    }
+
+    /** Runs the simulation up to a time, with the samples and checks that are due. Returns false if it has paused. */
+    private boolean advance(
+            Simulator simulator, long untilMicros, Scenario.Timing timing, Observer observer, BooleanSupplier pauses) {
+        for (long at = observations.nextCheckMicros(simulator.nowMicros());
+                at <= untilMicros;
+                at = observations.nextCheckMicros(at)) {
+            if (!simulator.run(at, timing.sampleMicros(), observer, pauses)) {
+                return false;
+            }
+            observations.check(at, simulator);
+        }
+        return simulator.run(untilMicros, timing.sampleMicros(), observer, pauses);
     }
 
     private void report(long nowMicros) {

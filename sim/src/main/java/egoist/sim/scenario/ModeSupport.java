@@ -25,6 +25,7 @@ import egoist.sim.misbehaviour.Misbehaviour;
 import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.policy.internal.PolicyProfile.Trait;
 import egoist.sim.scenario.SettingUses.Use;
+import egoist.sim.scenario.internal.PathChecks;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -445,6 +446,7 @@ final class ModeSupport {
         Row times = ignored("`duration` and `warmup`, without `messages`", "duration|warmup", GAME)
                 .onlyIf(scenario -> !scenario.publishes());
         ignored("`sample`", "sample", GAME);
+        ignored("`path-check`", PathChecks.KEY, GAME, FLOOD);
         row(
                         "a `warmup` below 1s or between two samples",
                         uses -> uses.values(

@@ -13,6 +13,7 @@ import egoist.sim.game.GameConfig;
 import egoist.sim.misbehaviour.Misbehaviour;
 import egoist.sim.network.LatencyModel;
 import egoist.sim.program.OwnPrograms;
+import egoist.sim.scenario.internal.PathChecks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -183,7 +184,16 @@ public final class ScenarioFormat {
                                 + " same block"),
                 duration("duration", "1h", "1s", "length of a run; in a game, of its messages"),
                 duration("warmup", "10m", "0s", "initial part of the duration that is not measured"),
-                duration("sample", "60s", SHORTEST_SAMPLE, "time between observations, in modes protocol and live"),
+                duration(
+                        "sample",
+                        "60s",
+                        SHORTEST_SAMPLE,
+                        "time between measurements of all paths, in modes protocol and live"),
+                duration(
+                        PathChecks.KEY,
+                        PathChecks.DEFAULT,
+                        SHORTEST_SAMPLE,
+                        "mean time between checks for missing paths, or that of sample if it is shorter"),
                 duration(
                         "join-over",
                         "1s",

@@ -51,7 +51,7 @@ public record SpeedUp(double factor) {
     private static final long SHORTEST_LINK_PING_MICROS = 1_000_000;
 
     private static final String SHORTENED =
-            "duration|warmup|sample|join-over|game\\.epoch|messages\\.from|faults\\[\\d+]\\.(from|until)|protocol\\.("
+            "duration|warmup|sample|path-check|join-over|game\\.epoch|messages\\.from|faults\\[\\d+]\\.(from|until)|protocol\\.("
                     + String.join("|", PERIODS) + ")";
 
     static Parameter parameter() {

@@ -10,6 +10,7 @@ import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.SpeedUp;
 import egoist.sim.scenario.Sweep;
 import egoist.sim.scenario.internal.EarlyEpochs;
+import egoist.sim.scenario.internal.PathChecks;
 import egoist.sim.sweep.Point;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -115,6 +116,7 @@ public final class CellKeys {
                 || (setting.origin().isDefault()
                         && (setting.path().contains(".forwarding.") || isOfProgram(scenario, setting)))
                 || setting.path().equals("protocol.defaults")
+                || (setting.path().equals(PathChecks.KEY) && setting.value().equals(PathChecks.DEFAULT))
                 || (setting.path().equals(HostDelays.KEY) && setting.value().isBlank())
                 || (setting.path().equals(SpeedUp.KEY) && Double.parseDouble(setting.value()) == 1);
     }

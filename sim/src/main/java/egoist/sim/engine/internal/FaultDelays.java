@@ -23,6 +23,11 @@ public record FaultDelays(LinkCosts delays, List<Fault> faults) implements LinkC
     }
 
     @Override
+    public boolean isComplete() {
+        return delays.isComplete();
+    }
+
+    @Override
     public int cost(int from, int to, long atMicros) {
         long delay = delays.cost(from, to, atMicros);
         if (delay == PathAlgebra.NO_LINK) {

@@ -5,7 +5,9 @@ import egoist.protocol.overlay.Wiring;
 import egoist.sim.engine.Carriage;
 import egoist.sim.engine.Traffic;
 import egoist.sim.measure.Measured;
+import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The peers of a running cell, as the measuring code sees them. The simulator is one implementation. All ids are those
@@ -21,11 +23,31 @@ public interface ObservedPeers extends AutoCloseable {
     /** Returns whether the peer is online. */
     boolean present(int id);
 
+    /** Returns the ids of the online peers, ascending. */
+    default int[] presentIds() {
+        int[] ids = new int[peers()];
+        int count = 0;
+        for (int id = 0; id < ids.length; id++) {
+            if (present(id)) {
+                ids[count++] = id;
+            }
+        }
+        return Arrays.copyOf(ids, count);
+    }
+
     /** Returns the open links that the peer chose, or {@link Wiring#EMPTY} if it is offline. */
     Wiring wiring(int id);
 
     /** Returns the links that carry traffic between online peers, at their true costs. */
     Overlay overlay();
+
+    /**
+     * Returns the links of {@link #overlay} at any costs, and perhaps further links to offline peers. They are valid until the
+     * next call. Returns null if neither they nor the online peers can have changed since the last call.
+     */
+    default @Nullable Overlay linksIfChanged() {
+        return overlay();
+    }
 
     /** Returns the overlay as an online peer knows it: the links announced to it, and its own. */
     Overlay view(int id);
@@ -35,11 +57,6 @@ public interface ObservedPeers extends AutoCloseable {
 
     /** Returns the number of links that opened since the last sample. */
     long linksChanged();
-
-    /** Returns the number of requests for links that were refused since the last sample; 0 if that is unknown. */
-    default long refusedRequests() {
-        return 0;
-    }
 
     /** Returns the bits and messages sent so far, by message kind. */
     Traffic traffic();

@@ -3,111 +3,148 @@ package egoist.sim.measure.internal;
 import egoist.protocol.overlay.Overlay;
 import java.util.Arrays;
 import java.util.OptionalLong;
+import java.util.stream.LongStream;
 
 /**
- * Counts the ordered pairs of members without a path, usually in linear time. Under churn, half of these pairs start at
+ * Finds the ordered pairs of members without a path, usually in linear time. Under churn, half of these pairs start at
  * a few newcomers, which a sample of sources would mostly miss.
  *
  * <p>All peers of a strongly connected component reach the same peers, so one search serves them all. If that search
  * reaches most members, it also serves the peers upstream, whose own searches can stop wherever they enter it.
  */
 public final class UnreachablePairs {
+    /** Receives what each member reaches, including itself. The arrays are valid only during a call. */
+    interface Visitor {
+        /** Receives the first {@code count} of {@code peers}, which all sources up to the next call reach. */
+        void common(int[] peers, int count);
+
+        /** Receives a source, and the further peers that it reaches. */
+        void source(int source, int[] peers, int count);
+    }
+
+    /** The mark of a peer that is no member. It is above the number of every search. */
+    private static final int ABSENT = Integer.MAX_VALUE;
+
     private final Overlay overlay;
     private final Overlay reversed;
+    private final int members;
+    private final Visitor visitor;
     private final int[] queue;
     private final int[] upstream;
 
-    /** For each peer, the source of the last full search that reached it. */
+    /** For each peer, the number of the last full search that reached it. */
     private final int[] reachedBy;
 
-    /** For each peer, the source of the last search from upstream that reached it. */
+    /** For each peer, the number of the last search from upstream that reached it. */
     private final int[] passedBy;
 
-    private final boolean[] counted;
-    private long visits;
+    private final boolean[] waiting;
+    private int searches;
+    private long visitsLeft;
 
-    private UnreachablePairs(Overlay overlay) {
+    private UnreachablePairs(Overlay overlay, int[] members, long maxVisits, Visitor visitor) {
         int peers = overlay.peers();
         this.overlay = overlay;
-        this.reversed = Overlay.compact(peers, 4);
+        this.reversed = overlay.reversed();
+        this.members = members.length;
+        this.visitor = visitor;
+        this.visitsLeft = maxVisits;
         this.queue = new int[peers];
         this.upstream = new int[peers];
         this.reachedBy = new int[peers];
         this.passedBy = new int[peers];
-        this.counted = new boolean[peers];
-        Arrays.fill(reachedBy, -1);
-        Arrays.fill(passedBy, -1);
-        for (int peer = 0; peer < peers; peer++) {
-            for (int link = overlay.first(peer), end = link + overlay.degree(peer); link < end; link++) {
-                reversed.add(overlay.targets()[link], peer, 0);
-            }
+        this.waiting = new boolean[peers];
+        Arrays.fill(reachedBy, ABSENT);
+        for (int member : members) {
+            reachedBy[member] = 0;
+            waiting[member] = true;
         }
     }
 
     /**
      * Returns the number of pairs; empty if counting them would take longer than {@code searches} searches of the whole
-     * overlay.
-     *
-     * @param overlay links between members only
+     * overlay. Links to and from other peers than the members are ignored.
      */
     public static OptionalLong count(Overlay overlay, int[] members, int searches) {
-        UnreachablePairs pairs = new UnreachablePairs(overlay);
-        long maxVisits = (long) searches * members.length;
-        long reachable = 0;
-        // A peer with many links in both directions is most likely to lie in the largest component.
-        int[] order = Arrays.stream(members)
-                .mapToLong(peer -> (long) -Math.min(overlay.degree(peer), pairs.reversed.degree(peer)) << 32 | peer)
-                .sorted()
-                .mapToInt(key -> (int) key)
-                .toArray();
-        for (int member : order) {
-            if (!pairs.counted[member]) {
-                reachable += pairs.reachableAround(member, members.length, maxVisits);
+        class Counter implements Visitor {
+            int common;
+            long missing;
+
+            @Override
+            public void common(int[] peers, int count) {
+                common = count;
             }
-            if (pairs.visits > maxVisits) {
-                return OptionalLong.empty();
+
+            @Override
+            public void source(int source, int[] peers, int count) {
+                missing += members.length - common - count;
             }
         }
-        return OptionalLong.of((long) members.length * members.length - reachable);
+        Counter counter = new Counter();
+        return visit(overlay, members, searches, counter) ? OptionalLong.of(counter.missing) : OptionalLong.empty();
     }
 
-    /** Returns the sum of the numbers of peers, themselves included, that a hub and the peers that it serves reach. */
-    private long reachableAround(int hub, int members, long maxVisits) {
-        int reached = search(hub, reachedBy, hub);
+    /** Passes each member to a visitor once. Returns false if it gives up, as {@link #count} does. */
+    static boolean visit(Overlay overlay, int[] members, int searches, Visitor visitor) {
+        UnreachablePairs pairs = new UnreachablePairs(overlay, members, (long) searches * members.length, visitor);
+        // The first hub usually leaves only a few members to sort.
+        pairs.waitingHubs(members).min().ifPresent(key -> pairs.visitAround((int) key));
+        for (long key : pairs.waitingHubs(members).sorted().toArray()) {
+            if (pairs.waiting[(int) key] && pairs.visitsLeft >= 0) {
+                pairs.visitAround((int) key);
+            }
+        }
+        return pairs.visitsLeft >= 0;
+    }
+
+    /**
+     * Returns the members that are still to be visited, in the low halves of keys. A peer with many links in both directions
+     * has a low key, because it is most likely to lie in the largest component.
+     */
+    private LongStream waitingHubs(int[] ids) {
+        return Arrays.stream(ids)
+                .filter(peer -> waiting[peer])
+                .mapToLong(peer -> (long) -Math.min(overlay.degree(peer), reversed.degree(peer)) << 32 | peer);
+    }
+
+    /** Visits a hub and the peers that its search serves. */
+    private void visitAround(int hub) {
+        int full = searches + 1;
+        int reached = search(hub, reachedBy, full);
+        visitor.common(queue, reached);
         boolean most = 2 * reached > members;
-        long sum = 0;
         int end = 0;
         upstream[end++] = hub;
-        counted[hub] = true;
-        for (int at = 0; at < end && visits <= maxVisits; at++) {
+        waiting[hub] = false;
+        for (int at = 0; at < end && visitsLeft >= 0; at++) {
             int peer = upstream[at];
-            sum += reached + (reachedBy[peer] == hub ? 0 : search(peer, passedBy, hub));
+            visitor.source(peer, queue, reachedBy[peer] == full ? 0 : search(peer, passedBy, full));
             for (int link = reversed.first(peer), last = link + reversed.degree(peer); link < last; link++) {
                 int from = reversed.targets()[link];
-                if (!counted[from] && (most || reachedBy[from] == hub)) {
-                    counted[from] = true;
+                if (waiting[from] && (most || reachedBy[from] == full)) {
+                    waiting[from] = false;
                     upstream[end++] = from;
                 }
             }
         }
-        return sum;
     }
 
-    /** Marks and counts the peers that a source reaches, except those that the hub is already known to reach. */
-    private int search(int source, int[] marks, int hub) {
+    /** Marks, queues and counts the members that a source reaches, except those that a full search has reached. */
+    private int search(int source, int[] marks, int full) {
+        int number = ++searches;
         int end = 0;
         queue[end++] = source;
-        marks[source] = source;
+        marks[source] = number;
         for (int at = 0; at < end; at++) {
             for (int link = overlay.first(queue[at]), last = link + overlay.degree(queue[at]); link < last; link++) {
                 int to = overlay.targets()[link];
-                if (marks[to] != source && reachedBy[to] != hub) {
-                    marks[to] = source;
+                if (reachedBy[to] < full && marks[to] != number) {
+                    marks[to] = number;
                     queue[end++] = to;
                 }
             }
         }
-        visits += end;
+        visitsLeft -= end;
         return end;
     }
 }

@@ -16,6 +16,9 @@ public interface LiveDriver {
         /** Receives the state of the peers at each multiple of the sample interval. */
         void sample(long atMicros, ObservedPeers peers);
 
+        /** Receives the state of the peers at each time of the scenario's {@code PathChecks}. */
+        default void check(long atMicros, ObservedPeers peers) {}
+
         /** Receives the events of the overlay in order. */
         default void happened(OverlayEvent event) {}
 

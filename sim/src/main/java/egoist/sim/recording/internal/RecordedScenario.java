@@ -7,6 +7,7 @@ import static egoist.sim.recording.internal.ScenarioText.some;
 import egoist.protocol.parameter.Durations;
 import egoist.protocol.parameter.Parameters;
 import egoist.sim.report.Numbers;
+import egoist.sim.scenario.internal.PathChecks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -57,6 +58,7 @@ final class RecordedScenario {
         lines.add("warmup: " + Durations.text(warmup));
         lines.add("duration: " + Durations.text(warmup + recording.last().atMicros()));
         lines.add("sample: " + Durations.text(recording.sampleMicros));
+        lines.add(PathChecks.KEY + ": " + Durations.text(recording.sampleMicros));
         if (recording.hasChurn()) {
             lines.add("churn: {model: trace, file: " + sessionFile + ", assign: by-name, begin: "
                     + Durations.text(warmup) + ", crashes: " + Numbers.text(recording.crashShare()) + "}");

@@ -2,12 +2,14 @@ package egoist.sim.live.internal;
 
 import egoist.node.Node;
 import egoist.sim.churn.ChurnEvent;
+import egoist.sim.history.internal.RewiringCounter;
 import egoist.sim.live.cell.internal.CellClock;
 import egoist.sim.live.cell.internal.Moment;
 import egoist.sim.measure.Measured;
 import egoist.sim.realtime.internal.Journals;
 import egoist.sim.realtime.internal.LiveCell;
 import egoist.sim.scenario.Scenario;
+import egoist.sim.scenario.internal.PathChecks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -65,7 +67,7 @@ final class CellNodes implements AutoCloseable {
         return context.clock().nowMicros();
     }
 
-    /** Returns the state at the next multiple of the sample interval or at the end, or null after a timeout. */
+    /** Returns the state at the next sample, at the next check or at the end, or null after a timeout. */
     @Nullable
     Moment nextMoment(long timeoutMillis) throws InterruptedException {
         return moments.poll(timeoutMillis, TimeUnit.MILLISECONDS);
@@ -119,8 +121,12 @@ final class CellNodes implements AutoCloseable {
         if (messages != null) {
             publisher.start();
         }
+        PathChecks checks = PathChecks.of(cell.scenario());
+        CompletableFuture<?> queued = CompletableFuture.completedFuture(true);
         for (long now = 0; now < timing.durationMicros(); ) {
-            now = Math.min(now + timing.sampleMicros(), timing.durationMicros());
+            long sampleAt =
+                    Math.min((now / timing.sampleMicros() + 1) * timing.sampleMicros(), timing.durationMicros());
+            now = Math.min(sampleAt, checks.after(now));
             while (!events.isEmpty() && events.element().atMicros() < now) {
                 happen(events.remove());
             }
@@ -128,7 +134,11 @@ final class CellNodes implements AutoCloseable {
             if (messages != null && now == timing.durationMicros()) {
                 messages.finish();
             }
-            moments.add(capture(now));
+            queued = queued.thenCombine(capture(now, now == sampleAt), (earlier, moment) -> moments.add(moment));
+            // Checks are frequent, so waiting for a busy node at each of them would delay joins and departures.
+            if (now == sampleAt) {
+                queued.get();
+            }
         }
     }
 
@@ -152,16 +162,15 @@ final class CellNodes implements AutoCloseable {
         }
     }
 
-    private Moment capture(long atMicros) throws InterruptedException, ExecutionException {
+    private CompletableFuture<Moment> capture(long atMicros, boolean isSample) {
         List<CompletableFuture<Moment.PeerState>> asked =
                 slots.stream().map(slot -> slot.state(cell.withViews())).toList();
         CellCounters counters = context.counters();
-        Moment.Counts counts = new Moment.Counts(counters.traffic(), counters.messages(), counters.takeRewirings());
-        List<Moment.PeerState> states = new ArrayList<>();
-        for (CompletableFuture<Moment.PeerState> state : asked) {
-            states.add(state.get());
-        }
-        return new Moment(cell, atMicros, states, counts, 0, List.of());
+        Moment.Counts counts = new Moment.Counts(
+                counters.traffic(), counters.messages(), isSample ? counters.takeRewirings() : new RewiringCounter());
+        return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
+                .thenApply(all -> asked.stream().map(CompletableFuture::join).toList())
+                .thenApply(states -> new Moment(cell, atMicros, states, counts, 0, List.of()));
     }
 
     /** Closes all nodes and deletes their data, even if this thread is interrupted. */

@@ -8,6 +8,7 @@ import egoist.sim.live.socket.internal.SocketCell;
 import egoist.sim.realtime.internal.Hosts;
 import egoist.sim.realtime.internal.LiveCell;
 import egoist.sim.realtime.internal.LiveDriver;
+import egoist.sim.scenario.internal.PathChecks;
 import java.io.IOException;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
@@ -73,15 +74,19 @@ public final class RealNodes implements LiveDriver {
         return end.finished(cell.journals().fingerprint(), nodes.measures());
     }
 
-    /** Passes the samples to the watcher, and returns the state at the end, or null if the watcher stops the run. */
+    /** Passes the samples and checks to the watcher, and returns the state at the end, or null if the watcher stops the run. */
     private static @Nullable Moment follow(CellNodes nodes, LiveCell cell, Watcher watcher)
             throws InterruptedException {
         long duration = cell.scenario().timing().durationMicros();
+        PathChecks checks = PathChecks.of(cell.scenario());
         while (watcher.advanced(Math.min(duration, nodes.nowMicros()))) {
             Moment moment = nodes.nextMoment(REPORT_MILLIS);
             nodes.throwFailure();
             if (moment != null && moment.nowMicros() % cell.scenario().timing().sampleMicros() == 0) {
                 watcher.sample(moment.nowMicros(), moment);
+            }
+            if (moment != null && checks.isDue(moment.nowMicros())) {
+                watcher.check(moment.nowMicros(), moment);
             }
             boolean ended = moment != null && moment.nowMicros() == duration;
             if (moment != null && ended) {

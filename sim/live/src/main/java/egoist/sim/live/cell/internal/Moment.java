@@ -87,11 +87,6 @@ public record Moment(
     }
 
     @Override
-    public long refusedRequests() {
-        return counts.rewirings.refusals();
-    }
-
-    @Override
     public Traffic traffic() {
         return counts.traffic;
     }

@@ -127,11 +127,15 @@ final class Collector {
         return (int) Arrays.stream(states).filter(Moment.PeerState::present).count();
     }
 
-    /** Returns the state after the latest step, and begins the next sample's count of rewirings. */
+    /** Returns the state after the latest step. */
     Moment moment(long nowMicros, HostTotals totals) {
         Moment.Counts counts = new Moment.Counts(totals.traffic(), totals.of(Count.DELIVERED), rewirings);
-        rewirings = new RewiringCounter();
         return new Moment(cell, nowMicros, List.of(states), counts, 0, List.of());
+    }
+
+    /** Begins the next sample's count of rewirings. */
+    void beginSample() {
+        rewirings = new RewiringCounter();
     }
 
     /** Returns the measures of the published messages, at the end of the cell. */

@@ -8,6 +8,7 @@ import egoist.sim.realtime.internal.LiveCell;
 import egoist.sim.realtime.internal.LostHostException;
 import egoist.sim.realtime.internal.SocketLoad;
 import egoist.sim.scenario.Scenario;
+import egoist.sim.scenario.internal.PathChecks;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.SocketAddress;
@@ -121,17 +122,18 @@ public final class HostCell implements HostReport.Source, AutoCloseable {
     private void run() {
         try {
             Scenario.Timing timing = host.cell.scenario().timing();
+            PathChecks checks = PathChecks.of(host.cell.scenario());
             Timetable timetable = new Timetable(host.cell, stations);
             Overload overload = new Overload(cpuSeconds());
             for (long now = 0; now < timing.durationMicros(); ) {
                 timetable.postUntil(Math.min(now + LOOKAHEAD_MICROS, timing.durationMicros()));
-                now = Timetable.stepEnd(timing, now);
+                now = Timetable.stepEnd(timing, checks, now);
                 host.clock.sleepUntil(now + 1);
                 checkLoad(overload, now);
                 checkOtherHosts();
                 if (!reports.offer(now < timing.durationMicros() ? host.log.report(now, null) : finish(now))) {
                     throw new RefusalException(
-                            "measuring the samples takes longer than the cell runs; lengthen 'sample'");
+                            "measuring the samples takes longer than the cell runs; lengthen 'sample' and 'path-check'");
                 }
             }
         } catch (InterruptedException e) {

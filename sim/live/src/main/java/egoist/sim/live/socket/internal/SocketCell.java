@@ -6,6 +6,7 @@ import egoist.sim.measure.Measured;
 import egoist.sim.realtime.internal.LiveCell;
 import egoist.sim.realtime.internal.LiveDriver;
 import egoist.sim.scenario.Scenario;
+import egoist.sim.scenario.internal.PathChecks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,7 @@ public final class SocketCell {
             Function<List<HostOutcome>, List<Measured>> distortion)
             throws InterruptedException {
         Scenario.Timing timing = cell.scenario().timing();
+        PathChecks checks = PathChecks.of(cell.scenario());
         Collector collector = new Collector(cell, watcher);
         HostTotals warmup = new HostTotals(List.of());
         double peerSeconds = 0;
@@ -49,7 +51,7 @@ public final class SocketCell {
                 Optional.ofNullable(hosts.get(reports.size()).poll()).ifPresent(reports::add);
             }
             long before = now;
-            now = Timetable.stepEnd(timing, now);
+            now = Timetable.stepEnd(timing, checks, now);
             collector.add(reports);
             HostTotals totals = new HostTotals(reports);
             if (now <= timing.warmupMicros()) {
@@ -59,6 +61,10 @@ public final class SocketCell {
             }
             if (now % timing.sampleMicros() == 0) {
                 watcher.sample(now, collector.moment(now, totals));
+                collector.beginSample();
+            }
+            if (checks.isDue(now)) {
+                watcher.check(now, collector.moment(now, totals));
             }
             if (now == timing.durationMicros()) {
                 List<Measured> measures = new ArrayList<>(distortion.apply(totals.outcomes()));

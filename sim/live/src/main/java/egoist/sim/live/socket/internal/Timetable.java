@@ -7,6 +7,7 @@ import egoist.sim.messages.internal.MessagePlan;
 import egoist.sim.messages.internal.MessageSchedule;
 import egoist.sim.realtime.internal.LiveCell;
 import egoist.sim.scenario.Scenario;
+import egoist.sim.scenario.internal.PathChecks;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Map;
@@ -36,10 +37,11 @@ final class Timetable {
         post(Bootstrap.ID, 0, station -> station.happen(ChurnEvent.Kind.JOIN));
     }
 
-    /** Returns the end of the step that begins at a time. Each host reports after each step, and samples lie between steps. */
-    static long stepEnd(Scenario.Timing timing, long micros) {
+    /** Returns the end of the step that begins at a time. Each host reports after each step, and samples and checks lie between steps. */
+    static long stepEnd(Scenario.Timing timing, PathChecks checks, long micros) {
         long sample = (micros / timing.sampleMicros() + 1) * timing.sampleMicros();
-        return Math.min(micros + STEP_MICROS, Math.min(sample, timing.durationMicros()));
+        return Math.min(
+                Math.min(micros + STEP_MICROS, checks.after(micros)), Math.min(sample, timing.durationMicros()));
     }
 
     /** Schedules all that happens before a time. */

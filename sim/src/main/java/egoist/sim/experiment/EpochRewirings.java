@@ -1,0 +1,65 @@
+package egoist.sim.experiment;
+
+import egoist.protocol.overlay.OverlayEvent;
+import egoist.sim.history.internal.RewiringCounter;
+import egoist.sim.measure.Measured;
+import egoist.sim.scenario.Scenario;
+import java.util.List;
+
+/**
+ * Counts the changes of links after the warm-up. A peer counts as rewired once in each epoch in which it opens a link,
+ * however many samples an epoch has. Epochs are counted from the end of the warm-up.
+ */
+final class EpochRewirings {
+    private final long warmupMicros;
+    private final long endMicros;
+    private final long epochMicros;
+
+    /** For each peer, the end of the last epoch in which it opened a link. */
+    private final long[] countedUntilMicros;
+
+    private long rewired;
+    private long links;
+    private long refusals;
+
+    EpochRewirings(int peers, Scenario.Timing timing, long epochMicros) {
+        this.warmupMicros = timing.warmupMicros();
+        this.endMicros = timing.durationMicros();
+        this.epochMicros = epochMicros;
+        this.countedUntilMicros = new long[peers];
+    }
+
+    void add(OverlayEvent event) {
+        long at = event.timeMicros();
+        if (at < warmupMicros || at >= endMicros) {
+            return;
+        }
+        if (event.kind() == OverlayEvent.Kind.REFUSE) {
+            refusals++;
+        } else if (event.kind() == OverlayEvent.Kind.OPEN) {
+            links++;
+            if (at >= countedUntilMicros[event.peer()]) {
+                countedUntilMicros[event.peer()] = at - (at - warmupMicros) % epochMicros + epochMicros;
+                rewired++;
+            }
+        }
+    }
+
+    /** Returns the rewired peers per epoch. A last part of an epoch is scaled up, but not beyond the number of peers. */
+    double peers() {
+        return Math.min(countedUntilMicros.length, rewired / epochs());
+    }
+
+    /** Returns the new links per epoch. */
+    double links() {
+        return links / epochs();
+    }
+
+    List<Measured> refused() {
+        return RewiringCounter.refused(refusals, epochs());
+    }
+
+    private double epochs() {
+        return (double) (endMicros - warmupMicros) / epochMicros;
+    }
+}

@@ -1,0 +1,124 @@
+package egoist.sim.experiment;
+
+import egoist.protocol.metric.PathAlgebra;
+import egoist.protocol.overlay.Overlay;
+import egoist.sim.engine.internal.ObservedPeers;
+import egoist.sim.group.internal.Membership;
+import egoist.sim.measure.OverlayCosts;
+import egoist.sim.measure.SampledCosts;
+import egoist.sim.measure.internal.MissingPaths;
+import egoist.sim.measure.internal.TargetWeights;
+import egoist.sim.scenario.Scenario;
+import egoist.sim.scenario.internal.PathChecks;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the missing paths of a running cell at each of its {@link PathChecks}. Most outages last seconds, so samples would
+ * miss them or count them for a whole minute.
+ *
+ * <p>Usually the components of the overlay give all missing paths. They do not if relays are limited or peers misbehave.
+ * Then each check searches from some of the peers, which take turns.
+ */
+final class PathChecker {
+    /** A check gives up on the components of a large overlay after the time of this many searches. */
+    private static final int MAX_SEARCHES = 16;
+
+    /** If peers take turns, this many checks search from at least as many of them as a sample does. */
+    private static final int CHECKS_PER_SAMPLE = 60;
+
+    /** A check searches from about this many peers even in a small overlay, where that is cheap. */
+    private static final int MIN_SOURCES = 8;
+
+    private final PathChecks times;
+    private final PathAlgebra algebra;
+    private final int @Nullable [] @Nullable [] weights;
+    private final long penalty;
+    private final int groups;
+    private final TargetWeights targets;
+    private final int searches;
+    private final long sources;
+    private int[] present = {};
+
+    /** The result of the last check, if it came from the components. It holds until the overlay changes. */
+    private @Nullable MissingPaths exact;
+
+    PathChecker(
+            Scenario scenario, Cell cell, Membership membership, int @Nullable [] @Nullable [] weights, long penalty) {
+        int peers = cell.peers();
+        int[] groupOf = new int[peers];
+        Arrays.setAll(groupOf, peer -> membership.isEmpty() ? 0 : membership.of(peer));
+        boolean large = scenario.sampled(peers);
+        this.times = PathChecks.of(scenario);
+        this.algebra = scenario.metric(cell.metric()).made().algebra();
+        this.weights = weights;
+        this.penalty = penalty;
+        this.groups = Math.max(1, membership.groups().size());
+        this.targets = new TargetWeights(weights, groupOf, groups);
+        this.searches = large ? MAX_SEARCHES : peers;
+        long perCheck = 1 + (large ? scenario.game().sources() : peers) / Math.min(CHECKS_PER_SAMPLE, times.count());
+        this.sources = large ? perCheck : Math.max(MIN_SOURCES, perCheck);
+    }
+
+    PathChecks times() {
+        return times;
+    }
+
+    int groups() {
+        return groups;
+    }
+
+    /**
+     * Reads the peers for a check, and returns those that are online.
+     *
+     * @param anyPath whether every path over the links counts
+     */
+    int[] read(ObservedPeers running, boolean anyPath) {
+        Overlay links = running.linksIfChanged();
+        if (links != null) {
+            present = running.presentIds();
+            targets.setPresent(present);
+            exact = anyPath && present.length > 1 ? targets.missingIn(links, searches) : null;
+        }
+        return present;
+    }
+
+    /** Adds the missing paths of all peers that were read, or returns false if the components have not given them. */
+    boolean addAll(MissingPaths sums) {
+        if (exact != null) {
+            sums.add(exact, 1.0 / present.length);
+        }
+        return exact != null;
+    }
+
+    /** Adds the missing paths of the peers whose turn it is at a check, and returns their costs. */
+    OverlayCosts addSome(MissingPaths sums, long check, Overlay now, SampledCosts.Paths paths) {
+        Turn turn = Turn.of(present, sources, check);
+        MissingPaths found = new MissingPaths(groups);
+        SampledCosts.Paths reader =
+                (source, costs) -> targets.addTo(found, source, target -> costs[target] != algebra.unreachable());
+        OverlayCosts costs = new SampledCosts(present, algebra, weights, penalty, () -> 1, () -> false)
+                .of(now, () -> paths, turn.sources(), reader);
+        sums.add(found, turn.weight());
+        return Objects.requireNonNull(costs);
+    }
+
+    /**
+     * The peers from which one check searches.
+     *
+     * @param weight the share of the online peers that each of them represents
+     */
+    @SuppressWarnings("ArrayRecordComponent")
+    record Turn(int[] sources, double weight) {
+        /** Returns at most {@code count} evenly spaced peers. Successive checks cover all peers equally often. */
+        static Turn of(int[] present, long count, long check) {
+            int stride = (int) ((present.length + count - 1) / count);
+            int[] sources = IntStream.iterate((int) (check % stride), at -> at < present.length, at -> at + stride)
+                    .map(at -> present[at])
+                    .toArray();
+            return new Turn(sources, (double) stride / present.length);
+        }
+    }
+}

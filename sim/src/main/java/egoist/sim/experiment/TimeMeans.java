@@ -1,0 +1,45 @@
+package egoist.sim.experiment;
+
+import egoist.sim.measure.internal.MissingPaths;
+import egoist.sim.result.ResultColumn;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.ToDoubleFunction;
+
+/** Combines the lengths of paths, which are sampled, with the shares of missing paths, which are means over time. */
+final class TimeMeans {
+    private TimeMeans() {}
+
+    /** Replaces the share of missing paths in the figures of a run's samples, unless no check had two peers. */
+    static void correct(Map<ResultColumn, Double> figures, MissingPaths missing) {
+        ToDoubleFunction<ResultColumn> sampled = column -> Objects.requireNonNull(figures.get(column));
+        double sampledShare = sampled.applyAsDouble(ResultColumn.UNREACHABLE_SHARE);
+        if (Double.isNaN(missing.share()) || missing.share() + sampledShare == 0) {
+            return;
+        }
+        double penalty = sampled.applyAsDouble(ResultColumn.PENALTY);
+        double paths = sampled.applyAsDouble(ResultColumn.PATH_COST);
+        double cost = cost(paths, penalty, missing.weighted(), sampled.applyAsDouble(ResultColumn.COST));
+        double penalties = penalty * missing.weighted();
+        double efficiency = sampled.applyAsDouble(ResultColumn.EFFICIENCY);
+        figures.put(ResultColumn.COST, cost);
+        figures.put(ResultColumn.PENALTY_SHARE, penalties == 0 ? 0 : penalties / cost);
+        figures.put(ResultColumn.UNREACHABLE_SHARE, missing.share());
+        figures.put(ResultColumn.EFFICIENCY, efficiency(efficiency, sampledShare, missing.share()));
+    }
+
+    /**
+     * Returns the cost if a weighted share of the paths is missing. If the samples have measured no path, then paths count
+     * as free beside the penalty. If they have no cost either, it stays unknown.
+     */
+    static double cost(double paths, double penalty, double missing, double sampledCost) {
+        return Double.isNaN(sampledCost) || Double.isNaN(missing)
+                ? sampledCost
+                : (Double.isNaN(paths) ? 0 : paths) * (1 - missing) + penalty * missing;
+    }
+
+    /** Converts an efficiency, in which a missing path counts 0, from one share of missing paths to another. */
+    static double efficiency(double sampled, double sampledShare, double share) {
+        return sampled == 0 ? 0 : sampled * (1 - share) / (1 - sampledShare);
+    }
+}

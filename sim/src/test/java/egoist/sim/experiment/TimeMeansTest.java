@@ -1,0 +1,188 @@
+package egoist.sim.experiment;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.protocol.overlay.Overlay;
+import egoist.sim.Effort;
+import egoist.sim.engine.Simulator;
+import egoist.sim.game.EpochSample;
+import egoist.sim.measure.Measured;
+import egoist.sim.result.ResultColumn;
+import egoist.sim.result.RunSamples;
+import egoist.sim.scenario.ScenarioReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A missing path counts for as long as it is missing, whenever the samples fall. */
+class TimeMeansTest {
+    /** Neither end of the measured time is a multiple of a sample. */
+    private static final String CHURN = """
+            mode: protocol
+            peers: 20
+            k: 4
+            seeds: 1
+            policies: [k-closest]
+            warmup: 130s
+            duration: 730s
+            churn: {model: exponential, session: 5m, absence: 30s, crashes: 0.5}
+            """;
+
+    /** The means that are counted or checked, and so are equal whatever the samples. */
+    private static final List<String> EXACT = List.of(
+            "unreachable-share",
+            "rewired",
+            "links",
+            "undelivered-share",
+            "refused-requests",
+            "unreachable-to-share",
+            "liars-cost-to-honest",
+            "others-cost-to-honest");
+
+    /** The means that include the sampled lengths of paths or numbers of peers. */
+    private static final List<String> SAMPLED = List.of(
+            "cost", "path-cost", "penalty-share", "efficiency", "routed-efficiency-per-ms", "bits", "directed-links");
+
+    private static final double TOLERANCE = 0.1;
+
+    @TempDir
+    Path folder;
+
+    static Stream<String> variants() {
+        return Stream.of(
+                "policies=best-response",
+                "policies=best-response-both-ways; protocol.defaults=node",
+                "protocol.view=partial",
+                "protocol.view=partial; policies=bounded-best-response; game.exact-up-to=2",
+                "protocol.view=partial; policies=close-random; network.loss=0.05",
+                "policies=quorum-mesh",
+                "misbehaviour={share: 0.2, relay: false}",
+                "preferences=zipf; groups.few={count: 5, policy: close-random}",
+                "metric=load; faults={fault: partition, peers: 0-5, from: 200s, until: 290s}");
+    }
+
+    @ParameterizedTest
+    @MethodSource("variants")
+    void noMeanDependsOnTheSamples(String variant) {
+        for (int seed = 1; seed <= Effort.cases(1, 5); seed++) {
+            Replication rare = run(CHURN, variant + "; sample=60s; seed=" + seed);
+            Replication often = run(CHURN, variant + "; sample=7s; seed=" + seed);
+            assertEquals(often.traceHash(), rare.traceHash());
+            assertEquals(often.groups(), rare.groups());
+            assertEquals(messages(often), messages(rare));
+            assertTrue(rare.value(ResultColumn.UNREACHABLE_SHARE) > 0);
+            EXACT.forEach(name -> assertEquals(value(often, name), value(rare, name), name));
+            SAMPLED.forEach(
+                    name -> assertEquals(value(often, name), value(rare, name), TOLERANCE * value(often, name), name));
+        }
+    }
+
+    /** Of the five other peers in a line, two and three are cut off from each other while the third is away. */
+    @ParameterizedTest
+    @CsvSource({"full, 125, 150", "full, 175, 185", "partial, 125, 150", "partial, 175, 185"})
+    void anOutageCountsByItsLength(String view, int fromSeconds, int untilSeconds) throws IOException {
+        Files.writeString(folder.resolve("links.csv"), "from,to\n0,1\n1,2\n2,3\n3,4\n4,5\n");
+        // The two peers on the left leave too, which ends the outage without any repair.
+        Files.writeString(
+                folder.resolve("sessions.csv"),
+                "node,up_s,down_s\n0,0,%d\n1,0,%<d\n2,0,%d\n3,0,999\n4,0,999\n5,0,999\n"
+                        .formatted(untilSeconds, fromSeconds));
+        Replication run = run("""
+                mode: protocol
+                peers: 6
+                k: 2
+                seeds: 1
+                policies: [{policy: wirings, file: links.csv, links: both-ways}]
+                penalty: 1000
+                warmup: 120s
+                duration: 320s
+                churn: {model: trace, file: sessions.csv, assign: by-name, crashes: 1}
+                """, "protocol.view=" + view);
+        double share = 12.0 / 20 * (untilSeconds - fromSeconds) / 200;
+        assertEquals(share, run.value(ResultColumn.UNREACHABLE_SHARE), 1e-12);
+        assertEquals(
+                1000 * share + run.value(ResultColumn.PATH_COST) * (1 - share), run.value(ResultColumn.COST), 1e-9);
+    }
+
+    /** Samples find the missing paths by shortest paths in the whole overlay, and share no code with the checks. */
+    @ParameterizedTest
+    @MethodSource("variants")
+    @Tag("slow")
+    void theMeansAreThoseOfTenSamplesEachSecond(String variant) {
+        Replication run = run(CHURN, variant);
+        List<EpochSample> dense =
+                run(CHURN, variant + "; sample=100ms").samples().subList(1300, 7300);
+        double share = RunSamples.mean(dense, sample -> sample.costs().unreachableShare());
+        double cost = RunSamples.mean(dense, sample -> sample.costs().mean()) / 1000;
+        // One check of a single newcomer is worth 2 / 20 / 600 of the share.
+        assertEquals(share, run.value(ResultColumn.UNREACHABLE_SHARE), TOLERANCE * share + 3 * 2.0 / 20 / 600);
+        assertEquals(cost, run.value(ResultColumn.COST), TOLERANCE * cost);
+    }
+
+    @ParameterizedTest
+    @MethodSource("variants")
+    void theCheckedLinksAreThoseOfTheOverlay(String variant) {
+        Grid grid = grid(CHURN, variant.replaceAll("groups.*", "k=2"));
+        Cell cell = grid.cells().get(0);
+        Worlds.Shared world = new Worlds(grid, grid.cells()).of(cell);
+        try (Simulator simulator = new Simulator(
+                CellSettings.of(grid.scenario(cell), cell, world, 1).actual())) {
+            Set<List<Integer>> checked = Set.of();
+            for (long now = 0; now < 300_000_000; now += 70_000) {
+                simulator.run(now);
+                Overlay changed = simulator.linksIfChanged();
+                checked = changed == null ? checked : links(changed, simulator);
+                assertEquals(links(simulator.overlay(), simulator), checked, "at " + now);
+            }
+        }
+    }
+
+    private static Set<List<Integer>> links(Overlay overlay, Simulator simulator) {
+        Set<List<Integer>> links = new HashSet<>();
+        for (int from : simulator.presentIds()) {
+            links.add(List.of(from));
+            Arrays.stream(overlay.targets(), overlay.first(from), overlay.first(from) + overlay.degree(from))
+                    .filter(simulator::present)
+                    .forEach(to -> links.add(List.of(from, to)));
+        }
+        return links;
+    }
+
+    private static List<Long> messages(Replication run) {
+        return run.traffic().stream().map(KindTraffic::messages).toList();
+    }
+
+    /** Returns a figure, or the sum of a measure's values. */
+    private static double value(Replication run, String name) {
+        return ResultColumn.ALL.stream()
+                .filter(column -> column.isCalled(name))
+                .mapToDouble(run::value)
+                .findAny()
+                .orElse(run.measures().stream()
+                        .filter(each -> each.name().equals(name))
+                        .mapToDouble(Measured::value)
+                        .sum());
+    }
+
+    private Grid grid(String text, String overrides) {
+        return Grid.of(new ScenarioReader()
+                .readSweep(folder.resolve("s.yaml"), text, List.of(overrides.split("; ")), folder)
+                .orThrow());
+    }
+
+    private Replication run(String text, String overrides) {
+        Grid grid = grid(text, overrides);
+        return new Experiment(grid, grid.cells()).run(grid.cells().get(0), () -> false);
+    }
+}
