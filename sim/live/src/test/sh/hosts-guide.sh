@@ -6,9 +6,9 @@
 # Prints the block of the guide's section that contains a text, without its prompts.
 guide_block() { # TEXT
   awk -v wanted="$1" '
-    /^## / { section = /several machines/ }
+    /^##+ / { section = /on several machines/ }
     section && /^```/ { if (code && index(text, wanted)) { printf "%s", text; exit } code = !code; text = ""; next }
-    { sub(/^each\$ /, ""); text = text $0 "\n" }' "${project}/sim/docs/to-real-machines.md" | grep . || echo false
+    { sub(/^each\$ /, ""); text = text $0 "\n" }' "${project}/sim/docs/large-studies.md" | grep . || echo false
 }
 
 # Runs a command in a machine's home. Each command in a network namespace has its own mounts, so the real files are untouched.
