@@ -17,21 +17,7 @@ import java.util.List;
  * factor depends on the regions and the city pair, and for some peer pairs includes a detour in one or both directions.
  * Memory is linear in n, up to {@link LatencyModels#MAX_PEERS} peers.
  *
- * <p>Measured on 500 peers with the default settings, seeds 1 to 3, beside the PlanetLab (490 nodes) and WonderNetwork (242
- * cities) matrices, round trips in milliseconds:
- *
- * <table>
- *   <caption>The generated network compared with measured ones</caption>
- *   <tr><th></th><th>this model</th><th>PlanetLab</th><th>WonderNetwork</th></tr>
- *   <tr><td>1st percentile</td><td>9</td><td>6</td><td>9</td></tr>
- *   <tr><td>lower quartile</td><td>76 to 83</td><td>59</td><td>77</td></tr>
- *   <tr><td>median</td><td>138 to 145</td><td>135</td><td>143</td></tr>
- *   <tr><td>upper quartile</td><td>191 to 198</td><td>202</td><td>217</td></tr>
- *   <tr><td>99th percentile</td><td>354 to 381</td><td>413</td><td>442</td></tr>
- *   <tr><td>triples with a shorter detour</td><td>4.6 %</td><td>5.8 %</td><td>5.8 %</td></tr>
- *   <tr><td>gain of those detours, median and 90th percentile</td><td>1.07, 1.30</td><td>1.06, 1.34</td><td>1.06, 1.34</td></tr>
- *   <tr><td>pairs differing by more than 10 % by direction</td><td>5.6 %</td><td>0</td><td>6.7 %</td></tr>
- * </table>
+ * <p>{@code scenarios/findings/validation.md} compares these delays with measured ones.
  */
 final class GeographicLatency implements LatencyModel {
     static final List<Parameter> PARAMETERS = List.of(

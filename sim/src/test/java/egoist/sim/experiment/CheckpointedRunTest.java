@@ -133,6 +133,7 @@ class CheckpointedRunTest {
         assertNotNull(actual);
         assertEquals(expected.traceHash(), actual.traceHash());
         assertEquals(expected.figures(), actual.figures());
+        assertEquals(expected.groups(), actual.groups());
         assertEquals(expected.traffic(), actual.traffic());
         assertEquals(expected.measures(), actual.measures());
         assertEquals(Arrays.asList(expected.wirings()), Arrays.asList(actual.wirings()));
@@ -166,6 +167,8 @@ class CheckpointedRunTest {
     @ValueSource(
             strings = {
                 "peers: 20, policies: [best-response]",
+                "peers: 20, policies: [k-closest], preferences: zipf, groups.few: {count: 5}",
+                "peers: 20, policies: [quorum-mesh]",
                 "peers: 20, policies: [best-response], messages: {rate: 1}, faults: [{fault: partition, peers: 20%, from: 9s, until: 20s}]",
                 "peers: 100, policies: [bounded-best-response], protocol.view: partial"
             })

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -88,31 +89,37 @@ class TimeMeansTest {
         }
     }
 
-    /** Of the five other peers in a line, two and three are cut off from each other while the third is away. */
+    /** One of six peers is behind a partition for the whole of its session. A sample meets only the second session. */
     @ParameterizedTest
     @CsvSource({"full, 125, 150", "full, 175, 185", "partial, 125, 150", "partial, 175, 185"})
     void anOutageCountsByItsLength(String view, int fromSeconds, int untilSeconds) throws IOException {
-        Files.writeString(folder.resolve("links.csv"), "from,to\n0,1\n1,2\n2,3\n3,4\n4,5\n");
-        // The two peers on the left leave too, which ends the outage without any repair.
         Files.writeString(
                 folder.resolve("sessions.csv"),
-                "node,up_s,down_s\n0,0,%d\n1,0,%<d\n2,0,%d\n3,0,999\n4,0,999\n5,0,999\n"
-                        .formatted(untilSeconds, fromSeconds));
+                "node,up_s,down_s\n0,0,999\n5," + fromSeconds + "," + untilSeconds + "\n");
         Replication run = run("""
                 mode: protocol
                 peers: 6
-                k: 2
+                k: 4
                 seeds: 1
-                policies: [{policy: wirings, file: links.csv, links: both-ways}]
+                policies: [k-closest]
                 penalty: 1000
                 warmup: 120s
                 duration: 320s
+                groups: {stable: {names: 0-4}}
+                faults: {fault: partition, peers: "5"}
                 churn: {model: trace, file: sessions.csv, assign: by-name, crashes: 1}
                 """, "protocol.view=" + view);
-        double share = 12.0 / 20 * (untilSeconds - fromSeconds) / 200;
-        assertEquals(share, run.value(ResultColumn.UNREACHABLE_SHARE), 1e-12);
+        double part = (untilSeconds - fromSeconds) / 200.0;
+        assertMissing(10.0 / 30 * part, run.figures());
+        // Meanwhile the stable peers miss one target of five, and are five sixths of all sources.
+        assertMissing(part / 6 / (1 - part / 6), run.groups().get(0).figures());
+        assertEquals(1, run.groups().get(1).figures().get(ResultColumn.UNREACHABLE_SHARE));
+    }
+
+    private static void assertMissing(double share, Map<ResultColumn, Double> figures) {
+        assertEquals(share, figures.get(ResultColumn.UNREACHABLE_SHARE), 1e-12);
         assertEquals(
-                1000 * share + run.value(ResultColumn.PATH_COST) * (1 - share), run.value(ResultColumn.COST), 1e-9);
+                1000 * share + figures.get(ResultColumn.PATH_COST) * (1 - share), figures.get(ResultColumn.COST), 1e-9);
     }
 
     /** Samples find the missing paths by shortest paths in the whole overlay, and share no code with the checks. */

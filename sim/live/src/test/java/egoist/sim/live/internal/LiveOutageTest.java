@@ -1,0 +1,59 @@
+package egoist.sim.live.internal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The last peer is behind a partition for its whole session, which lies between two samples. */
+@Timeout(600)
+@Tag("slow")
+class LiveOutageTest {
+    @TempDir
+    Path folder;
+
+    /** Of two peers, neither ever has a path, however late the machine starts them. */
+    @ParameterizedTest
+    @ValueSource(strings = {"full", "partial"})
+    void theChecksSeeWhatNoSampleSees(String view) throws IOException {
+        assertEquals(1, run(view, 2).rows("runs.csv", "live").get(0).number("unreachable_share"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"full", "partial"})
+    @Tag("live")
+    void anOutageCountsByItsLengthAsInTheSimulation(String view) throws IOException {
+        Study study = run(view, 4);
+        double perSecond = 6.0 / 12 / 8;
+        assertEquals(6 * perSecond, study.rows("runs.csv", "protocol").get(0).number("unreachable_share"), 1e-9);
+        assertEquals(
+                6 * perSecond, study.rows("runs.csv", "live").get(0).number("unreachable_share"), 0.15 * perSecond);
+    }
+
+    private Study run(String view, int peers) throws IOException {
+        Files.writeString(folder.resolve("sessions.csv"), "node,up_s,down_s\n0,0,99\n" + (peers - 1) + ",7,13\n");
+        Study study = Study.in(folder, """
+                mode: [protocol, live]
+                protocol: {view: %s, boot-delay: 100ms, epoch: 1s}
+                peers: %d
+                k: %d
+                seeds: 1
+                policies: k-closest
+                join-over: 200ms
+                warmup: 6s
+                duration: 14s
+                sample: 7s
+                path-check: 100ms
+                faults: {fault: partition, peers: "%d"}
+                churn: {model: trace, file: sessions.csv, assign: by-name, crashes: 1}
+                """.formatted(view, peers, peers / 2, peers - 1));
+        study.run(0, "--quiet");
+        return study;
+    }
+}
