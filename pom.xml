@@ -707,7 +707,7 @@
               </execution>
             </executions>
           </plugin>
-          <plugin><!-- sets "supported" to the source files to which the page of supported types links -->
+          <plugin><!-- sets "supported" to the source files of the supported types -->
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
             <version>3.1.0</version>
@@ -720,11 +720,12 @@
                 </goals>
                 <configuration>
                   <target>
-                    <loadfile property="supported" srcFile="${maven.multiModuleProjectDirectory}/protocol/docs/java-api.md">
+                    <loadfile property="supported" srcFile="${maven.multiModuleProjectDirectory}/protocol/docs/supported-types.txt">
                       <filterchain>
                         <tokenfilter delimOutput=",">
-                          <stringtokenizer delims="()"/>
-                          <containsregex pattern=".*/java/(egoist/.*\.java)" replace="\1"/>
+                          <containsregex pattern="^egoist\."/>
+                          <replacestring from="." to="/"/>
+                          <replaceregex pattern="$" replace=".java"/>
                         </tokenfilter>
                         <replaceregex pattern=",$" replace=""/>
                       </filterchain>

@@ -25,10 +25,11 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SupportedTypesTest {
     private static final Path ROOT = Path.of("..");
-    private static final String PAGE = "protocol/docs/java-api.md";
+    private static final String LIST = "protocol/docs/supported-types.txt";
     private static final List<String> MODULES =
             List.of("protocol", "protocol/common", "sim", "sim/spark", "sim/live", "node", "benchmarks");
     private static final Pattern SOURCE_FILE = Pattern.compile("/java/(egoist/[\\w/]+)\\.java");
+    private static final Pattern LISTED_TYPE = Pattern.compile("(?m)^(?!#)(.+)$");
     private static final Pattern IMPORT = Pattern.compile("import (egoist[a-z.]*\\.[A-Z]\\w*)");
 
     /** The source of each public type outside the packages named {@code internal}, by qualified name. */
@@ -38,7 +39,7 @@ class SupportedTypesTest {
 
     @BeforeAll
     void read() throws IOException {
-        supported = types(SOURCE_FILE, Files.readString(ROOT.resolve(PAGE)));
+        supported = types(LISTED_TYPE, Files.readString(ROOT.resolve(LIST)));
         for (String module : MODULES) {
             for (Path file : javaFiles(module + "/src/main/java")) {
                 String source = Files.readString(file);
@@ -58,7 +59,7 @@ class SupportedTypesTest {
         ReleasedList.of("types.txt", unlisted)
                 .assertNoMore(
                         unlisted,
-                        "move them to a package named internal, or list them in " + PAGE + " if users need them");
+                        "move them to a package named internal, or list them in " + LIST + " if users need them");
     }
 
     @Test
