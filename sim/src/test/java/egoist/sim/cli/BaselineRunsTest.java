@@ -136,7 +136,7 @@ class BaselineRunsTest {
         assertEquals(gains[0], gains[1], 0.05);
     }
 
-    /** The CPU times are those in {@code benchmarks/README.md}. */
+    /** The CPU times were measured for the whole process, with JDK 17 on a virtual AMD EPYC. */
     @ParameterizedTest
     @CsvSource({"kademlia-pns, 14", "mercury, 17"})
     void theEstimateOfALargeGameIsWithinAFactorOfTwo(String policy, double measuredSeconds) throws IOException {
