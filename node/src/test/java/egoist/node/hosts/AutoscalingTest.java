@@ -18,7 +18,10 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Six nodes share one configuration and one seed name, while thirty workers come and are killed. All timers are the defaults. */
+/**
+ * Six nodes share one configuration and one seed name, while thirty workers come and are killed. All timers are the
+ * defaults. The workers share 15 addresses, or as many as {@code -Degoist.workers.addresses} says.
+ */
 @Tag("live")
 class AutoscalingTest {
     private static final int NODES = 6;

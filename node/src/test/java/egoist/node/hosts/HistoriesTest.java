@@ -18,7 +18,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks on real nodes that an overlay which can be connected is connected two epochs after any {@link History}. */
+/**
+ * Checks on real nodes, with their default timers, that an overlay which can be connected is connected two epochs after
+ * any {@link History}. All pairs must then have a path of links and get each other's messages. A TCP and a UDP service
+ * must answer between all pairs that can connect, directly or through an open relay.
+ */
 @Tag("live")
 class HistoriesTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

@@ -14,6 +14,12 @@ import java.util.stream.IntStream;
 /**
  * A random history of a small overlay, after which its members can still be connected. The members are numbered from 1.
  * The <em>founders</em> have met when the history begins, and the others join during it.
+ *
+ * <p>A seed draws two to six members, their kind of links, their relays, and a minute of joins, restarts, pauses and
+ * cuts. A cut lies between two members or two sites, in one direction or both. It stops all packets, TCP, UDP or only
+ * new connections, and may remain. Before that minute, two members swap addresses, one is reinstalled, a stranger gets
+ * one's address, or all restart with losses that are months old. Most histories join through a host name with several
+ * addresses.
  */
 final class History {
     static final int SECONDS = 60;
