@@ -33,8 +33,6 @@ final class LargeGameModel {
     /** The size at which the times below were measured. */
     private static final double PEERS = 10_000;
 
-    private static final double LINKS = 4;
-
     /** Work that jumps about in memory slows with size, as the caches hold less of it: by n to this power. */
     private static final double CACHE_POWER = 0.22;
 
@@ -42,17 +40,15 @@ final class LargeGameModel {
     private static final double START_SECONDS = 5;
 
     /** Generating a peer and its first links, and writing them to the result files. */
-    private static final double PEER_SECONDS = 25e-6;
+    private static final double PEER_SECONDS = 150e-6;
 
-    /** A shortest-path search, per peer. */
-    private static final double SEARCH_SECONDS = 0.12e-6;
-
-    /** The number of searches in an epoch whose cost is not reported. */
-    private static final int EARLY_SOURCES = 8;
+    /** A shortest-path search, per link. */
+    private static final double SEARCH_SECONDS = 30e-9;
 
     private static final double SHORTLIST_SECONDS = 5e-6;
-    private static final double BOUNDED_SECONDS = 10e-6;
-    private static final double BOUNDED_READS = 64 * 40;
+
+    /** Reading one distance in a bounded decision. */
+    private static final double READ_SECONDS = 4e-9;
 
     /** A decision that reads a row of costs but searches no paths. */
     private static final double ROW_SECONDS = 2e-3;
@@ -93,9 +89,6 @@ final class LargeGameModel {
     /** The greatest number of directed links of a peer that opens them. */
     private final int widest;
 
-    /** The number of searches that measure the groups at the end. */
-    private final double groupSearches;
-
     private final boolean honest;
     private final List<Part> parts;
     /** The peers' work in the game that provides the first links; empty if there is none. */
@@ -109,13 +102,7 @@ final class LargeGameModel {
      * @param joins whether the peers decide among all others in the first epoch, even if {@code constant} is set
      * @param decision the work of a decision among all peers
      */
-    private record Part(
-            WiringPolicy policy,
-            double share,
-            boolean constant,
-            boolean joins,
-            Decision decision,
-            double structureSeconds) {
+    private record Part(WiringPolicy policy, double share, boolean constant, boolean joins, Decision decision) {
         /** Returns the rule by which the peers decide on shared vectors, or null if they do not. */
         @Nullable
         LandmarkRule sharedVectors() {
@@ -145,12 +132,6 @@ final class LargeGameModel {
                 .mapToInt(each -> directedLinks(each, cell.peers()))
                 .max()
                 .orElse(0);
-        this.groupSearches = scenario.groups().isEmpty()
-                ? 0
-                : shares.stream()
-                        .mapToDouble(each -> Math.min(
-                                each.share() * cell.peers(), scenario.game().sources()))
-                        .sum();
         String start = game.predecessorName(parts.stream().map(Part::policy).toList());
         this.before = start.isEmpty()
                 ? List.of()
@@ -192,13 +173,7 @@ final class LargeGameModel {
                     PolicyProfile.orOwn(each.policy().selection().name());
             Decision decision =
                     profile.decision() == Decision.EXACT && game.filter() > 0 ? Decision.SAMPLED : profile.decision();
-            parts.add(new Part(
-                    policy,
-                    each.share(),
-                    plan.constantTime(policy),
-                    plan.grows(),
-                    decision,
-                    profile.structureSeconds()));
+            parts.add(new Part(policy, each.share(), plan.constantTime(policy), plan.grows(), decision));
         }
         return parts;
     }
@@ -210,20 +185,18 @@ final class LargeGameModel {
 
     double seconds() {
         int epochs = epochs(game, parts);
-        int reported = Math.min(epochs, game.measureEpochs());
-        double searches = (double) (epochs - reported) * EARLY_SOURCES + reported * Math.min(peers, game.sources());
-        searches += groupSearches;
+        double searches = (double) Math.min(epochs, game.measureEpochs()) * Math.min(peers, game.sources());
         double work = 0;
         for (Part part : parts) {
             if (part.constant && ForwardingPolicy.unwrap(part.policy) instanceof BlockScoring scoring) {
                 searches += (double) epochs * scoring.blocks();
             }
-            work += part.share * turnSeconds(part, epochs) + part.structureSeconds;
+            work += part.share * turnSeconds(part, epochs);
         }
         for (Part part : before) {
             work += part.share * turnSeconds(part, epochs(game.ofPredecessor(), before));
         }
-        double perPeer = PEER_SECONDS + slowdown() * (searches * SEARCH_SECONDS * links / LINKS + work);
+        double perPeer = PEER_SECONDS + slowdown() * (searches * SEARCH_SECONDS * links + work);
         return START_SECONDS * Math.min(1, peers / PEERS) + peers * perPeer;
     }
 
@@ -244,10 +217,7 @@ final class LargeGameModel {
             return amongAllSeconds(part.decision, epochs);
         }
         LandmarkRule rule = part.sharedVectors();
-        // The landmark routes at the end take about as long as two epochs.
-        double seconds = rule == null
-                ? epochs * SHORTLIST_SECONDS
-                : (epochs + 2) * BOUNDED_SECONDS * reads(rule) / BOUNDED_READS;
+        double seconds = epochs * (rule == null ? SHORTLIST_SECONDS : READ_SECONDS * reads(rule));
         return seconds + (part.joins ? amongAllSeconds(part.decision, 1) : 0);
     }
 

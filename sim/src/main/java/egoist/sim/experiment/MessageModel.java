@@ -15,10 +15,9 @@ final class MessageModel {
     /** Notices are batched, so there are at most this many on a link in a second. */
     private static final double NOTICES_PER_SECOND = 10;
 
-    /** Without repair, the CPU time for one copy of a piece or a chunk, and the copies that a direct rule sends. */
+    /** Without repair, the CPU time for one copy of a piece or a chunk. */
     private static final double COPY_SECONDS = 7e-7;
 
-    private static final double DIRECT_COPIES = 1.5;
     private static final double BYTES_PER_PIECE = 60;
 
     private static final double BYTES_PER_PEER = 2_000;
@@ -60,12 +59,12 @@ final class MessageModel {
                 .map(load -> new MessageModel(grid, cell, load));
     }
 
-    /** A rule that knows the overlay is assumed to send one copy, and any other to flood. */
+    /** A rule that knows the overlay or sends directly is assumed to send one copy, and any other to flood. */
     private double classSeconds() {
         double chunks = Math.ceil((double) load.bytes() / ForwardingRule.CHUNK_BYTES);
         if (!load.repair()) {
             Pieces cut = load.rule().pieces();
-            double copies = load.rule().needsOverlay() ? 1 : cut != null && cut.direct() ? DIRECT_COPIES : links;
+            double copies = load.rule().needsOverlay() || (cut != null && cut.direct()) ? 1 : links;
             double parts = load.rule().forwardsChunks() ? Math.max(chunks, pieces()) : pieces();
             return messages * peers * (parts * copies + links) * COPY_SECONDS;
         }

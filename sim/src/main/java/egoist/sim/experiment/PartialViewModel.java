@@ -12,16 +12,11 @@ import egoist.sim.scenario.Scenario;
  * peers.
  */
 final class PartialViewModel {
-    /** The CPU time for one virtual second of one peer among 10,000, without links or landmarks. */
-    private static final double PEER_SECONDS = 0.5e-6;
 
-    private static final double LINK_SECONDS = 0.15e-6;
+    /** The CPU time for one virtual second of one link of a peer. */
+    private static final double LINK_SECONDS = 0.25e-6;
+
     private static final double LANDMARK_SECONDS = 0.05e-6;
-
-    /** The work of a peer is constant, but less of a larger overlay fits into the processor's caches. */
-    private static final double CACHE_POWER = 0.15;
-
-    private static final double CACHED_PEERS = 10_000;
 
     /** The time in which a search for shortest paths passes one link. */
     private static final double SEARCH_LINK_SECONDS = 25e-9;
@@ -63,12 +58,10 @@ final class PartialViewModel {
     /** Returns the time on one core. */
     double seconds() {
         double unshortened = scenario.speedUp().factor() * scenario.timing().durationMicros() / 1e6;
-        double events = unshortened * (PEER_SECONDS + LINK_SECONDS * links + LANDMARK_SECONDS * landmarks);
+        double events = unshortened * (LINK_SECONDS * links + LANDMARK_SECONDS * landmarks);
         double sources =
                 scenario.sampled(peers) ? Math.min(peers, scenario.game().sources()) : peers;
-        return peers
-                * (events * StrictMath.pow(Math.max(1, peers / CACHED_PEERS), CACHE_POWER)
-                        + samples() * sources * links * SEARCH_LINK_SECONDS);
+        return peers * (events + samples() * sources * links * SEARCH_LINK_SECONDS);
     }
 
     /** Returns the peak live heap. */

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An estimate of the time that cells take on one core. A cell is assumed to take as long as finished cells that differ
- * only in seed. Without such cells, a rough model is used, calibrated with any other finished cells.
+ * An estimate of the time that cells take on one core. A rough model is scaled to the finished cells that differ only
+ * in seed. Without such cells, it is calibrated with any other finished cells.
  *
  * @param seconds the total time on one core
  * @param known the number of finished cells that the estimate is based on; 0 for the model alone
@@ -28,14 +28,10 @@ public record TimeEstimate(double seconds, int known, long cores) {
         this(seconds, known, Long.MAX_VALUE);
     }
 
-    /**
-     * The measured time in seconds of one best-response decision among 300 peers, before the game has converged. The
-     * time grows with the number of peers to the power {@link #TURN_POWER}.
-     */
-    private static final double TURN_SECONDS = 0.25e-3;
+    /** An epoch of best response takes this time, multiplied by the number of peers to {@link #SEARCH_POWER}. */
+    private static final double SEARCH_SECONDS = 0.2e-6;
 
-    private static final double TURN_PEERS = 300;
-    private static final double TURN_POWER = 1.4;
+    private static final double SEARCH_POWER = 2.3;
 
     /** Among this many peers, the first epoch from random links takes one later epoch longer than the others. */
     private static final double FIRST_EPOCH_PEERS = 150;
@@ -52,8 +48,8 @@ public record TimeEstimate(double seconds, int known, long cores) {
     /** The time of an epoch for each pair of peers, if decisions search no paths. */
     private static final double PAIR_SECONDS = 25e-9;
 
-    /** The further work of a game with landmarks while many peers rewire, in later epochs. */
-    private static final double LANDMARK_SETTLING_EPOCHS = 28;
+    /** The time in which the first seed of a game with landmarks logs its rewirings, in later epochs. */
+    private static final double LOGGING_EPOCHS = 40;
 
     /**
      * The number of epochs in which the further work of an unsettled overlay falls by a factor of e. In a simulation,
@@ -64,15 +60,8 @@ public record TimeEstimate(double seconds, int known, long cores) {
     /** The further time for each pair of peers and each link whose deliveries are scored. */
     private static final double SCORED_LINK_SECONDS = 100e-9;
 
-    /**
-     * The measured time to simulate an hour of 1,000 peers with 5 links, without their decisions. It grows with the
-     * number of messages, n^2 k.
-     */
-    private static final double HOUR_SECONDS = 125;
-
-    private static final double HOUR_PEERS = 1000;
-    private static final double HOUR_LINKS = 5;
-    private static final double HOUR_MICROS = 3.6e9;
+    /** The time of the messages of one simulated second with full views, for each peer and each link of the overlay. */
+    private static final double FLOOD_SECONDS = 7e-9;
 
     /** The time in which two peers with full views learn of each other and exchange their first messages. */
     private static final double JOIN_PAIR_SECONDS = 3e-6;
@@ -80,21 +69,16 @@ public record TimeEstimate(double seconds, int known, long cores) {
     /** How long those messages last after the last join. */
     private static final double JOIN_MICROS = 1.5e6;
 
-    /** The time, for each member, of a decision that computes the distances to landmarks from a full view. */
-    private static final double LANDMARK_SECONDS = 3e-6;
-
-    /** Finished cells with this share of another cell's work count as much for its time as the model does. */
-    private static final double CALIBRATING_SHARE = 0.1;
-
     private record Treatment(Point point, int peers, String metric, int degree, int policy) {
         static Treatment of(Cell cell) {
             return new Treatment(cell.point(), cell.peers(), cell.metric(), cell.degree(), cell.policy());
         }
     }
 
-    private record Sum(double seconds, int cells) {
+    /** The measured and the modelled seconds of some cells. */
+    private record Sum(double measured, double modelled) {
         Sum plus(Sum other) {
-            return new Sum(seconds + other.seconds, cells + other.cells);
+            return new Sum(measured + other.measured, modelled + other.modelled);
         }
     }
 
@@ -104,28 +88,27 @@ public record TimeEstimate(double seconds, int known, long cores) {
      * @param finished the run times in seconds of finished cells of the same grid
      */
     public static TimeEstimate of(Grid grid, List<Cell> cells, Map<Cell, Double> finished) {
-        Map<Treatment, Sum> sums = new HashMap<>();
-        double took = 0;
-        double modelled = 0;
-        for (Map.Entry<Cell, Double> cell : finished.entrySet()) {
-            sums.merge(Treatment.of(cell.getKey()), new Sum(cell.getValue(), 1), Sum::plus);
-            if (grid.scenario(cell.getKey()).mode() != Mode.LIVE) {
-                took += cell.getValue();
-                modelled += model(grid, cell.getKey());
-            }
+        // The first seed is slower, because it also logs its rewirings. It counts only until another is known.
+        Map<Treatment, Sum> firstSeed = new HashMap<>();
+        Map<Treatment, Sum> laterSeeds = new HashMap<>();
+        Sum all = new Sum(0, 0);
+        for (Map.Entry<Cell, Double> entry : finished.entrySet()) {
+            Cell cell = entry.getKey();
+            Sum own = new Sum(entry.getValue(), model(grid, cell));
+            (cell.seed() == 0 ? firstSeed : laterSeeds).merge(Treatment.of(cell), own, Sum::plus);
+            all = grid.scenario(cell).mode() == Mode.LIVE ? all : all.plus(own);
         }
         double seconds = 0;
         for (Cell cell : cells) {
-            Sum same = sums.get(Treatment.of(cell));
-            Scenario scenario = grid.scenario(cell);
+            Sum same = laterSeeds.getOrDefault(Treatment.of(cell), firstSeed.get(Treatment.of(cell)));
+            double own = model(grid, cell);
             if (same != null) {
-                seconds += same.seconds / same.cells;
-            } else if (scenario.mode() == Mode.LIVE) {
-                seconds += scenario.timing().durationMicros() / 1e6;
+                seconds += own / same.modelled * same.measured;
+            } else if (grid.scenario(cell).mode() == Mode.LIVE) {
+                seconds += grid.scenario(cell).timing().durationMicros() / 1e6;
             } else {
                 // A short cell spends most of its time on starting, and so says little about a long one.
-                double own = model(grid, cell);
-                seconds += own * (took + CALIBRATING_SHARE * own) / (modelled + CALIBRATING_SHARE * own);
+                seconds += own * (all.measured + own) / (all.modelled + own);
             }
         }
         return new TimeEstimate(seconds, finished.size(), cells.isEmpty() ? Long.MAX_VALUE : usableCores(grid, cells));
@@ -192,10 +175,10 @@ public record TimeEstimate(double seconds, int known, long cores) {
 
     /** Returns the duration of a small game's first epochs together, in later epochs. */
     public static double gameWork(Grid grid, Cell cell, double epochs) {
-        double settling = knowledge(grid, cell) == Knowledge.LANDMARKS
-                ? LANDMARK_SETTLING_EPOCHS * (1 - StrictMath.exp(-epochs / SETTLING_EPOCHS))
+        double logging = cell.seed() == 0 && knowledge(grid, cell) == Knowledge.LANDMARKS
+                ? LOGGING_EPOCHS * (1 - StrictMath.exp(-epochs / SETTLING_EPOCHS))
                 : 0;
-        return epochs + Math.min(1, epochs) * (firstEpoch(grid, cell) - 1) + settling;
+        return epochs + Math.min(1, epochs) * (firstEpoch(grid, cell) - 1) + logging;
     }
 
     /** Returns whether the peers of a game join one by one, and each searches from all earlier ones. */
@@ -217,21 +200,20 @@ public record TimeEstimate(double seconds, int known, long cores) {
                 .isPresent();
     }
 
-    /** Returns the time of one of the later epochs of a small game. Groups may have any policy, so they count as slow. */
+    /** Returns the time of the decisions in a later epoch. Groups may have any policy, so they count as slow. */
     private static double epochSeconds(Grid grid, Cell cell) {
-        double peers = cell.peers();
-        return switch (grid.scenario(cell).groups().policies().isEmpty()
-                ? knowledge(grid, cell)
-                : Knowledge.LINK_STATE) {
-            case LINK_STATE ->
-                (samples(grid, cell) ? SAMPLED_SHARE : 1)
-                        * peers
-                        * TURN_SECONDS
-                        * StrictMath.pow(peers / TURN_PEERS, TURN_POWER);
-            case DELIVERIES, DELIVERIES_AND_OWN_COSTS ->
-                peers * peers * (PAIR_SECONDS + SCORED_LINK_SECONDS * grid.links(cell));
-            default -> peers * peers * PAIR_SECONDS;
-        };
+        Scenario scenario = grid.scenario(cell);
+        Knowledge knows = knowledge(grid, cell);
+        // With a full view, each peer searches the paths to the landmarks itself.
+        boolean searchesLandmarks = knows == Knowledge.LANDMARKS && scenario.simulated();
+        if (knows == Knowledge.LINK_STATE
+                || searchesLandmarks
+                || !scenario.groups().policies().isEmpty()) {
+            double share = samples(grid, cell) && !searchesLandmarks ? SAMPLED_SHARE : 1;
+            return share * SEARCH_SECONDS * StrictMath.pow(cell.peers(), SEARCH_POWER);
+        }
+        boolean scores = knows == Knowledge.DELIVERIES || knows == Knowledge.DELIVERIES_AND_OWN_COSTS;
+        return (PAIR_SECONDS + (scores ? SCORED_LINK_SECONDS * grid.links(cell) : 0)) * cell.peers() * cell.peers();
     }
 
     private static double joinMicros(Scenario scenario) {
@@ -250,20 +232,12 @@ public record TimeEstimate(double seconds, int known, long cores) {
         if (scenario.partialViews()) {
             return workMicros / duration * new PartialViewModel(grid, cell).seconds() + published;
         }
-        double size = cell.peers() / HOUR_PEERS;
         // A speed-up shortens the periods with the duration, so it saves no work.
-        double hours = scenario.speedUp().factor() * workMicros / HOUR_MICROS;
-        double messages = HOUR_SECONDS * hours * size * size * grid.links(cell) / HOUR_LINKS;
+        double unshortened = scenario.speedUp().factor() * workMicros / 1e6;
+        double messages = FLOOD_SECONDS * unshortened * cell.peers() * cell.peers() * grid.links(cell);
+        double decisions = (Math.min(1, epochs) * firstSearches(grid, cell) + epochs) * epochSeconds(grid, cell);
         double joined = cell.peers() * Math.min(1, micros / joinMicros(scenario));
-        return JOIN_PAIR_SECONDS * joined * joined + messages + decisionSeconds(grid, cell, epochs) + published;
-    }
-
-    /** Returns the time that the decisions of peers with full views take in their first epochs. */
-    private static double decisionSeconds(Grid grid, Cell cell, double epochs) {
-        if (knowledge(grid, cell) == Knowledge.LANDMARKS) {
-            return epochs * LANDMARK_SECONDS * cell.peers() * cell.peers();
-        }
-        return (Math.min(1, epochs) * firstSearches(grid, cell) + epochs) * epochSeconds(grid, cell);
+        return JOIN_PAIR_SECONDS * joined * joined + messages + decisions + published;
     }
 
     private static double model(Grid grid, Cell cell) {

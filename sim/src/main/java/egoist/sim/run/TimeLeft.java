@@ -93,6 +93,12 @@ public final class TimeLeft {
         double whole(double now) {
             return (now - marks.get(0).seconds) / (share - marks.get(0).share);
         }
+
+        /** Returns the seconds that a cell which ends now would have taken with compiled code, from its last speed. */
+        double withoutCompiling(double now) {
+            double atLastSpeed = (now - marks.get(0).seconds) / (1 - marks.get(0).share);
+            return Math.min(now - since, Math.max(atLastSpeed, now - since - COMPILING_SECONDS));
+        }
     }
 
     /**
@@ -194,7 +200,8 @@ public final class TimeLeft {
     public synchronized void ended(Cell cell, double now) {
         CellProgress progress = underway.remove(cell);
         if (progress != null && !progress.resumed) {
-            took.put(cell, now - progress.since);
+            boolean cold = progress.hasSpeed() && !hasFinishedSeed(cell);
+            took.put(cell, cold ? progress.withoutCompiling(now) : now - progress.since);
         } else if (progress != null && progress.hasSpeed() && progress.share - progress.first > RELIABLE_PROGRESS) {
             // A resumed cell has run only in part, but its speed still predicts the other seeds.
             took.put(cell, progress.whole(now));
@@ -254,14 +261,18 @@ public final class TimeLeft {
     /**
      * Estimates the seconds that a running cell takes in all. Its first epoch says little about the others, so the weight
      * moves gradually from the model to the measured speed. It does so sooner if the model is far too low, as it is for
-     * a slow script. A game's first turns are its slowest, so a game that beats the model is believed at once.
+     * a slow script. A game's first turns are its slowest, so a game that beats the model is believed at once. A
+     * finished seed predicts better than the model, and so keeps some weight until the cell ends.
      */
     private double whole(Cell cell, CellProgress progress, double now) {
         double modelled = estimate(List.of(cell), took);
         double seen = Math.max(progress.share - progress.first, (now - progress.since) / modelled);
+        double measured = progress.whole(now);
+        if (hasFinishedSeed(cell)) {
+            return modelled * StrictMath.pow(measured / modelled, Math.min(1, seen));
+        }
         double start = Math.min(RELIABLE_PROGRESS, TimeEstimate.startShare(grid, cell));
         double weight = Math.min(1, Math.min(seen / start, now / COMPILING_SECONDS));
-        double measured = progress.whole(now);
         double blended = modelled * StrictMath.pow(measured / modelled, weight);
         return grid.scenario(cell).simulated() ? blended : Math.min(measured, blended);
     }

@@ -41,24 +41,33 @@ class RecordedProgressTest {
                 "game-joins",
                 "game-rivals",
                 "partial-rivals",
-                "unseen-partial"
+                "partial-seeds",
+                "game-many-links",
+                "full-rivals",
+                "game-small",
+                "game-cheap-2000",
+                "game-load",
+                "game-seeds"
             })
     void afterAFifthOfARunTheEstimateIsWithinAFactorOfTwo(String name) throws IOException {
         assertWithin(name, 2);
     }
 
-    /** These runs miss the factor of two, mostly because their first cells also compile the code and log their rewirings. */
+    /** The CPU seconds are those of the benchmarks and of the guide to large studies. */
     @ParameterizedTest
-    @CsvSource({
-        "game-many-links, 2.5",
-        "full-rivals, 2.5",
-        "game-small, 3",
-        "game-cheap-2000, 5.5",
-        "unseen-load, 2.5",
-        "unseen-games, 4"
-    })
-    void aShortRunIsEstimatedMoreRoughly(String name, double factor) throws IOException {
-        assertWithin(name, factor);
+    @CsvSource(delimiter = '|', textBlock = """
+            81    | bounded-best-response | peers: 100000
+            1427  | bounded-best-response | peers: 1000000
+            180   | bounded-best-response | peers: 5000, mode: protocol, protocol: {view: partial}
+            1885  | bounded-best-response | peers: 100000, mode: protocol, protocol: {view: partial}
+            240   | bounded-best-response | peers: 1000, mode: protocol
+            180   | best-response         | peers: 1000, mode: protocol
+            93    | best-response         | peers: 1000
+            """)
+    void theModelOfALongRunIsWithinAFactorOfTwo(double measured, String policy, String settings) {
+        Grid grid = ProgressRecorder.grid("{k: 4, seeds: 1, policies: [" + policy + "], " + settings + "}");
+        double ratio = new TimeLeft(grid, grid.cells(), 1).expected(0) / measured;
+        assertTrue(ratio > 0.5 && ratio < 2, "the model gives " + ratio + " of the time");
     }
 
     private static void assertWithin(String name, double factor) throws IOException {

@@ -17,6 +17,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the estimate of the remaining time for a run with fast first cells and slow later ones. */
 class TimeLeftTest {
@@ -130,7 +132,7 @@ class TimeLeftTest {
         TimeLeft left = afterTheQuickOnes(2);
         underWay(left, slow.get(0), 0, 0.1);
         underWay(left, slow.get(1), 0, 0.5);
-        assertEquals(540, left.expected(63), 1e-3, "more than half of 540, 60 and their mean of 360 s for the third");
+        assertEquals(540, left.expected(63), 1e-3, "more than half of 540, 60 and 120 s for the third");
         left.ended(slow.get(1), 123);
         left.began(slow.get(2), 123);
         report(left, slow.get(0), 0.12, 123);
@@ -154,6 +156,25 @@ class TimeLeftTest {
         report(left, slow.get(1), 0, 103);
         report(left, slow.get(1), 0.02, 133);
         assertEquals(70 + 100, left.expected(133), 1e-3, "a slow start is not extrapolated");
+    }
+
+    @Test
+    void laterSeedsReplaceTheFirstAsTheMeasure() {
+        TimeLeft left = new TimeLeft(grid, slow, 1);
+        left.ran(slow.get(0), 100);
+        left.ran(slow.get(1), 40);
+        assertEquals(40, left.expected(140), 1e-3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"26, 40", "100, 110", "15, 35"})
+    void upToTenSecondsOfASlowStartAreNotExpectedAgain(double firstHalf, double next) {
+        TimeLeft left = new TimeLeft(grid, slow.subList(0, 2), 1);
+        left.began(slow.get(0), 0);
+        report(left, slow.get(0), 0.5, firstHalf);
+        report(left, slow.get(0), 0.75, firstHalf + 10);
+        left.ended(slow.get(0), firstHalf + 20);
+        assertEquals(next, left.expected(firstHalf + 20), 1e-3);
     }
 
     @Test

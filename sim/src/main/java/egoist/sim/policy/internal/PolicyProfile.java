@@ -15,7 +15,6 @@ import java.util.function.Predicate;
  * @param knows the information that a peer decides with
  * @param differences how this implementation differs from the source
  * @param decision the work of a decision among all peers
- * @param structureSeconds the CPU time per peer that a large game spends on a structure that all peers share
  * @param traffic the formula for the control traffic of a game
  * @param style the number of its line style in charts, which no other policy has; {@link #NO_STYLE} to derive one
  *     from its label
@@ -30,7 +29,6 @@ public record PolicyProfile(
         Knowledge knows,
         String differences,
         Decision decision,
-        double structureSeconds,
         Traffic traffic,
         int style,
         int referenceRank,
@@ -165,7 +163,6 @@ public record PolicyProfile(
         private final String differences;
         private final Set<Trait> traits = EnumSet.noneOf(Trait.class);
         private Decision decision = Decision.ROW;
-        private double structureSeconds;
         private Traffic traffic = Traffic.LINK_STATE;
         private int style = NO_STYLE;
         private int referenceRank;
@@ -182,11 +179,6 @@ public record PolicyProfile(
 
         Builder decision(Decision value) {
             decision = value;
-            return this;
-        }
-
-        Builder structureSeconds(double value) {
-            structureSeconds = value;
             return this;
         }
 
@@ -232,7 +224,6 @@ public record PolicyProfile(
                     knows,
                     differences,
                     decision,
-                    structureSeconds,
                     traffic,
                     style,
                     referenceRank,

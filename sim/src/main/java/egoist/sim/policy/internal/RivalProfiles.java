@@ -25,12 +25,6 @@ final class RivalProfiles {
             " The original keeps up to 20 contacts in each of about log2 n buckets. Here, the k links are dealt out to the "
                     + "buckets in turn. With fewer links than buckets, evenly spaced buckets get one each.";
 
-    /** Measured for Chord, Kademlia and a random regular graph with k = 8. */
-    private static final double STRUCTURE_SECONDS = 120e-6;
-
-    /** Mercury also computes coordinates, and compares up to 256 peers in a decision. */
-    private static final double MERCURY_SECONDS = 260e-6;
-
     private RivalProfiles() {}
 
     static List<PolicyProfile.Builder> all() {
@@ -143,12 +137,10 @@ final class RivalProfiles {
                                         + "links that two cycles share, and adds a random matching for an odd k. The graph is close to a uniformly random "
                                         + "regular graph, but always connected. Degrees can differ from k if k is above n / 2, if n and k are both odd, "
                                         + "while peers are absent, and in runs whose groups differ. The policy runs only in the simulator.")
-                        .style(31)
-                        .structureSeconds(STRUCTURE_SECONDS),
+                        .style(31),
                 profile("chord", "Chord (Stoica et al., ToN 2003)", Knowledge.MEMBERS, BY_KEYS + FINGERS)
                         .style(32)
-                        .has(Trait.ROUTES_BY_KEYS)
-                        .structureSeconds(STRUCTURE_SECONDS),
+                        .has(Trait.ROUTES_BY_KEYS),
                 profile(
                                 "chord-pns",
                                 "Chord with proximity neighbour selection (Gummadi et al., SIGCOMM 2003), as in MIT's simulator p2psim",
@@ -157,8 +149,7 @@ final class RivalProfiles {
                                         + " Each finger but the successor is the cheapest of the first 16 peers in its interval, by the metric of "
                                         + "the run.")
                         .style(33)
-                        .has(Trait.ROUTES_BY_KEYS)
-                        .structureSeconds(STRUCTURE_SECONDS),
+                        .has(Trait.ROUTES_BY_KEYS),
                 profile(
                                 "kademlia",
                                 "Kademlia (Maymounkov and Mazieres, IPTPS 2002)",
@@ -167,8 +158,7 @@ final class RivalProfiles {
                                         + " Contacts are drawn uniformly instead of being learned from lookups, and stay until they leave."
                                         + RING)
                         .style(34)
-                        .has(Trait.ROUTES_BY_KEYS)
-                        .structureSeconds(STRUCTURE_SECONDS),
+                        .has(Trait.ROUTES_BY_KEYS),
                 profile(
                                 "kademlia-pns",
                                 "Kademlia with proximity neighbour selection (Gummadi et al., SIGCOMM 2003)",
@@ -177,8 +167,7 @@ final class RivalProfiles {
                                         + " Each contact is the cheapest of 16 random peers in the range of its bucket, by the metric of the run."
                                         + RING)
                         .style(35)
-                        .has(Trait.ROUTES_BY_KEYS)
-                        .structureSeconds(STRUCTURE_SECONDS),
+                        .has(Trait.ROUTES_BY_KEYS),
                 profile(
                                 "mercury",
                                 "Mercury (Zhou et al., INFOCOM 2023), after the authors' simulator (github.com/wuwuz/P2PNetwork)",
@@ -189,7 +178,6 @@ final class RivalProfiles {
                                         + "are computed once from the true delays, in two dimensions with heights instead of three, so Mercury's defences "
                                         + "against false coordinates are absent. The early outburst applies only to messages that spread without repair, "
                                         + "not to path costs. The policy runs only in the simulator." + RING)
-                        .style(36)
-                        .structureSeconds(MERCURY_SECONDS));
+                        .style(36));
     }
 }
