@@ -50,7 +50,14 @@ class RecordedProgressTest {
                 "game-seeds"
             })
     void afterAFifthOfARunTheEstimateIsWithinAFactorOfTwo(String name) throws IOException {
-        assertWithin(name, 2);
+        assertEstimates(name, 3.5);
+    }
+
+    /** The model alone gives {@code x-bot} a fifth of its time, which the run's own pace then corrects. */
+    @ParameterizedTest
+    @CsvSource({"unseen-bandwidth, 3.5", "unseen-full, 3.5", "unseen-rivals, 6"})
+    void theFactorOfTwoHoldsForRunsToWhichTheModelWasNotFitted(String name, double factorAtFirst) throws IOException {
+        assertEstimates(name, factorAtFirst);
     }
 
     /** The CPU seconds are those of the benchmarks and of the guide to large studies. */
@@ -70,17 +77,17 @@ class RecordedProgressTest {
         assertTrue(ratio > 0.5 && ratio < 2, "the model gives " + ratio + " of the time");
     }
 
-    private static void assertWithin(String name, double factor) throws IOException {
+    private static void assertEstimates(String name, double factorAtFirst) throws IOException {
         List<String> trace = Files.readAllLines(Path.of("src/test/resources/progress", name + ".txt"));
         List<Double> ratios = ratios(trace);
-        assertTrue(
-                ratios.size() > 10 && ratios.stream().allMatch(ratio -> ratio > 1 / factor && ratio < factor),
-                ratios::toString);
+        assertTrue(ratios.size() > 10 && ratios.stream().allMatch(ratio -> ratio > 0.5 && ratio < 2), ratios::toString);
 
         Grid grid = ProgressRecorder.grid(trace.get(0));
         double atFirst =
                 new TimeLeft(grid, grid.cells(), 1).expected(0) / Double.parseDouble(trace.get(trace.size() - 1));
-        assertTrue(atFirst > 0.2 && atFirst < 5, "the model alone gives " + atFirst + " of the time");
+        assertTrue(
+                atFirst > 1 / factorAtFirst && atFirst < factorAtFirst,
+                "the model alone gives " + atFirst + " of the time");
     }
 
     /** Returns the ratios of the estimated to the true time left, from a fifth of the run to nine tenths. */
