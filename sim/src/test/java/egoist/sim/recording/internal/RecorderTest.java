@@ -8,12 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.cli.UserError;
 import egoist.cli.internal.Terminal;
-import egoist.protocol.PeerConfig;
 import egoist.sim.Programs;
 import egoist.sim.cli.SimCli;
 import egoist.sim.history.HistoryRows;
 import egoist.sim.report.ResultTable;
-import egoist.sim.report.Summary;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.result.ResultColumn;
 import java.io.IOException;
@@ -22,247 +20,16 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.IntFunction;
-import java.util.function.LongPredicate;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Records a scripted overlay on a virtual clock. {@code node/src/test/sh/record.sh} records real nodes. */
 @Tag("slow")
-class RecorderTest {
-    private static final long SECOND = 1_000_000;
-
-    @TempDir
-    private Path folder;
-
-    private final Line overlay = new Line();
-
-    /** Four members 10 ms apart on a line, each linked to its neighbours. A link that skips one takes 100 ms. */
-    private static final class Line implements MemberApi, Recorder.Clock {
-        List<String> names = List.of("a", "b", "c", "d");
-        List<Integer> hidden = List.of();
-        String policy = "best-response";
-        String metric = "delay";
-        final Map<String, String> defaults = new TreeMap<>(PeerConfig.nodeDefaults());
-        IntFunction<Map<String, Object>> announced = member -> Map.of();
-        long lastCrashesAt = Long.MAX_VALUE;
-        boolean lastIsLinked = true;
-        int skew;
-        long stopAt = Long.MAX_VALUE;
-        LongPredicate silent = time -> false;
-        long now;
-        int polls;
-
-        @Override
-        public long nowMicros() {
-            return now;
-        }
-
-        @Override
-        public boolean sleepUntil(long micros) {
-            now = Math.max(now, micros);
-            return now < stopAt;
-        }
-
-        @Override
-        public JsonNode get(String path) throws IOException {
-            if (silent.test(now)) {
-                throw new IOException("no connection");
-            }
-            return JsonMapper.shared()
-                    .valueToTree(
-                            switch (path) {
-                                case "/v1/status" ->
-                                    Map.of(
-                                            "id", id(0), "name", "a", "overlay", "lab", "ready", true, "metric", metric,
-                                            "k", 2, "policy", policy);
-                                case "/v1/config" -> Map.of("settings", settings());
-                                // Listed against the order of their ids, by which a recording must number them.
-                                case "/v1/members" -> Map.of("members", each(4, i -> member(3 - i)));
-                                case "/v1/lsdb" ->
-                                    Map.of("origins", each(4, i -> Map.of("id", id(i), "links", links(i))));
-                                default ->
-                                    polls++ % 3 < 2
-                                            ? Map.of("waiting", 1)
-                                            : Map.of(
-                                                    "members",
-                                                    each(alive(), i -> Map.of("id", id(i), "costs", costs(i))));
-                            });
-        }
-
-        private List<Object> settings() {
-            List<Object> settings = new ArrayList<>(List.of(
-                    setting("policy.policy", policy),
-                    setting("protocol.epoch", "2s"),
-                    setting("protocol.ping", "3s"),
-                    setting("protocol.of-a-later-version", "1")));
-            defaults.forEach((key, value) -> settings.add(setting("protocol." + key, value)));
-            return settings;
-        }
-
-        private int alive() {
-            return now < lastCrashesAt ? 4 : 3;
-        }
-
-        private Map<String, Object> member(int i) {
-            Map<String, Object> member = new TreeMap<>(announced.apply(i));
-            member.putAll(Map.of(
-                    "id",
-                    id(i),
-                    "name",
-                    names.get(i),
-                    "hidden",
-                    hidden.contains(i),
-                    "state",
-                    i < alive() ? "alive" : "failed"));
-            return member;
-        }
-
-        private static String id(int member) {
-            return ("" + member).repeat(32);
-        }
-
-        private static Object setting(String key, String value) {
-            return Map.of("key", key, "value", value, "origin", "node.yaml:1:1");
-        }
-
-        private static List<Object> each(int count, IntFunction<Object> item) {
-            return IntStream.range(0, count).mapToObj(item).toList();
-        }
-
-        /** The first member also claims a link to the last, which denies it. */
-        private List<Object> links(int from) {
-            List<Object> links = new ArrayList<>();
-            IntStream.of(from - 1, from + 1)
-                    .filter(to -> to >= 0 && Math.max(from, to) < (lastIsLinked ? 4 : 3))
-                    .forEach(to -> links.add(Map.of("id", id(to), "cost", 11_000, "counted", 11_000)));
-            if (from == 0) {
-                links.add(Map.of("id", id(3), "cost", 1, "counted", -1));
-            }
-            return links;
-        }
-
-        private List<Integer> costs(int from) {
-            Integer[] costs = new Integer[alive()];
-            Arrays.setAll(
-                    costs,
-                    to -> to == from || (hidden.contains(from) && hidden.contains(to))
-                            ? null
-                            : Math.abs(to - from) == 1
-                                    ? 10_000 + (from < to ? skew : -skew)
-                                    : 100_000 + (from < to ? 10 : -10) * skew);
-            return Arrays.asList(costs);
-        }
-    }
-
-    private RecordingFiles record(long seconds, Recorder.End expected) throws IOException {
-        Recorder recorder = new Recorder(overlay, SECOND, line -> {});
-        RecordingFiles.prepare(folder.resolve("real"));
-        assertEquals(expected, recorder.record(seconds * SECOND, overlay));
-        assertTrue(RecordingFiles.isUsable(recorder.recording()));
-        return RecordingFiles.write(recorder.recording(), folder.resolve("real"), expected == Recorder.End.COMPLETE);
-    }
-
-    private String sim(int code, String... arguments) {
-        StringWriter said = new StringWriter();
-        String[] resolved = Arrays.stream(arguments)
-                .map(each -> each.replace("DIR", folder.toString()))
-                .toArray(String[]::new);
-        assertEquals(
-                code,
-                SimCli.commandLine()
-                        .setOut(new PrintWriter(said))
-                        .setErr(new PrintWriter(said))
-                        .execute(resolved),
-                said::toString);
-        return said.toString();
-    }
-
-    private Summary.Row row(String results, String policy) {
-        return new ResultFolder(folder.resolve(results))
-                .summary().stream()
-                        .filter(row -> row.policy().equals(policy))
-                        .findFirst()
-                        .orElseThrow();
-    }
-
-    private static Map<String, Object> runs(String policy, int k, Map<String, Object> options) {
-        return Map.of("policy", policy, "k", k, "policyOptions", options, "metric", "delay");
-    }
-
-    private String recordWith(Map<Integer, Map<String, Object>> others) throws IOException {
-        overlay.announced = member -> others.getOrDefault(member, runs("best-response", 2, Map.of()));
-        record(10, Recorder.End.COMPLETE);
-        return Files.readString(folder.resolve("real/scenario.yaml"));
-    }
-
-    @Test
-    void eachMemberIsSimulatedWithItsOwnPolicyAndK() throws IOException {
-        overlay.names = List.of("a", "7", "x,y", "d");
-        Map<String, Object> eager = runs("epsilon-best-response", 9, Map.of("epsilon", 0.25));
-        String scenario = recordWith(Map.of(1, eager, 2, eager, 3, runs("k-closest", 1, Map.of())));
-        assertTrue(scenario.contains("policy: {policy: epsilon-best-response, epsilon: 0.25}"), scenario);
-        sim(0, "run", "DIR/real/scenario.yaml", "--out", "DIR/simulated");
-        assertEquals(2 + 3 + 3 + 1, row("simulated", "best-response").value(ResultColumn.DIRECTED_LINKS), 0.01);
-        sim(0, "compare", "DIR/real", "DIR/simulated");
-    }
-
-    @Test
-    void membersWithEqualSettingsNeedNoGroups() throws IOException {
-        String scenario = recordWith(Map.of());
-        assertFalse(scenario.contains("groups") || scenario.contains("these members"), scenario);
-    }
-
-    @Test
-    void aMemberWithMoreTwoWayLinksThanFitIsSimulated() throws IOException {
-        recordWith(Map.of(3, runs("best-response", 8, Map.of("links", "both-ways"))));
-        sim(0, "run", "DIR/real/scenario.yaml", "--out", "DIR/simulated");
-        assertTrue(row("simulated", "best-response").value(ResultColumn.DIRECTED_LINKS) >= 9);
-    }
-
-    @Test
-    void aMembersProgramIsNamedButNotNeeded() throws IOException {
-        String scenario = recordWith(Map.of(2, runs("../mine.py", 2, Map.of("near", 1))));
-        assertTrue(scenario.contains("    policy: {policy: mine.py, near: 1}"), scenario);
-        assertTrue(scenario.contains("mine.py is not built in"), scenario);
-    }
-
-    @Test
-    void settingsThatCannotBeSimulatedDoNotLoseTheRecording() throws IOException {
-        String scenario = recordWith(Map.of(
-                1, Map.of("policy", "unknown"),
-                2, runs("k-closest", 2, Map.of("of-a-later-version", 1)),
-                3, runs("direct", 2, Map.of())));
-        for (String member : List.of("b", "c", "d")) {
-            assertTrue(scenario.contains("get the policy and k of a: " + member), scenario);
-        }
-    }
-
-    @Test
-    void aChangeOfAnyMembersSettingsIsNoted() throws IOException {
-        overlay.announced = member -> runs("best-response", member == 2 && overlay.now > SECOND ? 3 : 2, Map.of());
-        List<String> notes = record(10, Recorder.End.COMPLETE).notes();
-        assertTrue(notes.stream().anyMatch(note -> note.startsWith("c changed its policy or k")), notes::toString);
-    }
-
-    @Test
-    void aMemberOfAnEarlierVersionIsSimulatedWithoutTheNewerSettings() throws IOException {
-        overlay.defaults.keySet().removeAll(List.of("smoothing-reset", "steady-costs"));
-        record(10, Recorder.End.COMPLETE);
-        String scenario = Files.readString(folder.resolve("real/scenario.yaml"));
-        assertTrue(scenario.contains("  smoothing-reset: false\n  steady-costs: false\n"), scenario);
-    }
-
+class RecorderTest extends ScriptedRecordings {
     @Test
     void aMeasureRunsOnTheHistoryOfAMovedRecording() throws IOException {
         Programs.assumeInstalled("python3");
