@@ -369,7 +369,7 @@ public final class Node implements NodeView, AutoCloseable {
         return settings.credentials().identity().id();
     }
 
-    /** Returns the name of the node with that global id, or an empty string if it is unknown. */
+    @Override
     public String name(String id) {
         return snapshots.name(id);
     }

@@ -45,7 +45,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import tools.jackson.databind.JsonNode;
 
 /** Makes this machine a member of the overlay that a token describes. */
 @Command(
@@ -279,7 +278,8 @@ final class JoinCommand implements Callable<Integer> {
         }
         Duration timeout = Duration.ofSeconds(waitSeconds);
         ApiClient client = new ApiClient(LocalNode.of(config, true).address(), timeout);
-        JsonNode status = JoinWait.await(node, config, client, timeout);
+        JoinWait.await(node, config, client, timeout);
+        int members = JoinWait.awaitMembers(node, client, MEMBER_LIST_WAIT);
         if (config.security().authority() == null) {
             NameClaim claim = claim(config, client);
             // A node with stored members is ready as soon as one of them answers, which may be before it knows all.
@@ -297,7 +297,7 @@ final class JoinCommand implements Callable<Integer> {
         }
         staleNote(token, node, client).ifPresent(note -> Terminal.say(err, "note: " + note));
         return "joined overlay " + config.overlay() + " as " + config.name() + ", one of "
-                + Plural.of(status.path("members").asInt(), "member");
+                + Plural.of(members, "member");
     }
 
     /** A node can be ready before it lists its inviter, so a mismatch counts only if it lasts. */

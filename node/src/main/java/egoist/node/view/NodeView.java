@@ -161,6 +161,11 @@ public interface NodeView {
         return Map.of();
     }
 
+    /** Returns the name of the node with that global id, or an empty string if it is unknown. Never blocks. */
+    default String name(String id) {
+        return "";
+    }
+
     /** Adds a listener for future events. It is called on the node's threads and must return quickly. */
     void listen(NodeListener listener);
 

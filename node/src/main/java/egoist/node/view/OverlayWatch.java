@@ -20,23 +20,28 @@ import org.jspecify.annotations.Nullable;
 public final class OverlayWatch implements NodeListener {
     private static final Pattern ID = Pattern.compile("[0-9a-f]{32}");
 
+    private final NodeView view;
     private final Feed feed;
     private Map<String, Set<String>> wirings = new HashMap<>();
     private volatile Map<String, String> names = Map.of();
     private @Nullable OverlayPicture last;
 
     public OverlayWatch(NodeView view, Feed feed) {
+        this.view = view;
         this.feed = feed;
         view.listen(this);
     }
 
     @Override
     public void happened(NodeEvent event) {
-        String about = event.peer().isEmpty() ? "" : " " + name(event.peer());
+        // The first events of a member precede the first snapshot that names it.
+        String known = view.name(event.peer());
+        String name = known.isEmpty() ? name(event.peer()) : known;
+        String about = name.isEmpty() ? "" : " " + name;
         String why = event.reason().isEmpty() ? "" : " (" + event.reason() + ")";
         String detail = event.detail().isEmpty() ? "" : ": " + event.detail();
         String text = event.kind().label() + about + why + detail;
-        feed.add(Instant.now(), event, name(event.peer()), text);
+        feed.add(Instant.now(), event, name, text);
     }
 
     private String name(String peer) {

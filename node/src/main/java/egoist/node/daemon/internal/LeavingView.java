@@ -71,6 +71,11 @@ public final class LeavingView implements NodeView {
     }
 
     @Override
+    public String name(String id) {
+        return node.name(id);
+    }
+
+    @Override
     public List<LostMember> lostMembers() {
         return node.lostMembers();
     }

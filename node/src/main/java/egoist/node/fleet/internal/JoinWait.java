@@ -7,6 +7,8 @@ import egoist.node.config.NodeConfig;
 import egoist.node.doctor.internal.AddressNotes;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Set;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /** Waits for a node that has been started to join its overlay. */
@@ -17,11 +19,11 @@ public final class JoinWait {
     private JoinWait() {}
 
     /**
-     * Waits until the node is ready, and returns its status. At the timeout, a node that has a link counts as joined.
+     * Waits until the node is ready. At the timeout, a node that has a link counts as joined.
      *
      * @throws UserError if the node is refused, exits, or has no link in time
      */
-    public static JsonNode await(NodeRunner node, NodeConfig config, ApiClient client, Duration timeout)
+    public static void await(NodeRunner node, NodeConfig config, ApiClient client, Duration timeout)
             throws IOException, InterruptedException {
         Duration grace = REFUSAL_GRACE.multipliedBy(config.bootstraps().size());
         long began = System.nanoTime();
@@ -33,7 +35,7 @@ public final class JoinWait {
             long now = System.nanoTime();
             boolean late = now - began > timeout.toNanos();
             if (status.path("ready").asBoolean() || (late && linked)) {
-                return status;
+                return;
             }
             if (status.path("refusals").isEmpty() || status.path("members").asInt() > 1) {
                 notRefused = now;
@@ -55,5 +57,29 @@ public final class JoinWait {
             }
             node.pause();
         }
+    }
+
+    /**
+     * Waits until a ready node lists the whole overlay, and returns the number of members. A node lists only those that
+     * it has measured or has an announcement from, so its first link can make it ready before it lists the others.
+     */
+    public static int awaitMembers(NodeRunner node, ApiClient client, Duration timeout)
+            throws IOException, InterruptedException {
+        long end = System.nanoTime() + timeout.toNanos();
+        while (!listsAll(client) && System.nanoTime() - end < 0) {
+            node.pause();
+        }
+        return client.get("/v1/status").path("members").asInt();
+    }
+
+    /** Returns whether the node has the announcements of others, and of every member to which a link leads. */
+    private static boolean listsAll(ApiClient client) {
+        JsonNode origins = client.get("/v1/lsdb").path("origins");
+        Set<JsonNode> ids =
+                origins.valueStream().map(origin -> origin.path("id")).collect(Collectors.toSet());
+        return ids.size() > 1
+                && origins.valueStream()
+                        .flatMap(origin -> origin.path("links").valueStream())
+                        .allMatch(link -> ids.contains(link.path("id")));
     }
 }
