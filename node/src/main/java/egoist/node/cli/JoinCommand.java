@@ -295,23 +295,10 @@ final class JoinCommand implements Callable<Integer> {
             }
             claim.note(returns).ifPresent(note -> Terminal.say(err, "note: " + note));
         }
-        staleNote(token, node, client).ifPresent(note -> Terminal.say(err, "note: " + note));
+        LinkSetup.staleNote(token, client.get("/v1/members").path("members"))
+                .ifPresent(note -> Terminal.say(err, "note: " + note));
         return "joined overlay " + config.overlay() + " as " + config.name() + ", one of "
                 + Plural.of(members, "member");
-    }
-
-    /** A node can be ready before it lists its inviter, so a mismatch counts only if it lasts. */
-    private static Optional<String> staleNote(TokenLinks token, NodeRunner node, ApiClient client)
-            throws IOException, InterruptedException {
-        long end = System.nanoTime() + MEMBER_LIST_WAIT.toNanos();
-        while (true) {
-            Optional<String> note =
-                    LinkSetup.staleNote(token, client.get("/v1/members").path("members"));
-            if (note.isEmpty() || System.nanoTime() - end >= 0) {
-                return note;
-            }
-            node.pause();
-        }
     }
 
     private static NameClaim claim(NodeConfig config, ApiClient client) {
