@@ -85,8 +85,7 @@ public final class Node implements NodeView, AutoCloseable {
         this.settings = settings;
         this.releaseData = releaseData;
         this.config = settings.peer().config();
-        String name = settings.credentials().identity().name();
-        this.threads = new NodeThreads(name, counters, announcer);
+        this.threads = new NodeThreads(settings.credentials().identity().name(), counters, announcer);
         this.lifetime = new Lifetime(settings, data, threads, announcer);
         this.clock = lifetime.clock();
         ToDriver toDriver = new ToDriver(this::measured);
