@@ -2,6 +2,7 @@
 # Runs the commands that the manual shows and puts what they print, and the figures they draw, back into it:  scenarios/readme.sh [PAGE...]
 # A block begins with a line <!-- $ COMMAND --> and ends with <!-- end of output -->.
 # Each page runs in an empty folder, where a line <!-- file: NAME --> saves the code block that follows it.
+# Commands run in a terminal of 80 columns, as they do for a reader. That needs Python 3.10 or newer.
 set -eu
 cd "$(dirname "$0")/.."
 ./egoist sim --version >/dev/null # builds first, so that no block shows it
@@ -10,6 +11,11 @@ scratch=$(cd "$(mktemp -d)" && pwd -P)
 new=$scratch/page
 trap 'rm -rf "$scratch"' EXIT
 export XDG_CONFIG_HOME="$scratch/config" # so that a guide does not change the user's allowed folders
+
+# A new terminal has no size, so the launcher assumes 80 columns. The exit code is ignored, because a block may show an error.
+in_terminal() {
+  python3 -c 'import pty, sys; pty.spawn(["sh", "-c", sys.argv[1]])' "$1" </dev/null | tr -d '\r'
+}
 
 # figure RESULTS PLOT NAME
 figure() {
@@ -29,8 +35,7 @@ for page in "$@"; do
         command=${line#<!-- \$ }
         command=${command% -->}
         printf '%s\n```\n$ %s\n' "$line" "$command"
-        # The pipe ignores the exit code: a command that is to show an error fails.
-        (cd "$folder" && sh -c "$command" 2>&1 </dev/null) | sed "s|$scratch/guide\.[A-Za-z0-9]*|/home/you/my-study|g"
+        (cd "$folder" && in_terminal "$command") | sed "s|$scratch/guide\.[A-Za-z0-9]*|/home/you/my-study|g"
         printf '```\n'
         shown=yes
         ;;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.cli.internal.Terminal;
 import egoist.sim.GeneratedDelays;
 import egoist.sim.Programs;
 import egoist.sim.PublicData;
@@ -29,11 +30,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 
-/** Follows the guides in an empty folder, as their readers do. {@code scenarios/readme.sh} regenerates the output that they show. */
+/**
+ * Follows the guides in an empty folder and a terminal, as their readers do. {@code scenarios/readme.sh} regenerates
+ * the output that they show.
+ */
 @ResourceLock(Resources.SYSTEM_PROPERTIES)
 @Tag("slow")
 class GuidesTest {
     private static final String PIPE = " \\| (head|tail) -n ";
+    private static final int COLUMNS = 80;
     private static final Pattern WORD = Pattern.compile("'[^']*'|\\S+");
     private static final String PLANETLAB =
             "public-data/uofa-rzhu3/NetLatency-Data/a5845579654bf3b7f191d2697c0de24ec485b8e9/PlanetLab/PlanetLabData_1.gz";
@@ -69,7 +74,7 @@ class GuidesTest {
         prepare("first-study.md", 2);
         String output =
                 run("egoist sim run study.yaml --set network.latency.file=rtt.csv --set k=2 --out results/mine", 0);
-        assertTrue(output.contains("5 peers, 5 seeds"), output);
+        assertTrue(output.contains("n = 5, k = 2, 5 seeds"), output);
     }
 
     @Test
@@ -131,7 +136,7 @@ class GuidesTest {
             if (block.command().contains(" plot ")) {
                 assertShown(block, output);
             } else {
-                assertTrue(output.contains("| k-closest "), output);
+                assertTrue(output.contains("\nk-closest "), output);
             }
         }
         assertTrue(Files.size(study.folder.resolve("figures/cost-k.delay.n30.pdf")) > 1000);
@@ -149,8 +154,9 @@ class GuidesTest {
             Files.copy(in, cached.resolve("PlanetLabData_1"));
         }
         for (ManualPage.Block block : prepare("first-study.md", 2).blocks()) {
-            ProcessBuilder builder = new ProcessBuilder(
-                            SimProcess.command(arguments(block.command()).toArray(String[]::new)))
+            List<String> command = SimProcess.command(arguments(block.command()).toArray(String[]::new));
+            command.addAll(1, List.of("-Degoist.columns=" + COLUMNS, "-Degoist.terminal=" + COLUMNS));
+            ProcessBuilder builder = new ProcessBuilder(command)
                     .directory(study.folder.toFile())
                     .redirectErrorStream(true);
             builder.environment().putAll(Map.of("XDG_CACHE_HOME", home.toString(), "EGOIST_DATA_MIRROR", "off"));
@@ -195,8 +201,8 @@ class GuidesTest {
                 .toArray(String[]::new);
         StringWriter both = new StringWriter();
         int actual = Run.parserFor(arguments)
-                .setOut(new PrintWriter(both))
-                .setErr(new PrintWriter(both))
+                .setOut(command.contains(" | ") ? new PrintWriter(both) : new Terminal(both, COLUMNS))
+                .setErr(new Terminal(both, COLUMNS))
                 .execute(arguments);
         assertEquals(exitCode, actual, command + "\n" + both);
         return both.toString().replace(prefix, "").replace(study.folder.toString(), "/home/you/my-study");
