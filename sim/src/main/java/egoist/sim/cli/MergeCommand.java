@@ -86,7 +86,7 @@ final class MergeCommand implements Callable<Integer> {
 
     @Option(
             names = {"-q", "--quiet"},
-            description = "print only results and errors, no closing summary")
+            description = "print only results, their notes and errors, no closing summary")
     private boolean quiet;
 
     @Mixin

@@ -131,7 +131,7 @@ final class RunCommand implements Callable<Integer> {
 
     @Option(
             names = {"-q", "--quiet"},
-            description = "print only results and errors, no progress or closing summary")
+            description = "print only results, their notes and errors, no progress or closing summary")
     private boolean quiet;
 
     @Mixin
