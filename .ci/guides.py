@@ -6,8 +6,8 @@ Each machine is a folder with ports of its own on 127.0.0.1. The blocks 'sh' and
 prompt names. As for scenarios/readme.sh, a comment before a block marks it:
 
   <!-- file: NAME -->      the block is saved under that name
-  <!-- edit: NAME -->      its lines are appended on each machine, and replace those of the same keys only if the text says so
-  <!-- $ COMMAND -->       the command must print exactly what the block shows
+  <!-- edit: NAME -->      its lines are appended to each copy, and replace those of the same keys only if the text says so
+  <!-- $ COMMAND -->       the command must print exactly what the block shows, in a terminal of 80 columns
   <!-- keeps running -->   the command must print the lines that are shown, and does not end
   <!-- needs machines -->  it needs root or a real machine, and runs only with --machines
 """
@@ -17,6 +17,7 @@ import csv
 import json
 import os
 import re
+import shlex
 import shutil
 import signal
 import socket
@@ -42,6 +43,9 @@ SHORTENED = {
     "study.yaml --set mode=protocol,live": "study.yaml --set mode=protocol,live --set peers=40 --set seeds=1 --set speed-up=10"
     " --set warmup=8m --set duration=10m --out live",
 }
+
+# Runs its arguments in a new terminal. That has no size, so the launcher assumes 80 columns.
+IN_TERMINAL = shlex.join([sys.executable, "-c", "import os, pty, sys; sys.exit(os.waitstatus_to_exitcode(pty.spawn(sys.argv[1:])))"])
 
 # Stands in for ssh: succeeds if the service behind the port greets it.
 SSH = """#!/usr/bin/env python3
@@ -143,8 +147,9 @@ class Reader:
 
     def edit(self, name: str, lines: str, replaces: bool) -> None:
         keys = tuple(line.split(":")[0] + ":" for line in lines.splitlines()) if replaces else ()
-        for machine in self.machines:
-            file = self.home / machine / name
+        files = list(self.home.glob(f"*/{name}"))
+        require(bool(files), f"no machine has {name}")
+        for file in files:
             file.write_text("".join(line for line in file.read_text().splitlines(True) if not line.startswith(keys)) + lines)
 
     def console(self, text: str, keeps_running: bool) -> None:
@@ -165,7 +170,7 @@ class Reader:
             elif mark.startswith("edit: "):
                 self.edit(mark[6:], content, "replace" in text[: block.start()].rstrip().rpartition("\n\n")[2].lower())
             elif mark.startswith("$ "):
-                printed = self.run("server", mark[2:] + " 2>&1")
+                printed = self.run("server", f"{IN_TERMINAL} {mark[2:]}")
                 require(content == f"{mark}\n{printed}", f"the page shows another output; run scenarios/readme.sh\n{printed}")
             elif language == "sh" and mark != "needs machines":
                 for command in content.splitlines():
@@ -186,19 +191,30 @@ def readme(reader: Reader, text: str) -> None:
     _, study, policy, deployment = re.split(r"(?m)^## [123]\. ", text)
     reader.follow(study + policy)
     ranking = reader.read("output")
+    table = reader.run("server", "egoist sim compare results/study --ranking")
+    winner = re.findall(r"invite .*--policy (\S+)", deployment)[0]
+    require(f"{winner} has the shortest paths" in ranking, f"{winner} does not win under churn:\n{ranking}")
     mean = re.findall(r"mean delay of ([\d.]+) ms", policy)[0]
-    require(re.search(rf"\| mine\.py +\| +{mean} ", ranking) is not None, f"the policy does not reach {mean} ms:\n{ranking}")
+    require(re.search(rf"\| mine\.py +\| +{mean} ", table) is not None, f"the policy does not reach {mean} ms:\n{table}")
     require("choose each other" not in ranking and "fewer links" not in ranking, f"the policy loses links:\n{ranking}")
-    tests = reader.run("server", "egoist sim compare results/study --against mine.py")
+    tests = reader.run("server", re.findall(r"`(egoist sim compare .*?)`", policy)[0])
     verdicts = dict(re.findall(r"\| (x-bot|close-random) .*\| (\w+) +\|\n", tests))
     require(verdicts == {"x-bot": "worse", "close-random": "unclear"}, f"the policy ranks otherwise:\n{tests}")
 
-    command, live = (block[3].strip() for block in BLOCK.finditer(deployment))
+    live = re.findall(r"`(egoist sim run study\.yaml .*?)`", (ROOT / "sim/docs/modes.md").read_text())[0]
     require("live / protocol" in reader.run("server", live), "the study does not compare sockets with their simulation")
     benchmark = re.findall(r"`java -jar (.*?)`", deployment)[0]
     timing = reader.run("server", f"java -Djmh.ignoreLock=true -jar {ROOT}/{benchmark} -p peers=50 -wi 0 -i 1 -r 100ms")
     require("us/op" in timing, f"the benchmark measures nothing:\n{timing}")
 
+    local_nodes(reader, re.findall(r"`(egoist node dev .*?)`", deployment)[0])
+    reader.follow(deployment)
+    for machine in reader.machines:
+        status = reader.run(machine, "egoist node status --wait 60")
+        require(winner in status, f"{machine} does not run {winner}:\n{status}")
+
+
+def local_nodes(reader: Reader, command: str) -> None:
     nodes = reader.start("server", command + " --api-port 61224", "printed")
     reader.running.append(nodes)
     eventually("the address of the map", lambda: "live map" in reader.read("printed"))
@@ -266,7 +282,7 @@ def to_real_machines(reader: Reader, text: str) -> None:
 
 
 GUIDES: dict[str, tuple[Callable[[Reader, str], None], list[str]]] = {
-    "README.md": (readme, ["server"]),
+    "README.md": (readme, ["server", "laptop"]),
     "node/docs/first-overlay.md": (first_overlay, ["server", "laptop", "desktop"]),
     "node/docs/mqtt.md": (mqtt, ["server", "garden"]),
     "sim/docs/to-real-machines.md": (to_real_machines, ["server", "laptop", "desktop", "garden"]),

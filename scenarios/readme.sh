@@ -12,7 +12,7 @@ new=$scratch/page
 trap 'rm -rf "$scratch"' EXIT
 export XDG_CONFIG_HOME="$scratch/config" # so that a guide does not change the user's allowed folders
 
-# A new terminal has no size, so the launcher assumes 80 columns. The exit code is ignored, because a block may show an error.
+# A new terminal has no size, so the launcher assumes 80 columns.
 in_terminal() {
   python3 -c 'import pty, sys; pty.spawn(["sh", "-c", sys.argv[1]])' "$1" </dev/null | tr -d '\r'
 }

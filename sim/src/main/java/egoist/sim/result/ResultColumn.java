@@ -70,7 +70,7 @@ public record ResultColumn(
             .build(RunSamples::cost);
 
     public static final ResultColumn REWIRED = figure("rewired", "rewired_peers_per_epoch")
-            .meaning("peers that opened a link, per epoch after the warm-up")
+            .meaning("peers that opened a link, each counted once per epoch from the end of the warm-up")
             .title("peers rewired / epoch")
             .heading("rewired/epoch")
             .decimals(1)
@@ -115,14 +115,14 @@ public record ResultColumn(
      * pair has a path.
      */
     public static final ResultColumn PATH_COST = figure("path-cost", "path_cost_mean")
-            .meaning("mean over the pairs that have a path, in the same samples as the cost")
+            .meaning("mean over the pairs that have a path, in the measured samples")
             .title("cost of existing paths")
             .decimals(2)
             .build(RunSamples::pathCost);
 
     /** The share of ordered pairs without a path, from 0 to 1. */
     public static final ResultColumn UNREACHABLE_SHARE = figure("unreachable-share", "unreachable_share")
-            .meaning("share of ordered pairs without a path, in the same samples as the cost")
+            .meaning("share of ordered pairs without a path, averaged over the measured time")
             .title("share of pairs without a path")
             .decimals(4)
             .build(RunSamples::unreachableShare);
@@ -144,7 +144,7 @@ public record ResultColumn(
      * that were requested.
      */
     public static final ResultColumn DIRECTED_LINKS = figure("directed-links", "directed_links")
-            .meaning("links of all peers, in the same samples as the cost; a link used both ways counts twice")
+            .meaning("links of all peers, in the measured samples; a link used both ways counts twice")
             .title("directed links")
             .build(RunSamples::directedLinks);
 

@@ -85,10 +85,8 @@ class GuidesTest {
     }
 
     @Test
-    void aSweepAndAnErrorPrintWhatIsShown() throws IOException {
-        for (ManualPage.Block block : prepare("write-a-scenario.md", 2).blocks()) {
-            assertShown(block, run(block.command(), block.command().contains(" validate ") ? 2 : 0));
-        }
+    void aSweepPrintsWhatIsShown() throws IOException {
+        follow("write-a-scenario.md", 1);
         String output = run("egoist sim compare results/threshold --against eps=0.1 --by efficiency", 3);
         assertTrue(output.contains("note: the exit code is 3, because"), output);
     }
@@ -156,9 +154,8 @@ class GuidesTest {
         for (ManualPage.Block block : prepare("first-study.md", 2).blocks()) {
             List<String> command = SimProcess.command(arguments(block.command()).toArray(String[]::new));
             command.addAll(1, List.of("-Degoist.columns=" + COLUMNS, "-Degoist.terminal=" + COLUMNS));
-            ProcessBuilder builder = new ProcessBuilder(command)
-                    .directory(study.folder.toFile())
-                    .redirectErrorStream(true);
+            ProcessBuilder builder =
+                    new ProcessBuilder(command).directory(study.folder.toFile()).redirectErrorStream(true);
             builder.environment().putAll(Map.of("XDG_CACHE_HOME", home.toString(), "EGOIST_DATA_MIRROR", "off"));
             Process process = builder.start();
             String output = new String(process.getInputStream().readAllBytes(), UTF_8);

@@ -59,13 +59,14 @@ class ReferencePagesTest {
         try (Stream<Path> files = Files.list(results)) {
             for (Path file : files.toList()) {
                 String name = file.getFileName().toString();
-                missing.addAll(absent(page, Stream.of(Files.isDirectory(file) ? name + "/" : name)));
                 if (name.endsWith(".csv")) {
                     String text = section(page, "Format and common columns")
                             + section(page, name)
                             + (name.equals("summary.csv") ? section(page, "runs.csv") : "");
                     absent(text, Stream.of(Files.readAllLines(file).get(0).split(",", -1)))
                             .forEach(column -> missing.add(name + ": " + column));
+                } else {
+                    missing.addAll(absent(page, Stream.of(Files.isDirectory(file) ? name + "/" : name)));
                 }
             }
         }

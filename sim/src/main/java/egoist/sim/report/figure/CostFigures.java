@@ -123,8 +123,8 @@ final class CostFigures {
                 new Subject(
                         "unreachable-share",
                         "Pairs without a path",
-                        "Share of the ordered pairs of present peers that no path connects, in the same samples as the"
-                                + " cost; less is better.",
+                        "Share of the ordered pairs of present peers that no path connects, averaged over the measured"
+                                + " time; less is better.",
                         "share of pairs without a path",
                         row -> row.figure(ResultColumn.UNREACHABLE_SHARE)));
     }

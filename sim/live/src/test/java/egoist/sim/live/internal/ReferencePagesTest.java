@@ -19,7 +19,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
  * {@code -Degoist.golden=write} regenerates the list.
  */
 class ReferencePagesTest {
-    private static final Path PAGE = Path.of("../docs/reference/commands.md");
+    private static final Path PAGE = Path.of("../../node/packaging/README.md");
     private static final String MARK = "<!-- ReferencePagesTest generates the rest of this page. -->\n";
 
     @Test
@@ -46,7 +46,7 @@ class ReferencePagesTest {
                                 "`" + name + "`: " + meaning,
                                 (first, next) -> first + "; " + next)));
         usage(program).exitCodeList().forEach((code, meaning) -> codes.put(Integer.valueOf(code), meaning));
-        StringBuilder text = new StringBuilder("\n## Exit codes of " + title + "\n\n| code | meaning |\n|---|---|\n");
+        StringBuilder text = new StringBuilder("\n### Exit codes of " + title + "\n\n| code | meaning |\n|---|---|\n");
         codes.forEach((code, meaning) -> text.append("| " + code + " | " + meaning + " |\n"));
         return text.toString();
     }
