@@ -10,6 +10,7 @@ import egoist.sim.report.results.InvalidResultsException;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows;
 import egoist.sim.report.results.internal.FolderModes;
+import egoist.sim.report.results.internal.SampledOutages;
 import egoist.sim.run.Engine;
 import egoist.sim.run.Interruption;
 import egoist.sim.run.Manifest;
@@ -166,7 +167,8 @@ final class VerifyCommand implements Callable<Integer> {
         }
         live.summary().ifPresent(spec.commandLine().getOut()::println);
         traces(before, new ResultFolder(again), differences);
-        CsvComparison files = CsvComparison.of(directory, again, recorded.isOfThisBuild());
+        CsvComparison files =
+                CsvComparison.of(directory, again, recorded.isOfThisBuild(), SampledOutages.areIn(before));
         differences.addAll(0, files.differences());
         if (!differences.isEmpty()) {
             differences.addAll(0, recorded.otherLostInputs(keys));

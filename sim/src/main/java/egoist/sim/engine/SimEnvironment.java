@@ -61,7 +61,7 @@ final class SimEnvironment implements Environment {
         peer = incarnation;
         incarnations++;
         joinedMicros = simulator.nowMicros();
-        simulator.presenceChanged(id);
+        simulator.links().presenceChanged(id);
     }
 
     long joinedMicros() {
@@ -73,7 +73,7 @@ final class SimEnvironment implements Environment {
             letterDropped();
         }
         peer = null;
-        simulator.presenceChanged(id);
+        simulator.links().presenceChanged(id);
         simulator.records().left(id, simulator.nowMicros());
     }
 
@@ -145,7 +145,7 @@ final class SimEnvironment implements Environment {
     @Override
     public void carryingChanged() {
         if (peer != null) {
-            simulator.carryingChanged(id, peer);
+            simulator.links().carryingChanged(id, peer);
         }
     }
 
@@ -161,12 +161,12 @@ final class SimEnvironment implements Environment {
 
     @Override
     public void linkChanged(OverlayEvent.Kind kind, int other, OverlayEvent.Cause cause) {
-        simulator.linkChanged(kind, id, other, cause);
+        simulator.links().linkChanged(kind, id, other, cause);
     }
 
     @Override
     public void inLinkJudged(int opener, boolean rejected) {
-        simulator.inLinkJudged(opener, id, rejected);
+        simulator.links().inLinkJudged(opener, id, rejected);
     }
 
     /** Returns this peer's configuration, which is {@code common} unless its group has another. */

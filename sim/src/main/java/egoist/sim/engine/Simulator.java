@@ -29,7 +29,6 @@ import egoist.sim.network.LinkCosts;
 import egoist.sim.network.World;
 import egoist.sim.random.SeedStreams;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -78,10 +77,8 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
     private final DecisionExecutor decisions;
     private final RewiringCounter rewirings;
     private final List<Invariant> invariants = new ArrayList<>();
-    private final CarryingLinks links;
+    private final LinkReports links;
     private RecordListener records = RecordListener.NONE;
-    private Consumer<OverlayEvent> linkListener = event -> {};
-
     private long events;
 
     /**
@@ -138,7 +135,7 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
                 policy, MixedPolicy.hasScript(policy) || Talk.isUsedBy(policy) ? 1 : options.threads(), tickets);
         this.rewirings = state.rewirings();
         this.events = state.events();
-        this.links = new CarryingLinks(population, truth, setting.config().degree());
+        this.links = new LinkReports(setting, state, this::opensBothWays);
         population.attachTo(this);
     }
 
@@ -182,7 +179,7 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
 
     /** Sets the receiver of what the peers report about their own links. A checkpoint does not include it. */
     public void reportLinksTo(Consumer<OverlayEvent> listener) {
-        linkListener = listener;
+        links.listener = listener;
     }
 
     RecordListener records() {
@@ -394,33 +391,8 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
         }
     }
 
-    void linkChanged(OverlayEvent.Kind kind, int id, int other, OverlayEvent.Cause cause) {
-        rewirings.note(kind, id);
-        links.changed(id);
-        linkListener.accept(new OverlayEvent(nowMicros(), kind, id, other, cause));
-        if (population.history != null) {
-            population.history.linkChanged(nowMicros(), kind, id, other, cause);
-        }
-    }
-
-    void inLinkJudged(int opener, int id, boolean rejected) {
-        if (population.history != null) {
-            population.history.linkJudged(nowMicros(), opener, id, rejected);
-        }
-    }
-
-    void presenceChanged(int id) {
-        links.changed(id);
-    }
-
-    void carryingChanged(int id, OverlayPeer peer) {
-        links.changed(id);
-        if (population.history != null) {
-            int[] twoWay = Arrays.stream(peer.carrying().toArray())
-                    .filter(this::opensBothWays)
-                    .toArray();
-            population.history.sendsBack(nowMicros(), id, Wiring.of(twoWay));
-        }
+    LinkReports links() {
+        return links;
     }
 
     long uptimeMicros(int id) {
@@ -504,7 +476,7 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
 
     @Override
     public @Nullable Overlay linksIfChanged() {
-        return links.ifChanged(nowMicros());
+        return links.carrying.ifChanged(nowMicros());
     }
 
     @Override

@@ -18,7 +18,6 @@ import egoist.protocol.partial.internal.PartialViews;
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.Budgeted;
-import egoist.sim.engine.FloodWorkload;
 import egoist.sim.engine.Simulator;
 import egoist.sim.fault.FaultModels;
 import egoist.sim.misbehaviour.Misbehaviour;
@@ -450,7 +449,7 @@ final class ModeSupport {
         row(
                         "a `warmup` below 1s or between two samples",
                         uses -> uses.values(
-                                "warmup", value -> !suitsFloods(uses.scenario().timing())))
+                                "warmup", value -> !uses.scenario().timing().suitsFloods()))
                 .within(times)
                 .refused("floods begin after a warm-up of at least 1s that is a multiple of 'sample'", FLOOD);
         ignored("`decision`", "decision", GAME, PARTIAL, FLOOD);
@@ -468,11 +467,6 @@ final class ModeSupport {
     /** Returns whether a value is anything but zero, in any spelling that YAML allows. */
     private static boolean isNotZero(String value) {
         return !value.matches("[-+]?(0[xo])?[0.]+([eE].*)?");
-    }
-
-    private static boolean suitsFloods(Scenario.Timing timing) {
-        return timing.warmupMicros() >= FloodWorkload.OPENING_MICROS
-                && timing.warmupMicros() % timing.sampleMicros() == 0;
     }
 
     private static PolicyProfile profile(Scenario.Chosen<WiringPolicy> policy) {

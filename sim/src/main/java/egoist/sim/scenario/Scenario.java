@@ -14,6 +14,7 @@ import egoist.sim.application.propagation.Propagation;
 import egoist.sim.check.Assertion;
 import egoist.sim.churn.ChurnModel;
 import egoist.sim.data.FileSummary;
+import egoist.sim.engine.FloodWorkload;
 import egoist.sim.fault.Fault;
 import egoist.sim.game.GameConfig;
 import egoist.sim.group.internal.Groups;
@@ -132,7 +133,11 @@ public record Scenario(
      */
     @Internal
     public record Timing(
-            long durationMicros, long warmupMicros, long sampleMicros, long joinOverMicros, long decisionMicros) {}
+            long durationMicros, long warmupMicros, long sampleMicros, long joinOverMicros, long decisionMicros) {
+        boolean suitsFloods() {
+            return warmupMicros >= FloodWorkload.OPENING_MICROS && warmupMicros % sampleMicros == 0;
+        }
+    }
 
     public Scenario {
         assertions = List.copyOf(assertions);

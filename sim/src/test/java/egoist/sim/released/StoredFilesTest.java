@@ -115,6 +115,23 @@ class StoredFilesTest {
     }
 
     @Test
+    void aSimulationThatOnlySampledItsOutagesKeepsItsEventsAndIsFlagged() throws IOException {
+        Path old = copy("ce2de9ff/results-plain");
+        String verified = egoist(3, "verify", old.toString(), "--quiet");
+        assertTrue(verified.matches("the means over time differ in .*\\Rthe results were made with .*\\R"), verified);
+
+        String text = ResultFolder.open(old).manifest().path("scenario").asString("");
+        Path scenario = Files.writeString(folder.resolve("again.yaml"), text);
+        Path again = folder.resolve("again");
+        egoist("run", scenario.toString(), "--out", again.toString(), "--quiet");
+        for (String figure : List.of("cost", "path-cost")) {
+            String compared = egoist("compare", old.toString(), again.toString(), "--by", figure);
+            assertEquals(
+                    figure.equals("cost"), compared.replaceAll("\\s+", " ").contains("only at its samples"), compared);
+        }
+    }
+
+    @Test
     void resultsWithAHistoryAreComparedByAUsersMeasure() throws IOException {
         Path results = copy("482cc6a0/results-measured");
         String out = egoist("compare", results.toString());

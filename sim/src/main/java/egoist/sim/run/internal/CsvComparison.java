@@ -6,6 +6,7 @@ import de.siegmar.fastcsv.reader.CsvRecord;
 import egoist.program.Sha256;
 import egoist.sim.history.internal.HistoryWriter;
 import egoist.sim.report.internal.ModeTables;
+import egoist.sim.report.results.internal.SampledOutages;
 import egoist.sim.result.internal.Outcome;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.RecordNames;
@@ -54,7 +55,10 @@ public record CsvComparison(List<String> differences, List<String> extended) {
 
     /** A known reason why an earlier version wrote other values. */
     private enum Correction {
-        LINKS("the counts of changed links", "versions up to 0.7 counted them in other ways"),
+        LINKS("the counts of changed links", "earlier versions counted them in other ways"),
+        OUTAGES(
+                "the means over time",
+                "versions up to 0.11 saw missing paths, and the end of the warm-up, only at samples"),
         ZEROS("the means of counts", "versions up to 0.10 left out the seeds in which a count was 0"),
         TAILS("the 95th percentiles of bandwidth", "versions up to 0.11 took them from the widest paths");
 
@@ -71,8 +75,13 @@ public record CsvComparison(List<String> differences, List<String> extended) {
         }
     }
 
-    /** Compares two results folders. */
-    public static CsvComparison of(Path stored, Path repeated, boolean sameBuild) throws IOException {
+    /**
+     * Compares two results folders.
+     *
+     * @param sampledOutages whether the stored run has {@link SampledOutages}
+     */
+    public static CsvComparison of(Path stored, Path repeated, boolean sameBuild, boolean sampledOutages)
+            throws IOException {
         List<String> differences = new ArrayList<>();
         List<String> extended = new ArrayList<>();
         Map<Correction, Set<String>> corrected = new EnumMap<>(Correction.class);
@@ -99,6 +108,7 @@ public record CsvComparison(List<String> differences, List<String> extended) {
                 String difference = firstDifference(
                         then,
                         now,
+                        sampledOutages && !name.equals(ResultFile.TIMESERIES.fileName()),
                         correction -> corrected
                                 .computeIfAbsent(correction, ignored -> new TreeSet<>())
                                 .add(name));
@@ -143,8 +153,8 @@ public record CsvComparison(List<String> differences, List<String> extended) {
      *
      * @param corrected is called instead for a difference whose reason is known
      */
-    private static String firstDifference(Path stored, Path repeated, Consumer<Correction> corrected)
-            throws IOException {
+    private static String firstDifference(
+            Path stored, Path repeated, boolean sampledMeans, Consumer<Correction> corrected) throws IOException {
         try (CsvReader<CsvRecord> first = CsvReader.builder().ofCsvRecord(stored);
                 CsvReader<CsvRecord> second = CsvReader.builder().ofCsvRecord(repeated)) {
             Iterator<CsvRecord> then = first.iterator();
@@ -181,6 +191,8 @@ public record CsvComparison(List<String> differences, List<String> extended) {
                         corrected.accept(Correction.ZEROS);
                     } else if (isTailOfBandwidth(header, before.getFields())) {
                         corrected.accept(Correction.TAILS);
+                    } else if (sampledMeans && isMeanOverTime(header, before.getFields(), header.get(i))) {
+                        corrected.accept(Correction.OUTAGES);
                     } else {
                         return "differs from line " + before.getStartingLineNumber() + " on: " + header.get(i) + " '"
                                 + before.getField(i) + "' then, '" + field + "' now";
@@ -191,6 +203,12 @@ public record CsvComparison(List<String> differences, List<String> extended) {
         } catch (CsvParseException e) {
             return "is not a valid CSV file: " + e.getMessage();
         }
+    }
+
+    private static boolean isMeanOverTime(List<String> header, List<String> row, String column) {
+        int named = Math.max(header.indexOf("measure"), header.indexOf("figure"));
+        String name = named < 0 ? column : row.get(named);
+        return SampledOutages.affect(name) || name.matches("ratio_.*|.*bits.*|refused-requests|messages|lost|repeated");
     }
 
     private static boolean isTailOfBandwidth(List<String> header, List<String> row) {

@@ -25,7 +25,7 @@ class CsvComparisonTest {
     private List<String> differences(String file, String header, String then, String now) throws IOException {
         Files.writeString(stored.resolve(file), header + then);
         Files.writeString(repeated.resolve(file), header + now);
-        return CsvComparison.of(stored, repeated, false).differences();
+        return CsvComparison.of(stored, repeated, false, false).differences();
     }
 
     private static String correction(String file) {

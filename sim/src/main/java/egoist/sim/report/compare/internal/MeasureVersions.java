@@ -4,6 +4,7 @@ import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.report.results.InvalidResultsException;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.internal.FolderNames;
+import egoist.sim.report.results.internal.SampledOutages;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Note;
 import egoist.sim.result.internal.NoteKind;
@@ -12,14 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Checks that an outcome is measured in the same way in two runs. */
 final class MeasureVersions {
-    /** The outcomes that count missing paths. Up to version 0.11, simulations saw those only at their samples. */
-    private static final Pattern WITH_MISSING_PATHS =
-            Pattern.compile("cost(.mean)?|(.*efficiency|unreachable.|undelivered|penalty).*|.*cost-to-honest");
 
     private MeasureVersions() {}
 
@@ -32,11 +29,10 @@ final class MeasureVersions {
         String name = outcome.split(":", 2)[0];
         Map<String, OwnOutcome> ofB = OwnOutcome.in(b.manifest());
         List<Note> notes = new ArrayList<>();
-        if (WITH_MISSING_PATHS.matcher(name).matches() && (hasOnlySamples(a, b) || hasOnlySamples(b, a))) {
-            notes.add(
-                    NoteKind.DIFFERENT_RUNS.note(
-                            FolderNames.shown(isOld(a) ? a : b)
-                                    + " was simulated before version 0.12 and saw missing paths only at its samples, which alone may explain a difference; run it again"));
+        if (SampledOutages.affect(name) && (hasOnlySamples(a, b) || hasOnlySamples(b, a))) {
+            notes.add(NoteKind.DIFFERENT_RUNS.note(FolderNames.shown(SampledOutages.areIn(a) ? a : b)
+                    + " was simulated before version 0.12 and saw missing paths only at its samples,"
+                    + " which alone may explain a difference; run it again"));
         }
         for (OwnOutcome first : OwnOutcome.in(a.manifest()).values()) {
             OwnOutcome second = ofB.get(first.name());
@@ -60,14 +56,9 @@ final class MeasureVersions {
 
     /** Returns whether a simulation is older than the checks for missing paths, and a newer run shows that this matters. */
     private static boolean hasOnlySamples(ResultFolder run, ResultFolder newer) {
-        return isOld(run)
-                && !isOld(newer)
-                && run.runs().stream().anyMatch(each -> !Double.isNaN(each.value(ResultColumn.BITS)))
+        return SampledOutages.areIn(run)
+                && !SampledOutages.areIn(newer)
                 && newer.runs().stream().anyMatch(each -> each.value(ResultColumn.UNREACHABLE_SHARE) > 0);
-    }
-
-    private static boolean isOld(ResultFolder run) {
-        return run.manifest().path("egoist").asString("").matches("0\\.(\\d|10|11)\\..*");
     }
 
     private static String scale(OwnOutcome outcome) {
