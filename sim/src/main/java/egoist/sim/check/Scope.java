@@ -48,7 +48,8 @@ record Scope(Map<Reference, List<Finding>> findings, List<String> policies, List
         return !term.groupIn(policies, groups).isEmpty()
                 && term.problem(policies, groups).isEmpty()
                 && find(term)
-                        .map(finding -> finding.figures().getOrDefault(GroupColumns.PEERS.name(), 0.0) == 0)
+                        .map(finding -> !GroupColumns.hadPeers(
+                                column -> finding.figures().getOrDefault(column.name(), Double.NaN)))
                         .orElse(true);
     }
 

@@ -64,7 +64,7 @@ record CellSettings(Setting actual, Setting honest) {
     }
 
     /** Returns the scenario's faults, followed by the loss of each group as one fault for each direction. */
-    private static List<Fault> faults(Scenario scenario, Worlds.Shared shared) {
+    static List<Fault> faults(Scenario scenario, Worlds.Shared shared) {
         PeerResolver peers = shared.world.resolver().withGroups(shared.groups.names(), shared.groups::peers);
         Stream<Fault> losses = scenario.groups().all().stream()
                 .filter(group -> group.loss() > 0)

@@ -499,7 +499,7 @@ public final class Experiment implements CellRun {
                 penalty,
                 keepsRewirings(cell) && !sampled ? new RewiringLog(metric.algebra(), weights, penalty, policy) : null,
                 policy.mostRelays());
-        observations.checkWith(new PathChecker(scenario, cell, shared.groups, weights, penalty));
+        observations.checkWith(new PathChecker(scenario, cell, shared, weights, penalty));
         return sampled
                 ? observations.fromSources(
                         CellSettings.costs(scenario, metric, shared),

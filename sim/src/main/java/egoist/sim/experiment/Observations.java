@@ -205,7 +205,7 @@ final class Observations {
         if (added && seen.views == null) {
             return;
         }
-        Overlay now = running.overlay();
+        Overlay now = own.overlay(running);
         SampledCosts.Paths paths = paths(running, now);
         if (!added) {
             OverlayCosts costs = own.addSome(missing, check, now, paths);

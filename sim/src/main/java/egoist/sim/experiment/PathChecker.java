@@ -3,6 +3,7 @@ package egoist.sim.experiment;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.sim.engine.internal.ObservedPeers;
+import egoist.sim.fault.Fault;
 import egoist.sim.group.internal.Membership;
 import egoist.sim.measure.OverlayCosts;
 import egoist.sim.measure.SampledCosts;
@@ -11,6 +12,7 @@ import egoist.sim.measure.internal.TargetWeights;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.internal.PathChecks;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -40,19 +42,24 @@ final class PathChecker {
     private final TargetWeights targets;
     private final int searches;
     private final long sources;
+    private final List<Fault> faults;
+    private BlockedLinks blocked = new BlockedLinks(List.of());
+    private Overlay links = new Overlay(0, 1);
     private int[] present = {};
 
     /** The result of the last check, if it came from the components. It holds until the overlay changes. */
     private @Nullable MissingPaths exact;
 
     PathChecker(
-            Scenario scenario, Cell cell, Membership membership, int @Nullable [] @Nullable [] weights, long penalty) {
+            Scenario scenario, Cell cell, Worlds.Shared shared, int @Nullable [] @Nullable [] weights, long penalty) {
+        Membership membership = shared.groups;
         int peers = cell.peers();
         int[] groupOf = new int[peers];
         Arrays.setAll(groupOf, peer -> membership.isEmpty() ? 0 : membership.of(peer));
         boolean large = scenario.sampled(peers);
         this.times = PathChecks.of(scenario);
         this.algebra = scenario.metric(cell.metric()).made().algebra();
+        this.faults = CellSettings.faults(scenario, shared);
         this.weights = weights;
         this.penalty = penalty;
         this.groups = Math.max(1, membership.groups().size());
@@ -76,13 +83,21 @@ final class PathChecker {
      * @param anyPath whether every path over the links counts
      */
     int[] read(ObservedPeers running, boolean anyPath) {
-        Overlay links = running.linksIfChanged();
-        if (links != null) {
+        Overlay changed = running.linksIfChanged();
+        BlockedLinks now = BlockedLinks.at(running.nowMicros(), faults);
+        if (changed != null || !now.equals(blocked)) {
+            links = changed == null ? links : changed;
+            blocked = now;
             present = running.presentIds();
             targets.setPresent(present);
-            exact = anyPath && present.length > 1 ? targets.missingIn(links, searches) : null;
+            exact = anyPath && present.length > 1 ? targets.missingIn(blocked.removedFrom(links), searches) : null;
         }
         return present;
+    }
+
+    /** Returns the usable links of the peers that were read, with their costs. */
+    Overlay overlay(ObservedPeers running) {
+        return blocked.removedFrom(running.overlay());
     }
 
     /** Adds the missing paths of all peers that were read, or returns false if the components have not given them. */

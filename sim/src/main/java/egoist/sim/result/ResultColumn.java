@@ -182,7 +182,7 @@ public record ResultColumn(
             UNREACHABLE,
             BITS,
             figure("epochs", "epochs")
-                    .meaning("epochs played or observed")
+                    .meaning("epochs of a game, or samples of another run")
                     .form(Form.WHOLE)
                     .overSeeds(OverSeeds.NOTHING)
                     .build(run -> run.all().size()),

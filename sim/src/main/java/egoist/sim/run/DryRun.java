@@ -198,7 +198,7 @@ public record DryRun(
         return time.known() > 0
                 ? about + ", estimated from " + time.known()
                         + (time.known() == 1 ? " finished cell" : " finished cells")
-                : about + " from a rough model, which may be wrong by a factor of five";
+                : about + " from a rough model, which may be wrong by a factor of five or more";
     }
 
     private String values(Function<Cell, Object> part) {

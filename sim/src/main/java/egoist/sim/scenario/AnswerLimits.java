@@ -139,8 +139,8 @@ final class AnswerLimits {
             if (start < fault.untilMicros() && fault.untilMicros() <= nextSample) {
                 String shorter = scenario.speedUp().written((fault.untilMicros() - start + 1) / 2);
                 notes.add(NoteKind.UNSEEN_FAULT
-                        .note(subject + " falls between two samples of the paths' lengths")
-                        .advising(Remedy.set("sample", shorter).followedBy(" to see it")));
+                        .note(subject + " falls between two samples, so only the paths that it cuts count")
+                        .advising(Remedy.set("sample", shorter).followedBy(" to see its delays")));
             }
         }
         return notes;

@@ -52,6 +52,24 @@ class UnseenFaultsTest {
     }
 
     @Test
+    void aGroupThatIsOfflineAtTheEndKeepsItsMissingPaths() throws IOException {
+        Path sessions = Files.writeString(folder.resolve("sessions.csv"), "node,up_s,down_s\n0,0,999\n5,0,100\n");
+        String out = folder.resolve("out").toString();
+        Run.egoist(
+                        "run",
+                        scenario(6, "partition, peers: '5'"),
+                        "--set=groups.gone={names: [5]}",
+                        "--set=churn={model: trace, assign: by-name, file: '" + sessions + "'}",
+                        "--out",
+                        out)
+                .expect(0);
+        String table = Run.egoist("compare", out, "--group=gone", "--by=unreachable-share", "--ranking")
+                .expect(0)
+                .out();
+        assertTrue(table.matches("(?s).*\\| k-random +\\| +1[.0]* .*"), table);
+    }
+
+    @Test
     void aPartitionWithOneSideIsNoted() throws IOException {
         String answer = answer("partition");
         assertTrue(answer.contains("all 6 peers are on one side"), answer);

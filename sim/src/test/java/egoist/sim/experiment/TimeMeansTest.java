@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A missing path counts for as long as it is missing, whenever the samples fall. */
 class TimeMeansTest {
@@ -70,7 +71,7 @@ class TimeMeansTest {
                 "policies=quorum-mesh",
                 "misbehaviour={share: 0.2, relay: false}",
                 "preferences=zipf; groups.few={count: 5, policy: close-random}",
-                "metric=load; faults={fault: partition, peers: 0-5, from: 200s, until: 290s}");
+                "metric=load; faults={fault: pause, peers: 0-5, from: 200s, until: 290s}");
     }
 
     @ParameterizedTest
@@ -114,6 +115,17 @@ class TimeMeansTest {
         // Meanwhile the stable peers miss one target of five, and are five sixths of all sources.
         assertMissing(part / 6 / (1 - part / 6), run.groups().get(0).figures());
         assertEquals(1, run.groups().get(1).figures().get(ResultColumn.UNREACHABLE_SHARE));
+    }
+
+    /** The partition is too short for the peers to notice. The variants cover the components and the searches. */
+    @ParameterizedTest
+    @ValueSource(strings = {"protocol.view=full", "protocol.view=partial", "policies=direct", "speed-up=10"})
+    void aPartitionCountsFromItsStart(String variant) {
+        Replication run = run(
+                CHURN,
+                "churn=none; peers=6; k=5; penalty=1000; faults={fault: partition, peers: 0-2, from: 205s, until: 208s}; "
+                        + variant);
+        assertMissing(18.0 / 30 * 3 / 600, run.figures());
     }
 
     private static void assertMissing(double share, Map<ResultColumn, Double> figures) {

@@ -26,7 +26,7 @@ record ResultsPage(String text) implements ResultsFile {
     /**
      * A command that the page shows.
      *
-     * @param slow whether the page marks the command with a comment that starts with {@code slow:}
+     * @param slow whether the page marks the command with a comment that starts with {@code slow}
      */
     record Command(List<String> arguments, boolean slow) {}
 
@@ -37,7 +37,7 @@ record ResultsPage(String text) implements ResultsFile {
         while (command.find()) {
             List<String> arguments = ResultSource.words(command.group(1));
             commands.put(
-                    command.group(2), new Command(arguments, command.group(3).contains("# slow:")));
+                    command.group(2), new Command(arguments, command.group(3).contains("# slow")));
         }
         return commands;
     }

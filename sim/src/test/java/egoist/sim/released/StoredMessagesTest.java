@@ -57,16 +57,17 @@ class StoredMessagesTest {
         egoist("verify", path("results-rules"), "--allow-programs", "--quiet");
     }
 
+    /** The first has churn, and 0.12 has corrected the penalties in its cost. */
     @ParameterizedTest
-    @CsvSource({"partial.yaml, results-partial", "live.yaml, results-live"})
-    void simulationsGiveTheirStoredCosts(String scenario, String results) {
+    @CsvSource({"partial.yaml, results-partial, path-cost", "live.yaml, results-live, cost"})
+    void simulationsGiveTheirStoredCosts(String scenario, String results, String figure) {
         egoist(
                 "run",
                 path(scenario),
                 "--only=seed=0" + (scenario.equals("live.yaml") ? ",mode=protocol" : ""),
                 "--out",
                 path("again"));
-        String compared = egoist("compare", path(results), path("again"), "--format=csv");
+        String compared = egoist("compare", path(results), path("again"), "--figure", figure, "--format=csv");
 
         assertEquals(
                 List.of("0"),

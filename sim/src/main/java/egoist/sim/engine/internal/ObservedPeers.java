@@ -42,8 +42,8 @@ public interface ObservedPeers extends AutoCloseable {
     Overlay overlay();
 
     /**
-     * Returns the links of {@link #overlay} at any costs, and perhaps further links to offline peers. They are valid until the
-     * next call. Returns null if neither they nor the online peers can have changed since the last call.
+     * Returns the links of {@link #overlay} at any costs, and perhaps further links to offline peers. A later call may
+     * update them. Returns null if neither they nor the online peers can have changed since the last call.
      */
     default @Nullable Overlay linksIfChanged() {
         return overlay();

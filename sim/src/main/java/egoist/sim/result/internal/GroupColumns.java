@@ -3,6 +3,7 @@ package egoist.sim.result.internal;
 import egoist.sim.result.ResultColumn;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
 
 /** The figures of a group of peers: the columns of {@code groups.csv}. All describe the final overlay. */
 public final class GroupColumns {
@@ -44,6 +45,14 @@ public final class GroupColumns {
             SOURCES);
 
     private GroupColumns() {}
+
+    /**
+     * Returns whether a group had peers, given its figures. If none is online at the end, it has only its share of missing
+     * paths, which covers the whole run.
+     */
+    public static boolean hadPeers(ToDoubleFunction<ResultColumn> figures) {
+        return figures.applyAsDouble(PEERS) > 0 || !Double.isNaN(figures.applyAsDouble(ResultColumn.UNREACHABLE_SHARE));
+    }
 
     /** Returns the figure with the given name or column. */
     public static Optional<ResultColumn> called(String word) {

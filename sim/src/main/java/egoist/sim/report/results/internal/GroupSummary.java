@@ -108,6 +108,6 @@ public record GroupSummary(Treatment treatment, String group, int seeds, Map<Res
 
     /** Returns whether the group had peers with any seed. */
     public boolean hasPeers() {
-        return figure(GroupColumns.PEERS).mean() > 0;
+        return GroupColumns.hadPeers(column -> figure(column).mean());
     }
 }

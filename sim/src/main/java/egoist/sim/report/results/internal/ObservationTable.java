@@ -138,7 +138,7 @@ public final class ObservationTable {
     private void addGroup(ResultRows.GroupRun row) {
         ResultRows.Run run = row.run();
         groups.add(row.group());
-        if (run.value(GroupColumns.PEERS) > 0) {
+        if (GroupColumns.hadPeers(run::value)) {
             String label = labelOfGroupTimes(run.treatment());
             run.figures()
                     .forEach((column, value) -> add(
