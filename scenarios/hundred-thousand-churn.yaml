@@ -3,7 +3,6 @@ name: hundred-thousand-churn
 description: >
   Does bounded best response work among 100,000 peers that join and leave, if each knows only 30 others? Simulates every message
   of one hour. An unreachable peer counts as a delay of one second.
-# A sample every 50 s meets all phases of the epoch of 60 s.
 mode: protocol
 protocol: {view: partial}
 peers: 100000

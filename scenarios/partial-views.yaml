@@ -5,7 +5,6 @@ description: >
   for free, with peers that each know 30 others, on the same networks and from the same sources.
 # With churn:
 #   egoist sim run partial-views --set mode=protocol --set peers=1000,10000 --set 'churn={model: exponential, begin: 60s}' --out results/churn
-# A sample every 50 s meets all phases of the epoch of 60 s.
 mode: [game, protocol]
 protocol: {view: partial}
 peers: 10000

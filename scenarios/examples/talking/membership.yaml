@@ -18,4 +18,4 @@ applications: {application: graph, measures: clustering}
 join-over: 10s # no longer than boot-delay, so that first contacts are drawn from all peers
 warmup: 2m
 duration: 4m
-sample: 7s     # not a divisor of the epoch, so that samples fall at different points in it
+sample: 7s
