@@ -22,6 +22,7 @@ final class EpochRewirings {
     private long links;
     private long refusals;
 
+    /** @param epochMicros 0 if peers have no epochs, which makes all rates per epoch 0 */
     EpochRewirings(int peers, Scenario.Timing timing, long epochMicros) {
         this.warmupMicros = timing.warmupMicros();
         this.endMicros = timing.durationMicros();
@@ -38,7 +39,7 @@ final class EpochRewirings {
             refusals++;
         } else if (event.kind() == OverlayEvent.Kind.OPEN) {
             links++;
-            if (at >= countedUntilMicros[event.peer()]) {
+            if (epochMicros > 0 && at >= countedUntilMicros[event.peer()]) {
                 countedUntilMicros[event.peer()] = at - (at - warmupMicros) % epochMicros + epochMicros;
                 rewired++;
             }

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -132,6 +133,20 @@ class TimeMeansTest {
         assertEquals(share, figures.get(ResultColumn.UNREACHABLE_SHARE), 1e-12);
         assertEquals(
                 1000 * share + figures.get(ResultColumn.PATH_COST) * (1 - share), figures.get(ResultColumn.COST), 1e-9);
+    }
+
+    @Test
+    void rewiringsAreThoseOfOneSampleInEachEpoch() {
+        Replication run = run(CHURN, "warmup=2m; duration=10m");
+        List<EpochSample> epochs = run.samples().subList(2, 10);
+        assertEquals(RunSamples.mean(epochs, EpochSample::rewiredPeers), run.value(ResultColumn.REWIRED));
+        assertEquals(RunSamples.mean(epochs, EpochSample::linksChanged), run.value(ResultColumn.LINKS));
+    }
+
+    @Test
+    void aRunWithoutEpochsHasNoRewiringsPerEpoch() {
+        assertEquals(
+                0, run(CHURN, "protocol.epoch=0s; protocol.repair=immediate").value(ResultColumn.REWIRED));
     }
 
     /** Samples find the missing paths by shortest paths in the whole overlay, and share no code with the checks. */
