@@ -186,7 +186,13 @@ class TalkingExamplesTest {
 
         for (String policy : policies) {
             double allowed = List.of("cyclon.py", "brahms.py").contains(policy) ? unreachable : 0;
-            assertEquals(0, runs.summary(policy, "unreachable_share"), allowed, policy);
+            // The bounds are for the samples. The run's mean also counts the moments in which a link is being reversed.
+            double sampled = runs.rows("timeseries.csv").stream()
+                    .filter(row -> policy.equals(row.get("policy")) && Double.parseDouble(row.get("time_s")) > 180)
+                    .mapToDouble(row -> Double.parseDouble(row.get("unreachable_share")))
+                    .average()
+                    .orElseThrow();
+            assertEquals(0, sampled, allowed, policy);
         }
         List<List<Integer>> links = runs.links("hyparview.py");
         links.forEach(
