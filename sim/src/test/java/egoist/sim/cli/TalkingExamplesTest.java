@@ -182,17 +182,19 @@ class TalkingExamplesTest {
             warmup: 180s
             duration: 240s
             sample: 7s
+            path-check: 10ms
             """ + "peers: " + peers + "\nk: " + k + "\npolicies: " + policies);
 
         for (String policy : policies) {
             double allowed = List.of("cyclon.py", "brahms.py").contains(policy) ? unreachable : 0;
-            // The bounds are for the samples. The run's mean also counts the moments in which a link is being reversed.
-            double sampled = runs.rows("timeseries.csv").stream()
-                    .filter(row -> policy.equals(row.get("policy")) && Double.parseDouble(row.get("time_s")) > 180)
-                    .mapToDouble(row -> Double.parseDouble(row.get("unreachable_share")))
-                    .average()
-                    .orElseThrow();
-            assertEquals(0, sampled, allowed, policy);
+            double share = runs.summary(policy, "unreachable_share");
+            if (policy.equals("cyclon.py") && peers == 2) {
+                // The only link reverses twice in an epoch. It is missing while a letter travels and the new link opens.
+                double gapMillis = 3 * runs.summary(policy, "path_cost_mean");
+                assertEquals(0.5 + 0.5 * 2 * gapMillis / 10_000, share, 0.001, policy);
+            } else {
+                assertEquals(0, share, allowed, policy);
+            }
         }
         List<List<Integer>> links = runs.links("hyparview.py");
         links.forEach(
