@@ -12,7 +12,6 @@ import egoist.sim.scenario.Scenario;
  * peers.
  */
 final class PartialViewModel {
-
     /** The CPU time for one virtual second of one link of a peer. */
     private static final double LINK_SECONDS = 0.25e-6;
 

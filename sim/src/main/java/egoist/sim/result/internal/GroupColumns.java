@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
-/** The figures of a group of peers: the columns of {@code groups.csv}. All describe the final overlay. */
+/** The figures of a group of peers, in {@code groups.csv}. Except for missing paths, they describe the final overlay. */
 public final class GroupColumns {
     public static final ResultColumn PEERS = count("peers");
 

@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 
 /** Checks that an outcome is measured in the same way in two runs. */
 final class MeasureVersions {
-
     private MeasureVersions() {}
 
     /**
