@@ -189,7 +189,7 @@ class TalkingExamplesTest {
             double allowed = List.of("cyclon.py", "brahms.py").contains(policy) ? unreachable : 0;
             double share = runs.summary(policy, "unreachable_share");
             if (policy.equals("cyclon.py") && peers == 2) {
-                // The only link reverses twice in an epoch. It is missing while a letter travels and the new link opens.
+                // The only link reverses twice in an epoch. Each time, it is missing for a letter and a round trip.
                 double gapMillis = 3 * runs.summary(policy, "path_cost_mean");
                 assertEquals(0.5 + 0.5 * 2 * gapMillis / 10_000, share, 0.001, policy);
             } else {
