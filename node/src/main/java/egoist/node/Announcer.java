@@ -1,8 +1,8 @@
 package egoist.node;
 
 import egoist.config.InvalidProgramException;
+import egoist.config.internal.Messages;
 import egoist.node.identity.Credentials;
-import egoist.node.internal.Plural;
 import egoist.node.transport.Reporter;
 import egoist.node.view.Announced;
 import egoist.node.view.FlightEvents;
@@ -102,7 +102,7 @@ final class Announcer implements Reporter {
                     NodeEvent.Kind.REWIRED,
                     "",
                     "",
-                    "now linked to " + Plural.of(now.ends(true).size(), "member"));
+                    "now linked to " + Messages.count(now.ends(true).size(), "member"));
         }
         boolean wasReady = before.notReady().isEmpty();
         boolean isReady = now.notReady().isEmpty();

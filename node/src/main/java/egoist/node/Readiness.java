@@ -1,6 +1,6 @@
 package egoist.node;
 
-import egoist.node.internal.Plural;
+import egoist.config.internal.Messages;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerStatus;
 import egoist.protocol.overlay.Wiring;
@@ -48,7 +48,7 @@ final class Readiness {
         } else if (links < wanted) {
             missing = "it has " + links + " of " + wanted + " links";
         } else if (status.measured() < others) {
-            missing = "it has measured " + status.measured() + " of " + Plural.of(others, "member");
+            missing = "it has measured " + status.measured() + " of " + Messages.count(others, "member");
         }
         if (links > 0 || (wanted == 0 && others > 0)) {
             linkedMicros = nowMicros;

@@ -4,6 +4,7 @@ import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.cli.internal.Terminal;
 import egoist.config.Setting;
+import egoist.config.internal.Messages;
 import egoist.node.Endpoint;
 import egoist.node.FileTrouble;
 import egoist.node.cli.internal.SecretInput;
@@ -25,7 +26,6 @@ import egoist.node.fleet.internal.NodeSetup;
 import egoist.node.fleet.internal.PackageLayout;
 import egoist.node.fleet.internal.TokenLinks;
 import egoist.node.internal.NameMatching;
-import egoist.node.internal.Plural;
 import egoist.node.topic.internal.store.Database;
 import java.io.IOException;
 import java.io.InputStream;
@@ -298,7 +298,7 @@ final class JoinCommand implements Callable<Integer> {
         LinkSetup.staleNote(token, client.get("/v1/members").path("members"))
                 .ifPresent(note -> Terminal.say(err, "note: " + note));
         return "joined overlay " + config.overlay() + " as " + config.name() + ", one of "
-                + Plural.of(members, "member");
+                + Messages.count(members, "member");
     }
 
     private static NameClaim claim(NodeConfig config, ApiClient client) {

@@ -3,12 +3,12 @@ package egoist.node.cli;
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.cli.internal.Terminal;
+import egoist.config.internal.Messages;
 import egoist.node.client.internal.NodeExitCodes;
 import egoist.node.client.internal.Texts;
 import egoist.node.doctor.internal.MessageNotes;
 import egoist.node.doctor.internal.ReachNotes;
 import egoist.node.internal.LinkSettings;
-import egoist.node.internal.Plural;
 import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -187,7 +187,7 @@ public final class StatusCommand extends Reading {
                 "links",
                 status.path("outLinks").asInt() + " out, "
                         + status.path("inLinks").asInt() + " in, "
-                        + Plural.of(status.path("counts").path("rewirings").asLong(), "rewiring"));
+                        + Messages.count(status.path("counts").path("rewirings").asLong(), "rewiring"));
         int slower = status.path("doubtedLinks").asInt(0);
         if (slower > 0) {
             line(out, "probes", "found " + slower + " of the other nodes' links slower than announced");

@@ -1,6 +1,6 @@
 package egoist.sim.data;
 
-import egoist.sim.data.internal.Messages;
+import egoist.config.internal.Messages;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,8 +1,8 @@
 package egoist.sim.data;
 
+import egoist.config.internal.Messages;
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.error.internal.RefusalException;
-import egoist.sim.data.internal.Messages;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;

@@ -1,6 +1,6 @@
 package egoist.sim.data;
 
-import egoist.sim.data.internal.Messages;
+import egoist.config.internal.Messages;
 import java.util.Set;
 
 /**

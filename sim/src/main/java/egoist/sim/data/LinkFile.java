@@ -1,7 +1,7 @@
 package egoist.sim.data;
 
+import egoist.config.internal.Messages;
 import egoist.protocol.annotation.Internal;
-import egoist.sim.data.internal.Messages;
 import egoist.sim.data.internal.Numbers;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package egoist.sim.data;
 
+import egoist.config.internal.Messages;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.data.internal.HeapLimit;
-import egoist.sim.data.internal.Messages;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package egoist.sim.data;
 
+import egoist.config.internal.Messages;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.ShortestPaths;
 import egoist.protocol.overlay.internal.MultiSourcePaths;
 import egoist.sim.data.internal.HeapLimit;
-import egoist.sim.data.internal.Messages;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;

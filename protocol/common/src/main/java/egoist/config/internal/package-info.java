@@ -1,4 +1,4 @@
-/** Changes configuration files on behalf of commands. */
+/** Changes configuration files on behalf of commands, and formats the recurring parts of messages. */
 @NullMarked
 package egoist.config.internal;
 

@@ -1,7 +1,7 @@
 package egoist.sim.data.input.internal;
 
+import egoist.config.internal.Messages;
 import egoist.sim.data.DataException;
-import egoist.sim.data.internal.Messages;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package egoist.sim.data.input.internal;
 
+import egoist.config.internal.Messages;
 import egoist.sim.data.Amount;
 import egoist.sim.data.DataException;
 import egoist.sim.data.internal.HeapLimit;
-import egoist.sim.data.internal.Messages;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,4 +1,4 @@
-package egoist.sim.data.internal;
+package egoist.config.internal;
 
 import egoist.config.Nearest;
 import java.util.List;
