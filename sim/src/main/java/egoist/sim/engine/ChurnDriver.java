@@ -4,11 +4,14 @@ import egoist.protocol.OverlayPeer;
 import egoist.protocol.overlay.OverlayEvent.Cause;
 import egoist.protocol.overlay.Wiring;
 import egoist.sim.churn.ChurnEvent;
+import egoist.sim.engine.internal.Crashes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Executes joins, departures and crashes. */
 final class ChurnDriver {
+    final Crashes crashes;
+
     private final List<ChurnEvent> churn;
     private final EventQueue queue;
     private final Population population;
@@ -24,17 +27,13 @@ final class ChurnDriver {
     @Nullable
     SimulatedLinks links;
 
-    ChurnDriver(
-            List<ChurnEvent> churn,
-            EventQueue queue,
-            Population population,
-            Delivery delivery,
-            @Nullable MessageTransport spreading) {
-        this.spreading = spreading;
-        this.churn = churn;
-        this.queue = queue;
-        this.population = population;
-        this.delivery = delivery;
+    ChurnDriver(Setting setting, SimulatorState state) {
+        this.crashes = new Crashes(setting.options().faults(), setting.peers(), state.crashes());
+        this.spreading = state.spreading();
+        this.churn = setting.options().churn();
+        this.queue = state.queue();
+        this.population = state.population();
+        this.delivery = state.delivery();
         this.schedule = delivery.stays();
     }
 
@@ -56,19 +55,52 @@ final class ChurnDriver {
         if (schedule != null) {
             schedule.passed(index, event.peer());
         }
-        switch (event.kind()) {
-            case JOIN -> join(event.peer());
-            case LEAVE -> depart(event.peer(), true);
-            case CRASH -> depart(event.peer(), false);
-        }
+        apply(event.peer(), event.kind());
         schedule(index + 1);
+    }
+
+    void firstJoin(int id) {
+        apply(id, ChurnEvent.Kind.JOIN);
+    }
+
+    private void apply(int id, ChurnEvent.Kind kind) {
+        if (!crashes.admit(id, kind)) {
+            settled(id);
+        } else if (kind == ChurnEvent.Kind.JOIN) {
+            join(id);
+        } else {
+            depart(id, kind == ChurnEvent.Kind.LEAVE);
+        }
+    }
+
+    /** Queues the next start or end of a fault {@code crash}, if there is one. */
+    void scheduleCrash() {
+        long next = crashes.nextMicros();
+        if (schedule != null) {
+            schedule.expectCrash(next);
+        }
+        if (next != Crashes.NEVER) {
+            queue.push(next, Events.of(Events.CRASH, 0));
+        }
+    }
+
+    /** Stops the victims of the crashes that start now, and restarts those of the crashes that end. */
+    void crash() {
+        for (ChurnEvent event : crashes.advance(population::present, population::carrying)) {
+            if (event.kind() == ChurnEvent.Kind.JOIN) {
+                join(event.peer());
+            } else if (population.present(event.peer())) {
+                depart(event.peer(), false);
+            }
+        }
+        scheduleCrash();
     }
 
     /**
      * Starts a peer with fresh state, unless it is already online. If the peer is still draining (forwarding its
      * remaining traffic before it leaves), it is stopped first and then started again.
      */
-    void join(int id) {
+    private void join(int id) {
         if (population.leaves(id)) {
             depart(id, false);
         }

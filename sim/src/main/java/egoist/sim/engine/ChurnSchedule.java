@@ -25,6 +25,9 @@ final class ChurnSchedule {
     /** For each block of 64 peer ids, a cached time before which none of these peers joins or leaves. */
     private final long[] untilOfWord;
 
+    /** The next start or end of a fault {@code crash}, at which any peer may leave or join. */
+    private long crashMicros = Long.MAX_VALUE;
+
     ChurnSchedule(int peers, List<ChurnEvent> churn) {
         this.atMicros = new long[churn.size()];
         this.following = new int[churn.size()];
@@ -51,7 +54,17 @@ final class ChurnSchedule {
 
     /** Records that the peer has joined or finished leaving, so that its state holds until its next churn event. */
     void settled(int peer) {
-        untilMicros[peer] = next[peer] == NONE ? Long.MAX_VALUE : atMicros[next[peer]];
+        untilMicros[peer] = next[peer] == NONE ? crashMicros : Math.min(crashMicros, atMicros[next[peer]]);
+    }
+
+    /** Sets the next start or end of a crash. It must be called before the first join, and then at each such time. */
+    void expectCrash(long micros) {
+        crashMicros = micros;
+        for (int peer = 0; peer < untilMicros.length; peer++) {
+            if (untilMicros[peer] != 0) {
+                settled(peer);
+            }
+        }
     }
 
     /**

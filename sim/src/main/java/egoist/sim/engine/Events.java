@@ -23,6 +23,9 @@ final class Events {
 
     // The codes 35 to 38 belong to MessageSpreading.
 
+    /** Event type code: a fault {@code crash} starts or ends. The event has no value. */
+    static final int CRASH = 39;
+
     private Events() {}
 
     /** Encodes the arrival of the message that {@link InFlight} stores in a slot. The two ids take 16 bits each. */

@@ -54,9 +54,9 @@ final class Network {
     Network(Underlay underlay, SimulatorOptions options, long seed) {
         this.underlay = underlay;
         this.bootstrapMicros = options.bootstrapMicros();
-        // Ignore faults whose time window is empty, such as the default fault "none".
+        // Ignore faults whose time window is empty, such as the default fault "none". A crash affects no message.
         this.faults = options.faults().stream()
-                .filter(fault -> fault.fromMicros() < fault.untilMicros())
+                .filter(fault -> fault.fromMicros() < fault.untilMicros() && !fault.isCrash())
                 .toList();
         this.seed = seed;
         this.lossThreshold = (long) (underlay.lossProbability() * (1L << 53));

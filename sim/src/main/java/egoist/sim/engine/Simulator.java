@@ -34,6 +34,7 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,6 +109,7 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
     public Simulator(Setting setting) {
         this(setting, (network, groups) -> SimulatorState.fresh(setting, network));
         delivery.start();
+        churnDriver.scheduleCrash();
         InitialJoins.schedule(queue, setting.peers(), options, setting.seeds());
         churnDriver.schedule(0);
     }
@@ -129,7 +131,7 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
         this.population = state.population();
         this.delivery = state.delivery();
         this.spreading = state.spreading();
-        this.churnDriver = new ChurnDriver(options.churn(), queue, population, delivery, spreading);
+        this.churnDriver = new ChurnDriver(setting, state);
         this.tickets = state.tickets();
         this.decisions = new DecisionExecutor(
                 policy, MixedPolicy.hasScript(policy) || Talk.isUsedBy(policy) ? 1 : options.threads(), tickets);
@@ -141,7 +143,8 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
 
     /** Returns all mutable state, for a checkpoint. */
     SimulatorState state() {
-        return new SimulatorState(queue, trace, population, delivery, tickets, rewirings, spreading, events);
+        return new SimulatorState(
+                queue, trace, population, delivery, tickets, rewirings, spreading, churnDriver.crashes.state(), events);
     }
 
     /** Returns the network model, which is derived from the setting and not saved in checkpoints. */
@@ -241,7 +244,8 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
             long event = queue.payload();
             int peer = targetOf(event);
             handle(event);
-            invariants.forEach(invariant -> invariant.check(this, peer));
+            IntStream affected = Events.slot(event) == Events.CRASH ? IntStream.range(0, peers()) : IntStream.of(peer);
+            affected.forEach(id -> invariants.forEach(invariant -> invariant.check(this, id)));
         }
         return true;
     }
@@ -298,6 +302,7 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
             case Events.DECIDED -> decisions.peer(value);
             case Events.FIRST_JOIN -> value;
             case Events.CHURN -> churnDriver.peer(value);
+            case Events.CRASH -> width.roster();
             // The spreading of messages handles pauses itself.
             default -> MessageSpreading.handles(slot) ? width.roster() : width.peer(event);
         };
@@ -311,7 +316,8 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
         }
         switch (slot) {
             case Events.DECIDED -> decided(value);
-            case Events.FIRST_JOIN -> churnDriver.join(value);
+            case Events.FIRST_JOIN -> churnDriver.firstJoin(value);
+            case Events.CRASH -> churnDriver.crash();
             case Events.CHURN -> churnDriver.happen(value);
             default -> wakeUp(TIMERS[slot], width.peer(event), width.incarnation(event));
         }

@@ -1,5 +1,6 @@
 package egoist.sim.engine;
 
+import egoist.sim.engine.internal.Crashes;
 import egoist.sim.history.internal.RewiringCounter;
 import egoist.sim.messages.internal.MessagePlan;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ record SimulatorState(
         DecisionTickets tickets,
         RewiringCounter rewirings,
         @Nullable MessageTransport spreading,
+        Crashes.State crashes,
         long events) {
 
     /** Returns the initial state. */
@@ -31,6 +33,14 @@ record SimulatorState(
         MessageTransport spreading =
                 plan == null ? null : new MessageTransport(plan, setting, queue, population, network);
         return new SimulatorState(
-                queue, trace, population, delivery, new DecisionTickets(), new RewiringCounter(), spreading, 0);
+                queue,
+                trace,
+                population,
+                delivery,
+                new DecisionTickets(),
+                new RewiringCounter(),
+                spreading,
+                new Crashes.State(),
+                0);
     }
 }

@@ -4,24 +4,25 @@ import egoist.protocol.overlay.Overlay;
 import egoist.sim.fault.Fault;
 import java.util.List;
 
-/** The faults that are active at one time. A link across a partition carries nothing, even before its peers notice that. */
+/** The faults that are active at one time. A link across a partition, or with a paused end, carries nothing, even before its peers notice that. */
 record BlockedLinks(List<Fault> active) {
     static BlockedLinks at(long micros, List<Fault> faults) {
         // A check precedes the events of its instant.
         return new BlockedLinks(faults.stream()
-                .filter(fault -> fault.fromMicros() < micros && micros <= fault.untilMicros())
+                .filter(fault -> !fault.isCrash() && fault.fromMicros() < micros && micros <= fault.untilMicros())
                 .toList());
     }
 
-    /** Returns a copy of an overlay without the links on which all messages are dropped, or that overlay if it has none. */
+    /** Returns a copy of an overlay without the links that deliver no message, or that overlay if it has none. */
     Overlay removedFrom(Overlay links) {
         Overlay rest = null;
         for (Fault fault : active) {
             for (int from = 0; from < links.peers(); from++) {
                 for (int link = links.first(from), end = link + links.degree(from); link < end; link++) {
-                    if (fault.blocks(from, links.targets()[link])) {
+                    int to = links.targets()[link];
+                    if (fault.blocks(from, to) || fault.pauses(from) || fault.pauses(to)) {
                         rest = rest == null ? links.copy() : rest;
-                        rest.remove(from, links.targets()[link]);
+                        rest.remove(from, to);
                     }
                 }
             }

@@ -72,7 +72,7 @@ record CellSettings(Setting actual, Setting honest) {
                         .map(end -> Map.of(end, "group " + group.name(), "probability", "" + group.loss())))
                 .map(FaultModels.registry().get("loss")::create);
         return Stream.concat(scenario.faults().stream(), losses)
-                .map(fault -> FaultModels.on(fault, peers))
+                .map(fault -> FaultModels.on(fault, peers, shared.seeds.seed("faults", 0)))
                 .toList();
     }
 }

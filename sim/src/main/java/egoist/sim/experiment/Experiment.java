@@ -12,6 +12,7 @@ import egoist.sim.application.Surroundings;
 import egoist.sim.application.graph.Eclipse;
 import egoist.sim.churn.ChurnEvent;
 import egoist.sim.engine.Setting;
+import egoist.sim.engine.internal.Crashes;
 import egoist.sim.engine.internal.ObservedPeers;
 import egoist.sim.experiment.LiveRun.Stage;
 import egoist.sim.game.EpochSample;
@@ -396,7 +397,9 @@ public final class Experiment implements CellRun {
         Observations observations = observations(scenario, cell, shared, metric);
         observations.reportCosts(cost -> watch.measured(cell, cost));
         observations.watchStart(() -> RandomStart.isKept(scenario, cell));
-        if (!churn.isEmpty() && !scenario.partialViews()) {
+        boolean departures =
+                !churn.isEmpty() || !Crashes.among(scenario.faults()).isEmpty();
+        if (departures && !scenario.partialViews()) {
             observations.withViews();
         }
         Observations honest = observations(scenario, cell, shared, metric);
@@ -424,6 +427,7 @@ public final class Experiment implements CellRun {
             int relays = choice.made().mostRelays();
             Replication observed = SimulationResults.observed(scenario, cell, simulator, observations);
             observed = observed.with(SimulationResults.underChurn(scenario, observed, churn, observations))
+                    .with(Recovery.of(scenario, observations.seen().outages, !churn.isEmpty()))
                     .with(
                             claims.honest()
                                     ? List.of()

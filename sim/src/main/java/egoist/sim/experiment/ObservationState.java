@@ -35,6 +35,13 @@ final class ObservationState {
 
     /** The number of those checks. */
     long checks;
+
+    /** The number of online peers, summed over all checks after the warm-up. */
+    long presentSum;
+
+    /** The missing paths around the timed faults; empty without such faults. */
+    final OutageSeries outages = new OutageSeries();
+
     /** Whether every user's policy has left its random start. A resumed run has new instances of them, which do not know. */
     boolean leftRandomStart;
     /** The size of the file of the history at the last checkpoint. */

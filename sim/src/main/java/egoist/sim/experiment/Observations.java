@@ -191,10 +191,24 @@ final class Observations {
     void check(long nowMicros, ObservedPeers running) {
         if (nowMicros <= warmupMicros) {
             noteWarmup(running);
-            return;
         }
         PathChecker own = Objects.requireNonNull(checker);
+        boolean measured = own.times().isMeasured(nowMicros);
+        boolean inSeries = nowMicros >= own.times().baselineMicros();
+        if (!measured && !inSeries) {
+            return;
+        }
         int[] present = own.read(running, claims == null && mostRelays == WiringPolicy.ANY_RELAYS);
+        if (inSeries) {
+            seen.outages.add(nowMicros, own.share(() -> paths(running, own.overlay(running)), claims != null));
+        }
+        if (measured) {
+            addToMeans(own, running, present);
+        }
+    }
+
+    private void addToMeans(PathChecker own, ObservedPeers running, int[] present) {
+        seen.presentSum += present.length;
         if (present.length < 2) {
             return;
         }

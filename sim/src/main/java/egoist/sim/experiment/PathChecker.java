@@ -11,9 +11,11 @@ import egoist.sim.measure.internal.MissingPaths;
 import egoist.sim.measure.internal.TargetWeights;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.internal.PathChecks;
+import egoist.sim.scenario.internal.TimedFaults;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +36,9 @@ final class PathChecker {
     /** A check searches from about this many peers even in a small overlay, where that is cheap. */
     private static final int MIN_SOURCES = 8;
 
+    /** The share of a single check needs more precision than a mean, so it may take the time of this many searches. */
+    private static final int SERIES_SEARCHES = 64;
+
     private final PathChecks times;
     private final PathAlgebra algebra;
     private final int @Nullable [] @Nullable [] weights;
@@ -50,6 +55,9 @@ final class PathChecker {
     /** The result of the last check, if it came from the components. It holds until the overlay changes. */
     private @Nullable MissingPaths exact;
 
+    /** The last result of {@link #share} if it came from searches and the overlay has not changed since; otherwise NaN. */
+    private double searchedShare = Double.NaN;
+
     PathChecker(
             Scenario scenario, Cell cell, Worlds.Shared shared, int @Nullable [] @Nullable [] weights, long penalty) {
         Membership membership = shared.groups;
@@ -64,7 +72,7 @@ final class PathChecker {
         this.penalty = penalty;
         this.groups = Math.max(1, membership.groups().size());
         this.targets = new TargetWeights(weights, groupOf, groups);
-        this.searches = large ? MAX_SEARCHES : peers;
+        this.searches = !large ? peers : TimedFaults.of(scenario).isEmpty() ? MAX_SEARCHES : SERIES_SEARCHES;
         long perCheck = 1 + (large ? scenario.game().sources() : peers) / Math.min(CHECKS_PER_SAMPLE, times.count());
         this.sources = large ? perCheck : Math.max(MIN_SOURCES, perCheck);
     }
@@ -88,11 +96,38 @@ final class PathChecker {
         if (changed != null || !now.equals(blocked)) {
             links = changed == null ? links : changed;
             blocked = now;
+            searchedShare = Double.NaN;
             present = running.presentIds();
             targets.setPresent(present);
             exact = anyPath && present.length > 1 ? targets.missingIn(blocked.removedFrom(links), searches) : null;
         }
         return present;
+    }
+
+    /**
+     * Returns the share of pairs without a path among the peers that were read, or 1 if no pair is left. If it needs searches, their
+     * sources do not take turns, which would make a constant share fluctuate.
+     *
+     * @param routed whether the paths depend on the peers' views, and so may change although the links do not
+     */
+    double share(Supplier<SampledCosts.Paths> search, boolean routed) {
+        if (present.length < 2) {
+            return 1;
+        }
+        if (exact != null) {
+            return exact.share();
+        }
+        if (routed || Double.isNaN(searchedShare)) {
+            SampledCosts.Paths paths = search.get();
+            MissingPaths found = new MissingPaths(groups);
+            long[] costs = new long[links.peers()];
+            for (int source : Turn.of(present, SERIES_SEARCHES, 0).sources()) {
+                paths.from(source, costs);
+                targets.addTo(found, source, target -> costs[target] != algebra.unreachable());
+            }
+            searchedShare = found.share();
+        }
+        return searchedShare;
     }
 
     /** Returns the usable links of the peers that were read, with their costs. */

@@ -6,6 +6,7 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.game.EpochSample;
 import egoist.sim.measure.Measured;
+import egoist.sim.measure.internal.RecoveryMeasures;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.GroupResult;
 import java.util.ArrayList;
@@ -122,10 +123,13 @@ public record Replication(
     }
 
     /**
-     * Returns a copy without the samples, wirings, overlay and traffic. These details are available in the result
+     * Returns a copy without the samples, wirings, overlay, traffic and outages. These details are available in the result
      * files.
      */
     public Replication withoutDetail() {
-        return new Replication(cell, figures, traceHash, measures);
+        List<Measured> summary = measures.stream()
+                .filter(each -> !each.name().equals(RecoveryMeasures.SERIES))
+                .toList();
+        return new Replication(cell, figures, traceHash, summary);
     }
 }

@@ -4,12 +4,14 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.churn.ChurnEvent;
 import egoist.sim.churn.ChurnRate;
+import egoist.sim.engine.internal.Crashes;
 import egoist.sim.engine.internal.ObservedPeers;
 import egoist.sim.game.EpochSample;
 import egoist.sim.measure.Measured;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.RunSamples;
 import egoist.sim.scenario.Scenario;
+import egoist.sim.scenario.internal.PathChecks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,16 +29,22 @@ final class SimulationResults {
      */
     static List<Measured> underChurn(
             Scenario scenario, Replication run, List<ChurnEvent> churn, Observations observations) {
-        if (churn.isEmpty()) {
+        boolean crashes = !Crashes.among(scenario.faults()).isEmpty();
+        if (churn.isEmpty() && !crashes) {
             return List.of();
         }
         Scenario.Timing timing = scenario.timing();
         ChurnRate rate = ChurnRate.of(churn, run.cell().peers(), timing.warmupMicros(), timing.durationMicros());
+        // The victims of a fault are not among the events of churn.
+        double present = crashes
+                ? (double) observations.seen().presentSum
+                        / PathChecks.of(scenario).count()
+                : rate.meanPresent();
         double unreachable = run.value(ResultColumn.UNREACHABLE_SHARE);
         RoutingViews views = observations.views();
         return Stream.of(
                         new Measured("churn-per-s", rate.perSecond()),
-                        new Measured("mean-present", rate.meanPresent()),
+                        new Measured("mean-present", present),
                         new Measured("efficiency-per-ms", run.value(ResultColumn.EFFICIENCY)),
                         views == null ? null : new Measured("routed-efficiency-per-ms", views.efficiency(unreachable)),
                         new Measured("unreachable-share", unreachable),

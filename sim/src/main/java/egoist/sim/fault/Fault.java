@@ -1,6 +1,7 @@
 package egoist.sim.fault;
 
 import egoist.protocol.annotation.Internal;
+import java.util.function.IntPredicate;
 
 /**
  * A failure injected into a simulation for a period of time. Implementations must be immutable and their methods
@@ -42,6 +43,26 @@ public interface Fault {
     /** Returns whether the fault keeps others from opening connections to the peer. */
     default boolean hides(int peer) {
         return false;
+    }
+
+    /** Returns whether the fault stops its {@link #victims} without notice, and keeps them offline until it ends. */
+    default boolean isCrash() {
+        return false;
+    }
+
+    /** Returns whether the {@link #victims} depend on the links at the start of the fault. */
+    default boolean readsLinks() {
+        return false;
+    }
+
+    /**
+     * Returns the peers that the fault crashes.
+     *
+     * @param partners for each peer, the number of peers with which it has a link, or -1 if it is offline; may be empty
+     *     unless the fault {@link #readsLinks}
+     */
+    default IntPredicate victims(int[] partners) {
+        return peer -> false;
     }
 
     /** Returns why the fault cannot be injected between real nodes, or an empty string if it can. */

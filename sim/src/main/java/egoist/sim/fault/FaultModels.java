@@ -11,7 +11,10 @@ import egoist.sim.network.internal.PeerResolver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The registry of faults that a scenario can use.
@@ -21,6 +24,7 @@ import java.util.function.UnaryOperator;
 @Internal
 public final class FaultModels {
     private static final String LATEST = "10000d";
+    private static final Pattern BUSIEST = Pattern.compile("busiest +(\\d.*%.*)");
 
     private FaultModels() {}
 
@@ -91,7 +95,20 @@ public final class FaultModels {
                         "hidden",
                         "some peers are behind NAT: they exchange messages with the other peers, but not with each other",
                         parameters(peers("peers", "the hidden peers")),
-                        p -> new Hidden(Window.of(p), set(p, "peers")));
+                        p -> new Hidden(Window.of(p), set(p, "peers")))
+                .add(
+                        "crash",
+                        "some peers stop without notice, and rejoin with fresh state when the fault ends",
+                        parameters(
+                                peers(
+                                        "peers",
+                                        "the peers that crash, where 'busiest 10%' means those with the most links at that moment")),
+                        Crash::of);
+    }
+
+    /** Returns a fault as it affects the peers of one network, among which a seed draws its shares. */
+    public static Fault on(Fault fault, PeerResolver peers, long seed) {
+        return on(fault instanceof Timed timed ? timed.with(set -> set.drawnBy(seed)) : fault, peers);
     }
 
     /** Returns a fault as it affects the peers of one network. */
@@ -101,7 +118,7 @@ public final class FaultModels {
 
     /** Returns whether the value of a parameter such as {@code peers} lists its peers, unlike {@code all} or a share. */
     public static boolean isList(String text) {
-        return PeerSet.withNames(text).isListed();
+        return !BUSIEST.matcher(text).matches() && PeerSet.withNames(text).isListed();
     }
 
     /** Returns the values of a fault's parameters that list their peers. */
@@ -114,13 +131,11 @@ public final class FaultModels {
 
     /** Returns why a fault's shares leave it without effect among the given number of peers. A share of 0 % is meant to. */
     public static Optional<String> whyIdle(Fault fault, int peers) {
-        List<PeerSet> asked = sets(fault);
-        List<PeerSet> selected = sets(fault.among(peers));
-        for (int i = 0; i < asked.size(); i++) {
-            if (asked.get(i).share() > 0) {
-                int count = selected.get(i).countAmong(peers);
+        for (PeerSet asked : sets(fault)) {
+            if (asked.share() > 0) {
+                long count = Math.round(asked.share() * peers);
                 if (count == 0) {
-                    return Optional.of(asked.get(i) + " selects none of the " + peers + " peers");
+                    return Optional.of(asked + " selects none of the " + peers + " peers");
                 }
                 if (count == peers && fault instanceof Partition) {
                     return Optional.of("all " + peers + " peers are on one side");
@@ -130,16 +145,15 @@ public final class FaultModels {
         return Optional.empty();
     }
 
-    /** Describes the first share of a fault that is off by more than one peer and more than a tenth. */
+    /**
+     * Returns an empty result.
+     *
+     * @deprecated all shares are exact
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public static Optional<String> inexactShare(Fault fault, int peers) {
-        return sets(fault.among(peers)).stream()
-                .filter(set -> set.share() > 0)
-                .filter(set ->
-                        Math.abs(set.countAmong(peers) - set.share() * peers) > Math.max(1, set.share() * peers / 10))
-                .map(set -> set + " selects " + set.countAmong(peers) + " of the " + peers
-                        + " peers in every seed; for an exact number, write a range such as 0-"
-                        + Math.max(0, Math.round(set.share() * peers) - 1))
-                .findFirst();
+        return Optional.empty();
     }
 
     private static List<PeerSet> sets(Fault fault) {
@@ -183,8 +197,18 @@ public final class FaultModels {
     }
 
     private static PeerSet set(Parameters parameters, String name) {
+        String text = parameters.text(name);
+        if (BUSIEST.matcher(text).matches()) {
+            throw new RefusalException(
+                    "'" + name
+                            + "': only the fault 'crash' can select the busiest peers; write a share like 10%, or list the peers");
+        }
+        return parse(text, name);
+    }
+
+    private static PeerSet parse(String text, String name) {
         try {
-            return PeerSet.withNames(parameters.text(name));
+            return PeerSet.withNames(text);
         } catch (RefusalException e) {
             throw new RefusalException("'" + name + "': " + e.getMessage(), e);
         }
@@ -213,6 +237,11 @@ public final class FaultModels {
 
         /** Returns a copy with each set of peers replaced. */
         Fault with(UnaryOperator<PeerSet> change);
+
+        @Override
+        default Fault among(int peers) {
+            return with(set -> set.exactAmong(peers));
+        }
 
         @Override
         default void onMessage(Transit transit) {
@@ -248,6 +277,11 @@ public final class FaultModels {
         @Override
         public Fault with(UnaryOperator<PeerSet> change) {
             return new Loss(window, change.apply(peers), change.apply(to), probability);
+        }
+
+        @Override
+        public boolean blocks(int from, int receiver) {
+            return probability == 1 && peers.contains(from) && to.contains(receiver);
         }
 
         @Override
@@ -307,12 +341,6 @@ public final class FaultModels {
         @Override
         public boolean blocks(int from, int receiver) {
             return hides(from) && hides(receiver);
-        }
-
-        /** The number of open peers decides whether an overlay works at all, so a share must not be approximate. */
-        @Override
-        public Fault among(int count) {
-            return new Hidden(window, peers.exactAmong(count));
         }
 
         /** The roster has a negative id and is always open. */
@@ -430,6 +458,54 @@ public final class FaultModels {
         @Override
         public String describe() {
             return window.line("pause", "peers: \"" + peers + "\"");
+        }
+    }
+
+    /** @param busiest whether {@code peers} is a share that goes to the peers with the most links */
+    private record Crash(Window window, PeerSet peers, boolean busiest) implements Timed {
+        static Crash of(Parameters parameters) {
+            Matcher share = BUSIEST.matcher(parameters.text("peers"));
+            return share.matches()
+                    ? new Crash(Window.of(parameters), parse(share.group(1), "peers"), true)
+                    : new Crash(Window.of(parameters), set(parameters, "peers"), false);
+        }
+
+        Crash {
+            if (busiest && window.fromMicros() == 0) {
+                throw new RefusalException(
+                        "no peer has links at the start, so 'busiest' needs a later 'from', such as 10m");
+            }
+        }
+
+        @Override
+        public Fault with(UnaryOperator<PeerSet> change) {
+            return new Crash(window, change.apply(peers), busiest);
+        }
+
+        @Override
+        public Fault among(int count) {
+            return busiest ? this : Timed.super.among(count);
+        }
+
+        @Override
+        public boolean isCrash() {
+            return true;
+        }
+
+        @Override
+        public boolean readsLinks() {
+            return busiest;
+        }
+
+        @Override
+        public IntPredicate victims(int[] partners) {
+            PeerSet victims = busiest ? peers.highest(partners) : peers;
+            return victims::contains;
+        }
+
+        @Override
+        public String describe() {
+            return window.line("crash", "peers: \"" + (busiest ? "busiest " : "") + peers + "\"");
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 
 /**
  * A set of peers parsed from text: {@code all}, ids and ranges like {@code 3,7,20-29}, or a percentage like
- * {@code 10%}. A percentage selects a fixed pseudo-random subset, and a smaller percentage selects a subset of a
+ * {@code 10%}. A percentage selects a pseudo-random subset, and a smaller percentage selects a subset of a
  * larger one. A suffix, as in {@code 10%/2}, selects an independent subset.
  *
  * @hidden
@@ -72,6 +72,12 @@ public final class PeerSet {
         this.share = 0;
         this.draw = 0;
         peers.forEach(ids::set);
+    }
+
+    private PeerSet(PeerSet written, long seed) {
+        this.text = written.text;
+        this.share = written.share;
+        this.draw = SplitMix64.mix(seed + written.draw);
     }
 
     private void addRange(String part) {
@@ -174,25 +180,29 @@ public final class PeerSet {
         return share;
     }
 
-    int countAmong(int peers) {
-        return (int) IntStream.range(0, peers).filter(this::contains).count();
-    }
-
     private double rank(int peer) {
         return (SplitMix64.mix(draw * 0x9E3779B97F4A7C15L + peer + 1) >>> 11) * 0x1p-53;
     }
 
+    /** Returns a set in which a percentage selects the peers that a seed draws. */
+    PeerSet drawnBy(long seed) {
+        return share == 0 ? this : new PeerSet(this, seed);
+    }
+
     /** Returns a set in which a percentage selects exactly that share of the given number of peers, after rounding. */
     PeerSet exactAmong(int peers) {
-        return share == 0
-                ? this
-                : new PeerSet(
-                        text,
-                        IntStream.range(0, peers)
-                                .boxed()
-                                .sorted(Comparator.comparingDouble(this::rank))
-                                .limit(Math.round(share * peers))
-                                .mapToInt(Integer::intValue));
+        return share == 0 || share == 1 ? this : highest(new int[peers]);
+    }
+
+    /** Returns this set's share of the peers with the highest scores. The draw breaks ties, and a negative score excludes a peer. */
+    PeerSet highest(int[] scores) {
+        List<Integer> ranked = IntStream.range(0, scores.length)
+                .filter(peer -> scores[peer] >= 0)
+                .boxed()
+                .sorted(Comparator.<Integer>comparingInt(peer -> -scores[peer]).thenComparingDouble(this::rank))
+                .toList();
+        return new PeerSet(
+                text, ranked.stream().limit(Math.round(share * ranked.size())).mapToInt(Integer::intValue));
     }
 
     /** Returns the highest id that the text lists, or -1 for {@code all} or a percentage. */

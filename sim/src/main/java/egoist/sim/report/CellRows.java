@@ -7,6 +7,7 @@ import egoist.sim.experiment.Replication;
 import egoist.sim.game.EpochSample;
 import egoist.sim.measure.Measured;
 import egoist.sim.measure.OverlayCosts;
+import egoist.sim.measure.internal.RecoveryMeasures;
 import egoist.sim.report.internal.GroupFiles;
 import egoist.sim.report.internal.PackedRows;
 import egoist.sim.result.internal.ResultFile;
@@ -36,7 +37,16 @@ public record CellRows(Map<String, List<List<String>>> rows) {
         rows.put(ResultFile.PATHS.fileName(), PathFile.rows(replication));
         rows.put(ResultFile.REWIRINGS.fileName(), RewiringFile.rows(replication));
         rows.put(ResultFile.OVERHEAD.fileName(), overhead(replication));
-        rows.put(ResultFile.MEASURES.fileName(), MeasureFiles.rows(replication.measures()));
+        rows.put(
+                ResultFile.MEASURES.fileName(),
+                MeasureFiles.rows(replication.withoutDetail().measures()));
+        List<List<String>> outages = new PackedRows();
+        replication.measures().stream()
+                .filter(each -> each.name().equals(RecoveryMeasures.SERIES))
+                .forEach(each -> outages.add(List.of(each.at(), Numbers.text(each.value()))));
+        if (!outages.isEmpty()) {
+            rows.put(ResultFile.OUTAGES.fileName(), outages);
+        }
         if (!replication.groups().isEmpty()) {
             rows.put(
                     ResultFile.GROUPS.fileName(),

@@ -48,6 +48,7 @@ import java.util.stream.Stream;
  *   <li>{@code rewirings.csv}: link changes and their effect on cost ({@link RewiringFile}).
  *   <li>{@code measures.csv} and {@code measures-summary.csv}: other measurements ({@link MeasureFiles}).
  *   <li>{@code groups.csv}: one row per replication and group, if the scenario has groups ({@link GroupFiles}).
+ *   <li>{@code outages.csv}: the missing paths over time, if a replication has a timed fault.
  * </ul>
  *
  * <p>{@link ResultFile} declares the columns. Costs are in ms (delay), load units (load) or Mbit/s (bandwidth).
@@ -103,15 +104,19 @@ public final class ResultFiles implements AutoCloseable {
 
         Files.deleteIfExists(directory.resolve(ResultFile.GROUPS.fileName()));
         Files.deleteIfExists(directory.resolve(GroupFiles.SUMMARY));
+        Files.deleteIfExists(directory.resolve(ResultFile.OUTAGES.fileName()));
         for (ResultFile file : ResultFile.values()) {
-            if (grouped || file != ResultFile.GROUPS) {
-                List<String> columns = file.columns(figures, grouped);
-                CsvWriter writer = open(file.fileName());
-                files.put(file, new Output(writer, columns.size()));
-                writer.writeRecord(SpreadsheetText.of(file.header(columns, axes)));
+            if (file != ResultFile.OUTAGES && (grouped || file != ResultFile.GROUPS)) {
+                create(file, file.columns(figures, grouped));
             }
         }
         flush();
+    }
+
+    private void create(ResultFile file, List<String> columns) throws IOException {
+        CsvWriter writer = open(file.fileName());
+        files.put(file, new Output(writer, columns.size()));
+        writer.writeRecord(SpreadsheetText.of(file.header(columns, axes)));
     }
 
     private void append(ResultFile file, List<String> keys, Point point, List<List<String>> rows) {
@@ -164,6 +169,9 @@ public final class ResultFiles implements AutoCloseable {
                 Integer.toString(cell.peers()),
                 cell.metric(),
                 Integer.toString(cell.seed()));
+        if (rows.rows().containsKey(ResultFile.OUTAGES.fileName()) && !files.containsKey(ResultFile.OUTAGES)) {
+            create(ResultFile.OUTAGES, ResultFile.OUTAGES.columns(List.of(), false));
+        }
         rows.rows().forEach((name, own) -> {
             ResultFile file = ResultFile.named(name).orElseThrow(() -> new IllegalArgumentException("no file " + name));
             if (file != ResultFile.REWIRINGS || roomForRewirings(own.size())) {

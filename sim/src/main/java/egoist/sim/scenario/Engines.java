@@ -47,7 +47,8 @@ public final class Engines {
         if (measuring && !scenario.floods()) {
             parts.add("ping");
         }
-        if (scenario.faults().stream().anyMatch(fault -> fault.fromMicros() < fault.untilMicros())) {
+        if (scenario.faults().stream()
+                .anyMatch(fault -> fault.fromMicros() < fault.untilMicros() && !fault.isCrash())) {
             parts.add("message during faults");
         }
         return parts.isEmpty() ? "" : "slowed by simulating every " + String.join(" and every ", parts);

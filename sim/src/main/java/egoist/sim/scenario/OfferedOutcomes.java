@@ -2,8 +2,10 @@ package egoist.sim.scenario;
 
 import egoist.sim.application.graph.GraphMeasures;
 import egoist.sim.application.propagation.Propagation;
+import egoist.sim.engine.internal.Crashes;
 import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.result.internal.Outcomes;
+import egoist.sim.scenario.internal.TimedFaults;
 import java.math.BigDecimal;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -50,10 +52,13 @@ final class OfferedOutcomes {
             case "live" -> scenario.mode() == Mode.LIVE;
             case "sockets" -> scenario.mode() == Mode.LIVE && scenario.partialViews();
             case "newcomers" -> !scenario.simulated() && scenario.game().newcomers() > 0;
+            case "timed faults" ->
+                scenario.simulated() && !TimedFaults.of(scenario).isEmpty();
             case "churn" ->
-                scenario.settings().stream()
-                        .anyMatch(setting -> setting.path().endsWith("churn.model")
-                                && !setting.value().equals("none"));
+                !Crashes.among(scenario.faults()).isEmpty()
+                        || scenario.settings().stream()
+                                .anyMatch(setting -> setting.path().endsWith("churn.model")
+                                        && !setting.value().equals("none"));
             case "misbehaviour" ->
                 scenario.misbehaviour().happens()
                         || scenario.groups().all().stream().anyMatch(group -> group.misbehaviour() != null);

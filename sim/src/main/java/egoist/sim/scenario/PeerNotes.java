@@ -66,12 +66,6 @@ final class PeerNotes {
         }
         for (int fault = 0; fault < scenario.faults().size(); fault++) {
             String subject = "faults[" + fault + "]";
-            if (scenario.simulated()) {
-                add(
-                        "share in " + subject,
-                        FaultModels.inexactShare(scenario.faults().get(fault), world.peers)
-                                .map(text -> subject + ": " + text));
-            }
             for (String text : FaultModels.lists(scenario.faults().get(fault))) {
                 PeerResolver peers = world.resolverWithGroups();
                 list(subject, FaultModels.listed(text, peers), world);

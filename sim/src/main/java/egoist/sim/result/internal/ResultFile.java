@@ -53,6 +53,7 @@ public enum ResultFile {
             "",
             List.of("kind", "originated_bits_per_s", "forwarded_bits_per_s", "messages", "lost", "repeated")),
     MEASURES("measures.csv", "", List.of("measure", "at", "value")),
+    OUTAGES("outages.csv", "", List.of("time_s", "unreachable_share")),
     GROUPS(
             "groups.csv",
             "",

@@ -3,6 +3,7 @@ package egoist.sim.run.internal;
 import egoist.program.internal.CheckedRule;
 import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.parameter.Parameters;
+import egoist.sim.engine.internal.Crashes;
 import egoist.sim.messages.internal.MessageLoad;
 import egoist.sim.realtime.internal.SocketLoad;
 import egoist.sim.scenario.Scenario;
@@ -138,6 +139,7 @@ record LiveNeeds(Scenario scenario, int peers, int links) {
 
     private boolean hasChurn() {
         return !scenario.setting("churn.model").equals("none")
+                || !Crashes.among(scenario.faults()).isEmpty()
                 || scenario.groups().all().stream().anyMatch(group -> group.churn() != null);
     }
 

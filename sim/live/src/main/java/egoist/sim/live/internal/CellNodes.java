@@ -2,6 +2,7 @@ package egoist.sim.live.internal;
 
 import egoist.node.Node;
 import egoist.sim.churn.ChurnEvent;
+import egoist.sim.engine.internal.Crashes;
 import egoist.sim.history.internal.RewiringCounter;
 import egoist.sim.live.cell.internal.CellClock;
 import egoist.sim.live.cell.internal.Moment;
@@ -116,6 +117,7 @@ final class CellNodes implements AutoCloseable {
 
     private void follow(Scenario.Timing timing) throws InterruptedException, ExecutionException {
         Queue<ChurnEvent> events = new ArrayDeque<>(cell.conditions().events());
+        Crashes crashes = new Crashes(cell.setting().options().faults(), cell.peers());
         CellMessages messages = context.messages();
         context.clock().start();
         if (messages != null) {
@@ -127,9 +129,13 @@ final class CellNodes implements AutoCloseable {
             long sampleAt =
                     Math.min((now / timing.sampleMicros() + 1) * timing.sampleMicros(), timing.durationMicros());
             now = Math.min(sampleAt, checks.after(now));
-            while (!events.isEmpty() && events.element().atMicros() < now) {
-                happen(events.remove());
+            while (crashes.nextMicros() < now) {
+                churnUntil(crashes.nextMicros(), events, crashes);
+                // An earlier check that still waits for a node must not see the crash.
+                queued.get();
+                crash(crashes);
             }
+            churnUntil(now, events, crashes);
             context.clock().sleepUntil(now);
             if (messages != null && now == timing.durationMicros()) {
                 messages.finish();
@@ -149,6 +155,24 @@ final class CellNodes implements AutoCloseable {
             // The cell has ended.
         } catch (RuntimeException | Error e) {
             context.fail(e);
+        }
+    }
+
+    private void churnUntil(long micros, Queue<ChurnEvent> events, Crashes crashes) throws InterruptedException {
+        while (!events.isEmpty() && events.element().atMicros() < micros) {
+            ChurnEvent event = events.remove();
+            if (crashes.admit(event.peer(), event.kind())) {
+                happen(event);
+            }
+        }
+    }
+
+    private void crash(Crashes crashes) throws InterruptedException, ExecutionException {
+        context.clock().sleepUntil(crashes.nextMicros());
+        Moment before = capture(crashes.nextMicros(), false).get();
+        for (ChurnEvent event :
+                crashes.advance(before::present, id -> before.states().get(id).carrying())) {
+            happen(event);
         }
     }
 

@@ -131,7 +131,9 @@ public final class HostCell implements HostReport.Source, AutoCloseable {
                 host.clock.sleepUntil(now + 1);
                 checkLoad(overload, now);
                 checkOtherHosts();
-                if (!reports.offer(now < timing.durationMicros() ? host.log.report(now, null) : finish(now))) {
+                HostReport report = now < timing.durationMicros() ? host.log.report(now, null) : finish(now);
+                timetable.reported(report, now);
+                if (!reports.offer(report)) {
                     throw new RefusalException(
                             "measuring the samples takes longer than the cell runs; lengthen 'sample' and 'path-check'");
                 }

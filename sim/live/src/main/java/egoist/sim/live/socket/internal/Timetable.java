@@ -1,8 +1,11 @@
 package egoist.sim.live.socket.internal;
 
 import egoist.protocol.Bootstrap;
+import egoist.protocol.overlay.Wiring;
 import egoist.sim.churn.ChurnEvent;
+import egoist.sim.engine.internal.Crashes;
 import egoist.sim.engine.internal.RunConditions;
+import egoist.sim.fault.Fault;
 import egoist.sim.messages.internal.MessagePlan;
 import egoist.sim.messages.internal.MessageSchedule;
 import egoist.sim.realtime.internal.LiveCell;
@@ -10,6 +13,8 @@ import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.internal.PathChecks;
 import java.util.ArrayDeque;
 import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.function.Consumer;
@@ -27,11 +32,20 @@ final class Timetable {
     private final Queue<ChurnEvent> churn;
     private final @Nullable MessageSchedule messages;
     private final BitSet online = new BitSet();
+    private final List<Fault> faults;
+    private final Crashes crashes;
+
+    /** The links of this host's peers, as far as they have been reported. */
+    private final Map<Integer, Wiring> links = new HashMap<>();
+
+    private long reportedMicros;
 
     Timetable(LiveCell cell, Map<Integer, Station> stations) {
         this.conditions = cell.conditions();
         this.stations = stations;
         this.churn = new ArrayDeque<>(conditions.events());
+        this.faults = cell.setting().options().faults();
+        this.crashes = new Crashes(faults, cell.peers());
         MessagePlan plan = cell.setting().messages();
         this.messages = plan == null ? null : plan.schedule();
         post(Bootstrap.ID, 0, station -> station.happen(ChurnEvent.Kind.JOIN));
@@ -44,15 +58,40 @@ final class Timetable {
                 Math.min(micros + STEP_MICROS, checks.after(micros)), Math.min(sample, timing.durationMicros()));
     }
 
-    /** Schedules all that happens before a time. */
-    void postUntil(long untilMicros) {
+    /** Takes the host's report on the step that ends at a time. */
+    void reported(HostReport report, long atMicros) {
+        reportedMicros = atMicros;
+        for (PeerEvent event : report.events) {
+            if (event.detail() instanceof PeerEvent.CarryingLinks carrying) {
+                links.put(event.peer(), carrying.links());
+            } else if (event.detail() instanceof PeerEvent.Left) {
+                links.remove(event.peer());
+            }
+        }
+    }
+
+    /** Schedules all that happens before a time. A crash of the busiest peers, and all after it, waits for the links of its moment. */
+    void postUntil(long wantedMicros) {
+        long untilMicros = faults.stream()
+                .filter(fault -> fault.readsLinks() && fault.fromMicros() > reportedMicros)
+                .mapToLong(Fault::fromMicros)
+                .reduce(wantedMicros, Math::min);
         while (messages != null && messages.nextMicros() < untilMicros) {
             long at = messages.nextMicros();
-            postChurn(at + 1);
+            postPresence(at + 1);
             int source = messages.take(id -> online.get(id) && conditions.pausedUntilMicros(id, at) <= at);
             if (source != MessageSchedule.NO_SOURCE) {
                 post(source, at, Station::publish);
             }
+        }
+        postPresence(untilMicros);
+    }
+
+    private void postPresence(long untilMicros) {
+        while (crashes.nextMicros() < untilMicros) {
+            postChurn(crashes.nextMicros());
+            crashes.advance(online::get, id -> links.getOrDefault(id, Wiring.EMPTY))
+                    .forEach(this::post);
         }
         postChurn(untilMicros);
     }
@@ -60,9 +99,15 @@ final class Timetable {
     private void postChurn(long untilMicros) {
         while (!churn.isEmpty() && churn.element().atMicros() < untilMicros) {
             ChurnEvent event = churn.remove();
-            online.set(event.peer(), event.kind() == ChurnEvent.Kind.JOIN);
-            post(event.peer(), event.atMicros(), station -> station.happen(event.kind()));
+            if (crashes.admit(event.peer(), event.kind())) {
+                post(event);
+            }
         }
+    }
+
+    private void post(ChurnEvent event) {
+        online.set(event.peer(), event.kind() == ChurnEvent.Kind.JOIN);
+        post(event.peer(), event.atMicros(), station -> station.happen(event.kind()));
     }
 
     private void post(int peer, long atMicros, Consumer<Station> action) {

@@ -1,0 +1,74 @@
+package egoist.sim.experiment;
+
+import egoist.sim.history.internal.HistoryWriter;
+import egoist.sim.measure.Measured;
+import egoist.sim.measure.internal.RecoveryMeasures;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.DoubleUnaryOperator;
+
+/** The share of pairs without a path over time. The result of a check holds until the next one. It is part of a checkpoint. */
+final class OutageSeries {
+    /** Shares that differ by less than this are equal but for rounding. */
+    static final double EPSILON = 1e-11;
+
+    /** The checks at which the share has changed, by their times. */
+    private final TreeMap<Long, Check> changes = new TreeMap<>();
+
+    private Check last = new Check(0, 0);
+
+    private record Check(long micros, double share) {}
+
+    /** A period with a constant share. */
+    record Step(long fromMicros, long untilMicros, double share) {
+        long length() {
+            return untilMicros - fromMicros;
+        }
+    }
+
+    void add(long micros, double share) {
+        boolean changed = changes.isEmpty() || Math.abs(share - last.share) > EPSILON;
+        last = new Check(micros, changed ? share : last.share);
+        if (changed) {
+            changes.put(micros, last);
+        }
+    }
+
+    /** Returns the steps of a period, cut to its ends. There are none before the first check. */
+    List<Step> steps(long fromMicros, long untilMicros) {
+        List<Step> steps = new ArrayList<>();
+        long first = Objects.requireNonNullElse(changes.floorKey(fromMicros), fromMicros);
+        for (Check check : changes.subMap(first, untilMicros).values()) {
+            long next = Objects.requireNonNullElse(changes.higherKey(check.micros), untilMicros);
+            steps.add(new Step(Math.max(fromMicros, check.micros), Math.min(untilMicros, next), check.share));
+        }
+        return steps;
+    }
+
+    /** Returns the mean over time of a function of the share; 0 if the steps take no time. */
+    static double mean(List<Step> steps, DoubleUnaryOperator function) {
+        double sum = 0;
+        long micros = 0;
+        for (Step step : steps) {
+            sum += function.applyAsDouble(step.share) * (double) step.length();
+            micros += step.length();
+        }
+        return micros == 0 ? 0 : sum / (double) micros;
+    }
+
+    /** Returns the greatest share; 0 without steps. */
+    static double max(List<Step> steps) {
+        return steps.stream().mapToDouble(Step::share).max().orElse(0);
+    }
+
+    /** Returns the changes and the last check. */
+    List<Measured> rows() {
+        List<Check> checks = new ArrayList<>(changes.headMap(last.micros).values());
+        checks.add(last);
+        return checks.stream()
+                .map(check -> new Measured(RecoveryMeasures.SERIES, HistoryWriter.seconds(check.micros), check.share))
+                .toList();
+    }
+}

@@ -1,0 +1,110 @@
+package egoist.sim.experiment;
+
+import egoist.sim.experiment.OutageSeries.Step;
+import egoist.sim.measure.Measured;
+import egoist.sim.measure.internal.RecoveryMeasures;
+import egoist.sim.scenario.Scenario;
+import egoist.sim.scenario.internal.PathChecks;
+import egoist.sim.scenario.internal.TimedFaults;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+
+/**
+ * Finds how many paths a run's timed faults have cost at worst, and how long the overlay took to recover.
+ *
+ * <p>It has recovered when the share of missing paths is back at its level before the first fault, and stays there. The first good
+ * check would not do, because peers may close links seconds after a partition has ended, or split the overlay while they repair it.
+ * Neither would the last bad one, which may be a rewiring an hour later.
+ */
+final class Recovery {
+    /** The number of checks for which a recovery, or a relapse, must last. */
+    private static final int HOLD_CHECKS = 10;
+
+    /** The tolerance of a share that fluctuates, in standard deviations. */
+    private static final int DEVIATIONS = 2;
+
+    private final OutageSeries series;
+    private final TimedFaults faults;
+    private final long holdMicros;
+
+    /** Whether paths go missing even without a fault: under churn, or because of the policy's own rewiring. */
+    private final boolean fluctuates;
+
+    private final double meanBefore;
+
+    /** The greatest share that counts as recovered. */
+    private final double level;
+
+    private Recovery(Scenario scenario, OutageSeries series, boolean churn) {
+        this.series = series;
+        this.faults = TimedFaults.of(scenario);
+        this.holdMicros = Math.round(HOLD_CHECKS * PathChecks.of(scenario).slotMicros());
+        long first = faults.firstMicros();
+        List<Step> baseline = series.steps(0, first);
+        this.fluctuates = churn
+                || IntStream.range(1, baseline.size())
+                        .anyMatch(i ->
+                                baseline.get(i).share() > baseline.get(i - 1).share());
+        List<Step> before = fluctuates ? baseline : series.steps(first - 1, first);
+        double mean = OutageSeries.mean(before, share -> share);
+        double variance = OutageSeries.mean(before, share -> (share - mean) * (share - mean));
+        this.meanBefore = mean;
+        this.level = mean + DEVIATIONS * Math.sqrt(variance) + OutageSeries.EPSILON;
+    }
+
+    /** Returns the {@link RecoveryMeasures} of a finished run; empty if it has no timed fault. */
+    static List<Measured> of(Scenario scenario, OutageSeries series, boolean churn) {
+        return TimedFaults.of(scenario).isEmpty() ? List.of() : new Recovery(scenario, series, churn).measures();
+    }
+
+    private List<Measured> measures() {
+        long longest = 0;
+        boolean unrecovered = false;
+        for (long start : faults.recoveryStarts().toArray()) {
+            OptionalLong time = microsToRecover(start);
+            unrecovered |= time.isEmpty();
+            longest = Math.max(longest, time.orElse(faults.endMicros() - start));
+        }
+        List<Measured> measures = new ArrayList<>(List.of(
+                new Measured(RecoveryMeasures.WORST, OutageSeries.max(stepsAfter(faults.firstMicros()))),
+                new Measured(RecoveryMeasures.RECOVERY, longest / 1e6),
+                new Measured(RecoveryMeasures.UNRECOVERED, unrecovered ? 1 : 0),
+                new Measured(RecoveryMeasures.BEFORE, meanBefore)));
+        measures.addAll(series.rows());
+        return measures;
+    }
+
+    /** A check precedes the events of its instant, so it shows the state after those of the previous microsecond. */
+    private List<Step> stepsAfter(long micros) {
+        return series.steps(micros + 1, faults.endMicros() + 1);
+    }
+
+    private OptionalLong microsToRecover(long startMicros) {
+        return stepsAfter(startMicros).stream()
+                .filter(step -> step.share() <= level && staysRecovered(step.fromMicros()))
+                .mapToLong(step -> step.fromMicros() - 1 - startMicros)
+                .findFirst();
+    }
+
+    private boolean staysRecovered(long fromMicros) {
+        long until = faults.nextDisturbance(fromMicros - 1);
+        if (OutageSeries.mean(series.steps(fromMicros, Math.min(until, fromMicros + holdMicros)), share -> share)
+                > level) {
+            return false;
+        }
+        List<Step> rest = series.steps(fromMicros, until);
+        if (fluctuates) {
+            return OutageSeries.mean(rest, share -> share > level ? 1 : 0) <= 0.5;
+        }
+        long relapseMicros = 0;
+        for (Step step : rest) {
+            relapseMicros = step.share() > level ? relapseMicros + step.length() : 0;
+            if (relapseMicros >= holdMicros) {
+                return false;
+            }
+        }
+        return true;
+    }
+}
