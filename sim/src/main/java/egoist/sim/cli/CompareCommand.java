@@ -154,7 +154,7 @@ final class CompareCommand implements Callable<Integer> {
                                         || Answer.storedQuestion(second).isEmpty()
                                 ? first
                                 : second,
-                        Question.DEFAULT,
+                        sharedDefault(first, second),
                         question -> Answer.between(first, second, question, level, tolerance),
                         true);
         if (differences
@@ -189,16 +189,21 @@ final class CompareCommand implements Callable<Integer> {
         return ExitCodes.OK;
     }
 
+    /** Runs whose default questions differ are compared by their cost, so that their order does not choose the figure. */
+    private static Question sharedDefault(ResultFolder first, ResultFolder second) {
+        Question question = Answer.defaultQuestion(first);
+        return question.equals(Answer.defaultQuestion(second)) ? question : Question.DEFAULT;
+    }
+
     private Answer answer(ResultFolder run, boolean differences) {
         if (!asked.given() && Answer.storedQuestion(run).isEmpty()) {
             return Answer.byDefault(run, level, tolerance)
                     .orElseThrow(() ->
                             new UserError("in " + before + ", there is no value of cost; name a measure with --by"));
         }
-        // Scripts rely on the exit code of --against, so it tests the cost even where the default question does not.
         return asked.answer(
                 run,
-                asked.against == null ? Question.defaultIn(run.manifest()) : Question.DEFAULT,
+                Answer.defaultQuestion(run),
                 question -> differences && !ranking
                         ? Answer.ofDifferences(run, question, level, tolerance)
                         : Answer.of(run, question, level, tolerance),

@@ -6,8 +6,10 @@ import egoist.config.Origin;
 import egoist.config.Setting;
 import egoist.config.Source;
 import egoist.sim.program.OwnPrograms;
-import egoist.sim.scenario.Scenario;
+import egoist.sim.result.internal.Question;
+import egoist.sim.run.internal.DefaultQuestion;
 import egoist.sim.scenario.SpeedUp;
+import egoist.sim.scenario.Sweep;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -47,19 +49,30 @@ final class ConfigShowCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Scenario read = scenario.read(
+        Sweep sweep = scenario.readSweep(
                 OwnPrograms.allowed().leavingOthers(), spec.commandLine().getErr());
-        if (read == null) {
+        if (sweep == null) {
             return ExitCodes.USAGE;
         }
-        List<Setting> settings = read.settings().stream()
-                .map(setting -> shortened(setting, read.speedUp()))
+        List<Setting> settings = sweep.base().settings().stream()
+                .map(setting -> shortened(fitted(setting, sweep), sweep.base().speedUp()))
                 .toList();
         PrintWriter out = spec.commandLine().getOut();
         Listing shown = listing(settings, ConfigShowCommand::value, origin);
         out.print(listing(settings, Setting::value, true).as(output.format(), shown.aligned(Terminal.columns(out))));
         out.flush();
         return ExitCodes.OK;
+    }
+
+    /** The default question depends on all points of a sweep, so the settings of one scenario lack it. */
+    private static Setting fitted(Setting setting, Sweep sweep) {
+        if (!setting.path().equals(Question.KEY + ".by") || !setting.origin().isDefault()) {
+            return setting;
+        }
+        String by = sweep.question().orElseGet(() -> DefaultQuestion.of(sweep)).by();
+        return by.equals(setting.value())
+                ? setting
+                : new Setting(setting.path(), by, Origin.whole(Source.defaults("fitted default")));
     }
 
     /** Returns a setting with the value that a run uses. If the speed-up has changed it, the origin says how. */

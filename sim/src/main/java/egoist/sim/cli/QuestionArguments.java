@@ -93,7 +93,7 @@ final class QuestionArguments {
         return given()
                 ? Optional.of(answer(
                         folder,
-                        Question.defaultIn(folder.manifest()),
+                        Answer.defaultQuestion(folder),
                         asked -> Answer.of(folder, asked, Ranking.LEVEL, 0),
                         false))
                 : Answer.stored(folder, note -> {

@@ -7,7 +7,6 @@ import egoist.sim.dataset.DataSets;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.run.ShippedScenarios;
 import egoist.sim.run.internal.SimulationFile;
-import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.ScenarioReader;
 import egoist.sim.scenario.ScenarioRegistries;
 import egoist.sim.scenario.Sweep;
@@ -92,13 +91,6 @@ final class ScenarioArguments {
             print(checked.problems(), err);
         }
         return checked.value();
-    }
-
-    /** Reads the scenario. If there are errors, prints them all and returns null. */
-    @Nullable
-    Scenario read(OwnPrograms programs, PrintWriter err) {
-        Sweep sweep = readSweep(programs, err);
-        return sweep == null ? null : sweep.base();
     }
 
     private ScenarioReader reader(OwnPrograms programs, PrintWriter err) {

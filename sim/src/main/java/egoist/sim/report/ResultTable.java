@@ -124,10 +124,14 @@ public final class ResultTable {
         table.add("k", Summary.Row::degree);
         table.add("policy", row -> row.policy() + (Verdict.in(verdicts, row) == Verdict.BEST ? " *" : ""));
         table.add("seeds", row -> row.cost().count());
-        table.add(costHeader(rows), row -> new NumberStyle(2).text(row.cost().mean()));
+        table.add(
+                costHeader(rows),
+                row -> new NumberStyle(Table.costDecimals(row.cost()))
+                        .text(row.cost().mean()));
         table.add(
                 "+-95 %",
-                row -> new NumberStyle(2).beside(row.cost().mean(), row.cost().halfWidth()));
+                row -> new NumberStyle(Table.costDecimals(row.cost()))
+                        .beside(row.cost().mean(), row.cost().halfWidth()));
         table.add("ratio to BR", row -> new NumberStyle(3).text(row.ratio().mean()));
         table.add(
                 "+-95 %",
@@ -135,7 +139,7 @@ public final class ResultTable {
         shown(rows)
                 .forEach(column ->
                         table.add(column.heading(), row -> Table.text(row.figure(column), column.decimals())));
-        table.add("paths only", row -> Table.styled(row.figure(ResultColumn.PATH_COST), 2));
+        table.add("paths only", row -> Table.cost(row.figure(ResultColumn.PATH_COST)));
         table.add("no path %", row -> Numbers.fixed(100 * row.value(ResultColumn.UNREACHABLE_SHARE), 3));
         table.add("links", row -> Numbers.fixed(row.value(ResultColumn.DIRECTED_LINKS), 0));
         table.add("verdict on cost", row -> Verdict.in(verdicts, row).word());

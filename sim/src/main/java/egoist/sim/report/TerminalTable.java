@@ -79,13 +79,13 @@ final class TerminalTable {
     }
 
     private void addCosts() {
-        table.add(ResultTable.costHeader(rows), row -> Table.styled(row.cost(), 2));
+        table.add(ResultTable.costHeader(rows), row -> Table.cost(row.cost()));
         if (rows.stream().anyMatch(row -> row.ratio().count() > 0)) {
             table.add("ratio to BR", row -> Table.styled(row.ratio(), 3));
             addTerm("ratio to BR: the cost divided by that of best response in the same network, seed by seed");
         }
         if (rows.stream().anyMatch(ResultNotes::isDisconnected)) {
-            table.add("paths only", row -> Table.styled(row.figure(ResultColumn.PATH_COST), 2));
+            table.add("paths only", row -> Table.cost(row.figure(ResultColumn.PATH_COST)));
             table.add("no path %", row -> Numbers.fixed(100 * row.value(ResultColumn.UNREACHABLE_SHARE), 3));
         }
     }

@@ -23,6 +23,7 @@ import egoist.sim.result.internal.NoteKind;
 import egoist.sim.result.internal.OwnOutcome;
 import egoist.sim.result.internal.Question;
 import egoist.sim.result.internal.StoredNotes;
+import egoist.sim.run.internal.DefaultQuestion;
 import egoist.sim.scenario.Mode;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.Sweep;

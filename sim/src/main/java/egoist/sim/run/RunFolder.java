@@ -28,6 +28,7 @@ import egoist.sim.result.internal.NoteKind;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.Question;
 import egoist.sim.result.internal.Remedy;
+import egoist.sim.run.internal.DefaultQuestion;
 import egoist.sim.run.internal.LiveNotes;
 import egoist.sim.scenario.Sweep;
 import egoist.sim.scenario.internal.RecordingPolicies;

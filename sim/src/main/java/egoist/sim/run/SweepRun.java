@@ -11,7 +11,6 @@ import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.Ranking;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.result.internal.NoteKind;
-import egoist.sim.result.internal.Question;
 import egoist.sim.run.internal.LivePlan;
 import egoist.sim.run.internal.LiveVerification;
 import egoist.sim.store.CellKeys;
@@ -131,7 +130,7 @@ public final class SweepRun {
             }
             ResultFolder results = new ResultFolder(folder.directory());
             Answer answer = Answer.stored(results, note -> {})
-                    .orElseGet(() -> Answer.of(results, Question.DEFAULT, Ranking.LEVEL, 0));
+                    .orElseGet(() -> Answer.of(results, Answer.defaultQuestion(results), Ranking.LEVEL, 0));
             Map<Grid.Setting, Integer> more = until.next(grid, answer, seeds);
             if (more.equals(seeds)) {
                 noteWide(until, answer);

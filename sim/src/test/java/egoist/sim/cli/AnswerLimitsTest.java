@@ -84,14 +84,13 @@ class AnswerLimitsTest {
 
     /** The last peer accepts no links, so it is reached only where its own links are used both ways. */
     @Test
-    void aFewMissingPathsBarNoLeadAndRefuteNoAssertion() throws IOException {
+    void missingPathsThatCannotExplainALeadRefuteNoAssertion() throws IOException {
         Run run = egoist("run", """
                 {peers: 40, k: 4, seeds: 3, policies: [best-response, random-regular], groups: {home: {count: 1, accepts-links: false}},
                  network: {latency: euclidean}, game: {epochs: 3}, compare: {by: path-cost},
                  assert: path-cost.best-response < 0.9 * path-cost.random-regular}
                 """).expect(0);
-        assertSays(run.out(), "best-response has the shortest paths", "With best-response, 97.50 % is delivered");
-        assertSays(Run.egoist("compare", results(), "--details").out(), "ranked although");
+        assertSays(run.out(), "| delivers less", "but only 97.50 % is delivered");
         assertSays(Run.egoist("compare", results(), "--figure=cost").out(), "the lowest cost with penalty, ");
     }
 
@@ -102,11 +101,7 @@ class AnswerLimitsTest {
                 sweep: {sources: {key: messages.sources, values: [1, 6]}}
                 compare: {by: messages-p90-ms, among: sources}
                 """, "--set=seeds=1").expect(0).out();
-        assertSays(
-                out,
-                "skipped %",
-                "not ranked, because another value delivers more: sources = 1",
-                "could not send in time, with sources = 1");
+        assertSays(out, "skipped %", "sources = 6 leads", "could not send in time, with sources = 1");
         assertSays(
                 Run.egoist("compare", results(), "--measure=messages-delivered-share")
                         .out(),
@@ -124,7 +119,8 @@ class AnswerLimitsTest {
                 """).expect(3);
         assertSays(
                 run.out(),
-                "another value delivers more: links = 1",
+                "| delivers less",
+                "links = 4 is the only one",
                 "time until 10 % of a group have a message (group home)");
         assertSays(run.err(), "% that were delivered");
         assertSays(Files.readString(folder.resolve("out/measures.csv")), "reception-missed-share,group-home");

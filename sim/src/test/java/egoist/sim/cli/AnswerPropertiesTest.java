@@ -107,7 +107,10 @@ class AnswerPropertiesTest {
                     results.values.get(1).add(new GeneratedResults.Seed(network + 80, 1, 0, false));
                 }
                 Answer.Entry own = entry(answer(results.asAxis(folder)), "v0");
-                assertEquals(harmless, own.competes(), "seed " + seed + " with " + seeds + " seeds");
+                String where = "seed " + seed + " with " + seeds + " seeds";
+                assertEquals(harmless, answer(folder).settings().get(0).leader().equals(own), where);
+                // Two seeds may be too few to make even a large shortfall significant.
+                assertTrue(harmless == own.competes() || (seeds == 2 && own.verdict() == Verdict.UNCLEAR), where);
                 assertTrue(!harmless || seeds < 4 || own.verdict() == Verdict.BEST, "seed " + seed);
                 String sentence = new AnswerSummary(answer(folder)).sentences().get(0);
                 assertEquals(
@@ -259,7 +262,7 @@ class AnswerPropertiesTest {
             String report = HtmlReport.of(new ResultFolder(folder));
             String where = "seed " + seed + ": " + terminal;
             for (JsonNode sentence : json.path("summary")) {
-                Stream.of(terminal, markdown, latex, report)
+                Stream.of(terminal, markdown.replace("&lt;", "<"), latex, report.replace("\\u003c", "<"))
                         .forEach(form -> assertTrue(form.contains(sentence.asString()), where));
             }
             for (JsonNode note : json.path("notes")) {

@@ -91,11 +91,11 @@ class AnswersTest {
         assertTrue(out.contains("| tree * | 349 +-56 | best | 100.00 | 10.5 |"), out);
     }
 
-    /** The first shortfall is small but significant; the second is large but not significant. */
+    /** The first shortfall is small, and the second is large. */
     @ParameterizedTest
     @CsvSource({
         "200 260 190 205, 0.995 0.996 0.995 0.994, delivers less",
-        "200 260 190 205, 1 1 0.5 1, delivers less",
+        "200 260 190 205, 0.9 0.8 0.85 0.9, delivers less",
         "200  190 205, 1 0.8 1 1, incomplete"
     })
     void aTimeNeverWinsByLeavingOutDeliveries(String times, String delivered, String verdict) throws IOException {
@@ -110,8 +110,19 @@ class AnswersTest {
     }
 
     @Test
+    void aLargeShortfallThatIsNotSignificantLeavesNoWinner() throws IOException {
+        add("lossy", "200 260 190 205", "1 1 0.5 1");
+        String out = ranking("messages-p90-ms");
+
+        assertTrue(out.contains("no clear winner. tree leads by delivering more, but not significantly"), out);
+        assertTrue(out.contains("With lossy it is 214 ms, but only 87.50 % is delivered."), out);
+        compare("--against=tree", "--measure=messages-p90-ms", "--fail-on=better")
+                .expect(0);
+    }
+
+    @Test
     void aHeadlineQuotesNoLeadOverAThird() throws IOException {
-        add("lossy", "345 400 320 360", "0.9 0.9 0.9 0.9");
+        add("lossy", "335 410 320 360", "0.9 0.9 0.9 0.9");
         String out = ranking("messages-p90-ms");
 
         assertTrue(out.contains(", 349 ms. With lossy it is 356 ms, but only 90.00 % is delivered."), out);

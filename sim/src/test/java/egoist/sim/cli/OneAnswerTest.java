@@ -8,9 +8,11 @@ import egoist.sim.Effort;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.plot.LatexTable;
 import egoist.sim.report.results.ResultFolder;
+import egoist.sim.result.internal.Question;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -82,6 +84,8 @@ class OneAnswerTest {
             assertEquals(answer, json("compare", results()).path("answer"), scenario);
             assertEquals(answer.get("note_data"), document.path("note_data"), scenario);
             JsonNode report = report();
+            assertDifferencesAgree(answer, scenario);
+            assertFirstChartAgrees(answer, report.at("/figures/0"), scenario);
             // Only the report has a sentence on each setting, however many there are.
             String sentences = report.findValuesAsString("sentence").toString();
             DOUBTS.stream().filter(sentences::contains).forEach(seen::add);
@@ -103,6 +107,52 @@ class OneAnswerTest {
             }
         }
         assertTrue(seen.size() >= 2, seen::toString);
+    }
+
+    /** With two policies, the tests against either one are those of the ranking. */
+    private void assertDifferencesAgree(JsonNode answer, String where) {
+        for (String reference : List.of("best-response", "k-closest")) {
+            String[] command = {"compare", results(), "--against=" + reference};
+            boolean loses = false;
+            for (JsonNode row : json(command).path("rows")) {
+                JsonNode own = value(
+                        answer, row.path("policy").asString(), row.path("k").asInt());
+                JsonNode other = value(answer, reference, row.path("k").asInt());
+                String verdict = row.path("verdict").asString();
+                assertEquals(own.path("mean"), row.path("mean_b"), where);
+                assertEquals(own.path("verdict").asString().equals("best"), verdict.equals("better"), where);
+                assertEquals(own.path("verdict").asString().equals("worse"), verdict.equals("worse"), where);
+                double delivered = own.path("delivered_percent").asDouble(100);
+                if (own.path("delivered_percent").isNumber() && delivered < 100) {
+                    assertEquals(own.path("delivered_percent"), row.path("delivered_percent_b"), where);
+                    assertEquals(other.path("delivered_percent"), row.path("delivered_percent_a"), where);
+                    assertTrue(Run.egoist(command).out().contains(Numbers.fixed(delivered, 2) + " against "), where);
+                }
+                loses |= verdict.equals("worse") || verdict.equals("delivers less");
+            }
+            Run.egoist(command).expect(loses ? 3 : 0);
+        }
+    }
+
+    private static void assertFirstChartAgrees(JsonNode answer, JsonNode chart, String where) {
+        assertEquals(2, chart.path("series").size(), where);
+        for (JsonNode curve : chart.path("series")) {
+            int k = chart.path("k").asInt() > 0
+                    ? chart.path("k").asInt()
+                    : curve.at("/x/0").asInt();
+            double mean =
+                    value(answer, curve.path("name").asString(), k).path("mean").asDouble();
+            assertEquals(mean, curve.at("/y/0").asDouble(), 1e-5 * mean, where);
+        }
+    }
+
+    private static JsonNode value(JsonNode answer, String policy, int k) {
+        return answer.path("values")
+                .valueStream()
+                .filter(value -> value.path("policy").asString().equals(policy)
+                        && value.path("k").asInt() == k)
+                .findAny()
+                .orElseThrow();
     }
 
     private static void assertPresents(JsonNode answer, String form, String where) {
@@ -139,17 +189,67 @@ class OneAnswerTest {
                 CHURN + ", sweep: {penalty: [900, 5000]}|cost",
                 CHURN + ", compare: {among: policy}|cost"
             })
-    void churnAndFaultsChangeTheDefaultQuestionButNoExitCode(String keys, String figure) throws IOException {
+    void churnAndFaultsChangeTheDefaultQuestionOfEveryCommand(String keys, String figure) throws IOException {
         JsonNode run = json(run(PROTOCOL + RIVALS + "k: 3, seeds: 2, " + keys));
         assertEquals(figure, run.at("/answer/question/by").asString());
         assertEquals(
-                "cost",
+                figure,
                 json("compare", results(), "--against=k-closest")
                         .path("quantity")
                         .asString());
         assertEquals(
-                "cost", json("compare", results(), results()).path("quantity").asString());
+                figure, json("compare", results(), results()).path("quantity").asString());
+        assertEquals(
+                "cost",
+                json("compare", results(), "--against=k-closest", "--by=cost")
+                        .path("quantity")
+                        .asString());
+        String shown =
+                flat(Run.egoist("config", "show", folder.resolve("s.yaml").toString(), "--origin"));
+        assertTrue(
+                shown.contains("compare.by " + figure + (figure.equals("cost") ? " default" : " fitted default")),
+                shown);
         assertEquals(json("compare", results(), "--figure=efficiency"), json("compare", results(), "--by=efficiency"));
+    }
+
+    @Test
+    void aFolderFromBeforeTheDefaultQuestionKeepsItsRanking() throws IOException {
+        Run.egoist(run(PROTOCOL + RIVALS + CHURN + ", k: 3, seeds: 2")).expect(0);
+        String newer = folder.resolve("newer").toString();
+        Run.egoist("run", folder.resolve("s.yaml").toString(), "--quiet", "--out=" + newer)
+                .expect(0);
+        Path manifest = folder.resolve("r/manifest.json");
+        Files.writeString(manifest, Files.readString(manifest).replace(Question.DEFAULT_FIGURE, "unknown"));
+        for (JsonNode compared : List.of(
+                json("compare", results(), "--against=k-closest"),
+                json("compare", results(), newer),
+                json("compare", newer, results()))) {
+            assertEquals("cost", compared.path("quantity").asString());
+        }
+    }
+
+    @Test
+    void seedsAreAddedForTheDefaultQuestion() throws IOException {
+        String study = PROTOCOL + CHURN + ", k: 3, seeds: 5, policies: [best-response]";
+        List<Integer> seeds = new ArrayList<>();
+        for (String question : List.of("", ", compare: {by: path-cost}", ", compare: {by: cost}")) {
+            seeds.add(json(run(study + question, "--until-ci=25%", "--max-seeds=30"))
+                    .at("/answer/values/0/seeds")
+                    .asInt());
+        }
+        assertTrue(seeds.get(0).equals(seeds.get(1)) && !seeds.get(0).equals(seeds.get(2)), seeds::toString);
+    }
+
+    @Test
+    void aPipeKeepsThreeDigitsOfAShortDelay() throws IOException {
+        String study =
+                GAME + "k: 3, seeds: 2, policies: [k-regular], network: {latency: {model: euclidean, side: 0.3ms}}";
+        double mean = json(run(study)).at("/answer/values/0/mean").asDouble();
+        assertTrue(mean > 0.1 && mean < 1, "the mean is " + mean);
+        for (String format : List.of("--format=table", "--format=markdown")) {
+            String out = flat(Run.egoist(run(study, format)));
+            assertTrue(out.contains("| " + Numbers.fixed(mean, 3) + " "), out);
+        }
     }
 
     @Test

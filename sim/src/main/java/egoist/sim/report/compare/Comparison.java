@@ -42,7 +42,7 @@ public record Comparison(
     public enum Verdict {
         BETTER("better"),
         WORSE("worse"),
-        /** The difference is not significant, or within the tolerance. */
+        /** The difference is not significant or within the tolerance, or the better side may deliver much less. */
         SAME("unclear"),
         TOO_FEW("too few seeds"),
         OTHER_NETWORK("on another network"),

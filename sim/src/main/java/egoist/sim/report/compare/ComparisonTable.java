@@ -7,7 +7,9 @@ import egoist.sim.report.ResultTable.Format;
 import egoist.sim.report.compare.internal.Answer;
 import egoist.sim.report.compare.internal.AnswerNotes;
 import egoist.sim.report.compare.internal.AnswerTable;
+import egoist.sim.report.compare.internal.Beside;
 import egoist.sim.report.compare.internal.BriefNotes;
+import egoist.sim.report.compare.internal.Candidate;
 import egoist.sim.report.internal.Table;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.FolderNames;
@@ -18,7 +20,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiPredicate;
+import java.util.Objects;
 import java.util.function.Function;
 
 /**
@@ -57,9 +59,9 @@ public final class ComparisonTable {
     /** Formats a comparison, using the given names for A and B in terminal and Markdown tables. */
     public static String of(Comparison comparison, Names names, Format format) {
         return switch (format) {
-            case TABLE, MARKDOWN -> text(comparison, names, format, (row, isA) -> false, Terminal.NONE);
+            case TABLE, MARKDOWN -> text(comparison, names, format, Map.of(), Terminal.NONE);
             case CSV -> csv(comparison).csv();
-            case JSON -> json(comparison, comparison.regressed(), Map.of());
+            case JSON -> json(comparison, comparison.regressed(), Map.of(), Map.of());
         };
     }
 
@@ -94,27 +96,29 @@ public final class ComparisonTable {
             csv.add("compare.against", row -> against.isEmpty() ? leaders.getOrDefault(row.treatment(), "") : against);
             csv.add("compare.notes", row -> notes);
         }
+        Map<Treatment, Answer.Sides> sides = answer.sides();
+        addDelivered(csv, sides);
         return switch (format) {
             case TABLE ->
-                text(tests, names, format, answer.cutOffSides(), columns)
+                text(tests, names, format, sides, columns)
                         + (details
                                 ? whole.notes(true, columns)
                                 : BriefNotes.of(new AnswerNotes(answer).brief(), columns));
             case MARKDOWN ->
-                text(tests, names, format, answer.cutOffSides(), columns)
+                text(tests, names, format, sides, columns)
                         + AnswerTable.belowMarkdown(new AnswerNotes(answer).texts(details));
             case CSV -> csv.csv();
-            case JSON -> json(tests, answer.hasWorse(), whole.json());
+            case JSON -> json(tests, answer.hasWorse(), sides, whole.json());
         };
     }
 
     /**
      * If all rows have the same unit, the headings show it; otherwise each row shows its own.
      *
-     * @param cutOff tells whether side A of a row, or else side B, is only a lower bound
+     * @param sides empty if only the numbers of the rows are known
      */
     private static String text(
-            Comparison comparison, Names names, Format format, BiPredicate<Treatment, Boolean> cutOff, int columns) {
+            Comparison comparison, Names names, Format format, Map<Treatment, Answer.Sides> sides, int columns) {
         List<String> units = comparison.rows().stream()
                 .map(row -> unit(comparison, row.treatment()))
                 .distinct()
@@ -130,21 +134,51 @@ public final class ComparisonTable {
         table.endKeys();
         table.add(
                 names.a + unit,
-                row -> (cutOff.test(row.treatment(), true) ? "over " : "")
-                        + style(row).text(row.meanA()));
+                row -> over(sides, row, Answer.Sides::a) + style(row).text(row.meanA()));
         table.add(
                 names.b + unit,
-                row -> (cutOff.test(row.treatment(), false) ? "over " : "")
-                        + style(row).text(row.meanB()));
+                row -> over(sides, row, Answer.Sides::b) + style(row).text(row.meanB()));
         table.add("difference" + unit, row -> style(row).text(row.difference().mean()));
         table.add("+-95 %", row -> style(row).text(row.difference().halfWidth()));
         table.add("change %", row -> Numbers.fixed(row.relative() * 100, 2));
         table.add("p", row -> row.pValue() < 0.0005 ? "<0.001" : Numbers.fixed(row.pValue(), 3));
         table.addLeft(names.b + " is", ComparisonTable::verdict);
+        if (lacksDeliveries(sides)) {
+            table.add(
+                    "delivered %",
+                    row -> Numbers.fixed(delivered(sides, row, Answer.Sides::b), 2) + " against "
+                            + Numbers.fixed(delivered(sides, row, Answer.Sides::a), 2));
+        }
         String footer = footer(comparison, names);
         return format == Format.MARKDOWN
                 ? table.markdown() + "\n" + footer
                 : table.terminal(columns) + Terminal.fitted(footer, columns, 2);
+    }
+
+    /** Returns the word that precedes a mean if it is only a lower bound. */
+    private static String over(
+            Map<Treatment, Answer.Sides> sides, Comparison.Row row, Function<Answer.Sides, Candidate> side) {
+        Answer.Sides both = sides.get(row.treatment());
+        return both != null && side.apply(both).cutOff() ? "over " : "";
+    }
+
+    private static double delivered(
+            Map<Treatment, Answer.Sides> sides, Comparison.Row row, Function<Answer.Sides, Candidate> side) {
+        return side.apply(Objects.requireNonNull(sides.get(row.treatment()))).mean(Beside.DELIVERED);
+    }
+
+    private static boolean lacksDeliveries(Map<Treatment, Answer.Sides> sides) {
+        return sides.values().stream()
+                .anyMatch(both ->
+                        both.a().mean(Beside.DELIVERED) < 100 || both.b().mean(Beside.DELIVERED) < 100);
+    }
+
+    /** Scripts may count the columns, so these come last. */
+    private static void addDelivered(Table<Comparison.Row> table, Map<Treatment, Answer.Sides> sides) {
+        if (lacksDeliveries(sides)) {
+            table.add("delivered_percent_a", row -> delivered(sides, row, Answer.Sides::a));
+            table.add("delivered_percent_b", row -> delivered(sides, row, Answer.Sides::b));
+        }
     }
 
     private static Table<Comparison.Row> csv(Comparison comparison) {
@@ -156,9 +190,11 @@ public final class ComparisonTable {
         return table;
     }
 
-    private static String json(Comparison comparison, boolean regressed, Map<String, Object> more) {
+    private static String json(
+            Comparison comparison, boolean regressed, Map<Treatment, Answer.Sides> sides, Map<String, Object> more) {
         Table<Comparison.Row> rows = identified(comparison.rows(), Comparison.Row::treatment, true);
         addNumbers(rows);
+        addDelivered(rows, sides);
         Map<String, Object> document = new LinkedHashMap<>();
         document.put("quantity", comparison.quantity().toString());
         document.put("same_seed", comparison.sameSeed());
@@ -215,7 +251,6 @@ public final class ComparisonTable {
         return own.isEmpty() ? "" : " (" + own + ")";
     }
 
-    /** Formats a value with two decimals, or with five if it is below 1, as efficiencies are. */
     /** A difference and its interval have the decimals of the means, unless they would lose their leading digits. */
     private static NumberStyle style(Comparison.Row row) {
         double size = Math.max(Math.abs(row.meanA()), Math.abs(row.meanB()));

@@ -18,12 +18,16 @@ import egoist.sim.report.results.internal.FolderModes;
 import egoist.sim.report.results.internal.FolderNames;
 import egoist.sim.report.results.internal.GroupSummary;
 import egoist.sim.report.results.internal.ModeSummary;
+import egoist.sim.result.ResultColumn;
+import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.OwnOutcome;
+import egoist.sim.result.internal.Question;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -32,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -88,10 +93,13 @@ final class ReportData {
         data.put("modes", ModeData.of(ModeSummary.of(folder), OwnOutcome.in(folder.manifest())));
         data.put("decimals", decimals(summary));
         data.put("dimensions", SweepMap.dimensions(summary));
+        List<String> first = answer.map(each -> firstCharts(each, summary)).orElse(List.of());
+        data.put("first", first);
         data.put(
                 "figures",
                 Figures.ofAllPoints(folder).stream()
                         .filter(ReportData::varies)
+                        .sorted(Comparator.comparing(figure -> !first.contains(figure.id())))
                         .map(ReportData::figure)
                         .toList());
         data.put("maps", maps(summary));
@@ -100,6 +108,23 @@ final class ReportData {
         data.put("omitted", topology.omitted());
         data.put("land", topology.needsLand() ? Land.steps() : List.of());
         return data;
+    }
+
+    /**
+     * Returns the ids of the charts that precede all others: those of the answer's outcome, and of the share that it leaves
+     * out. The usual order already suits a question about the cost or a group.
+     */
+    private static List<String> firstCharts(Answer answer, List<Summary.Row> summary) {
+        String name = answer.outcome().name();
+        if (ResultColumn.COST.isCalled(name) || answer.question().readsGroups(List.of())) {
+            return List.of();
+        }
+        String chart = ResultColumn.LINKS.isCalled(name) ? "rewired" : name.replaceFirst(":.*", "");
+        return Stream.concat(SweepMap.dimensions(summary).stream(), Stream.of(Question.POLICY))
+                .flatMap(axis -> Stream.of(chart, Outcomes.describe(name).omits())
+                        .filter(id -> !id.isEmpty())
+                        .map(id -> id + "-" + axis))
+                .toList();
     }
 
     private static Map<String, Object> meta(ResultFolder folder) {

@@ -30,7 +30,10 @@ public final class GroupTable {
         table.addLeft("group", GroupSummary::group);
         table.endKeys();
         table.add("peers", row -> Numbers.fixed(row.figure(GroupColumns.PEERS).mean(), 0));
-        table.add("path cost", row -> withInterval(row, ResultColumn.PATH_COST, 2));
+        table.add(
+                "path cost",
+                row -> withInterval(
+                        row, ResultColumn.PATH_COST, Table.costDecimals(row.figure(ResultColumn.PATH_COST))));
         if (rows.stream()
                 .anyMatch(row -> row.figure(ResultColumn.UNREACHABLE_SHARE).mean() > 0)) {
             table.add(

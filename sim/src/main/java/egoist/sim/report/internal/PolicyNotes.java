@@ -324,7 +324,11 @@ public final class PolicyNotes {
     /** Adds a warning if peers that open {@code opened} links can exceed their limit in mode protocol. */
     private static void addExcess(Scenario.Chosen<WiringPolicy> policy, int opened, List<Note> notes) {
         WiringPolicy made = policy.made();
-        int most = opened + InLinkLimit.withFullView(made, opened);
+        int accepted = InLinkLimit.withFullView(made, opened);
+        if (accepted == Integer.MAX_VALUE) {
+            return;
+        }
+        int most = opened + accepted;
         if (most > made.mostLinks(opened)) {
             notes.add(NoteKind.EXCEEDED_LIMIT.note(
                     "in mode protocol, peers of " + Note.POLICY + " can have ",

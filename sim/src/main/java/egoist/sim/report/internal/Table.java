@@ -92,6 +92,16 @@ public final class Table<T> {
         add(halfWidth, value.andThen(Interval::halfWidth));
     }
 
+    /** Returns the decimals of a cost: two, or more if three significant digits need them. */
+    public static int costDecimals(Interval cost) {
+        return Math.abs(cost.mean()) < 1 ? Math.max(2, NumberStyle.decimals(cost.mean(), 3)) : 2;
+    }
+
+    /** Formats a cost with its confidence interval. */
+    public static String cost(Interval cost) {
+        return styled(cost, costDecimals(cost));
+    }
+
     /** Formats a mean of any size, such as a cost or a ratio, with its confidence interval. */
     public static String styled(Interval value, int decimals) {
         return new NumberStyle(decimals).text(value.mean(), value.halfWidth());

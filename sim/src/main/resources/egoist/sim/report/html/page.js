@@ -5,7 +5,8 @@ const choices = { point: distinct('point'), metric: distinct('metric'), n: disti
 const chosen = { point: choices.point[0], metric: choices.metric[0], n: choices.n[0], k: choices.k.includes(3) ? 3 : choices.k[Math.floor((choices.k.length - 1) / 2)] };
 const slots = [...new Set(data.figures.map(figure => figure.id))].map(id => new Slot(id));
 const sweepMap = new SweepMap();
-const plots = [...(sweepMap.usable ? [sweepMap.slot] : []), ...slots];
+const isFirst = slot => data.first.includes(slot.id);
+const plots = [...slots.filter(isFirst), ...(sweepMap.usable ? [sweepMap.slot] : []), ...slots.filter(slot => !isFirst(slot))];
 /** The number of figures that precede the tables. */
 const FIRST_PLOTS = 2;
 const topology = new Topology();

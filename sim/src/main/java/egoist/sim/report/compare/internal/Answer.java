@@ -21,11 +21,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +51,7 @@ public record Answer(
      * The treatments that differ only along the compared axis.
      *
      * @param at the values of the other axes
-     * @param entries the competitors from best to worst, followed by the others
+     * @param entries the leader, then the other competitors from best to worst, and then the rest
      */
     public record Setting(Map<String, String> at, ResultColumn outcome, List<Entry> entries) {
         /** Returns the first entry, which competes unless none does. */
@@ -96,7 +96,7 @@ public record Answer(
      *
      * @param mean {@link Interval#NONE} unless every seed has a value
      * @param change its test in {@link Answer#changes}, if both sides are complete
-     * @param excused whether it is ranked although it delivers less than another
+     * @param excused whether it may win although it delivers less than another
      * @param margin how the first entry of its setting differs from it
      * @param doubts the doubts that it casts on the lead of that first entry
      */
@@ -113,6 +113,10 @@ public record Answer(
             return candidate.treatment();
         }
 
+        boolean isAheadByShortfall() {
+            return doubts.contains(Doubt.AHEAD_BY_SHORTFALL);
+        }
+
         Trend trend() {
             return candidate.paths().trend();
         }
@@ -121,6 +125,9 @@ public record Answer(
             return verdict.competes();
         }
     }
+
+    /** The candidates of a test of B against A. */
+    public record Sides(Candidate a, Candidate b) {}
 
     /** Returns the question in the manifest of a run, if there is one. */
     public static Optional<Question> storedQuestion(ResultFolder folder) {
@@ -233,12 +240,16 @@ public record Answer(
         return stored(folder, notes).or(() -> byDefault(folder, Ranking.LEVEL, 0));
     }
 
+    /** Returns the question of a run that states none. */
+    public static Question defaultQuestion(ResultFolder folder) {
+        return has(folder, ResultColumn.PATH_COST) ? Question.defaultIn(folder.manifest()) : Question.DEFAULT;
+    }
+
     /** Answers the default question of a run; empty if no cell has a cost. */
     public static Optional<Answer> byDefault(ResultFolder folder, double level, double tolerance) {
-        Question question =
-                has(folder, ResultColumn.PATH_COST) ? Question.defaultIn(folder.manifest()) : Question.DEFAULT;
+
         return has(folder, ResultColumn.COST)
-                ? Optional.of(of(folder, question, level, tolerance)
+                ? Optional.of(of(folder, defaultQuestion(folder), level, tolerance)
                         .with(hint(folder).stream().toList(), true))
                 : Optional.empty();
     }
@@ -424,20 +435,23 @@ public record Answer(
         return twoSides ? Changes.without(axis, changes) : changes;
     }
 
-    /** Returns a test of whether the reference of a row of {@link #differences}, or else its own side, was cut off. */
-    public BiPredicate<Treatment, Boolean> cutOffSides() {
-        List<Treatment> shown =
-                differences().rows().stream().map(Difference::treatment).toList();
-        Set<Treatment> references = rivalsOf(reference -> reference.candidate.cutOff())
-                .map(Entry::treatment)
-                .collect(Collectors.toSet());
-        Set<Treatment> own = entries()
-                .filter(entry -> entry.candidate.cutOff())
-                .map(Entry::treatment)
-                .collect(Collectors.toSet());
-        return (row, isReference) -> !own.isEmpty()
-                && (isReference ? references : own)
-                        .contains(changes.rows().get(shown.indexOf(row)).treatment());
+    /** Returns the two sides of each row of {@link #differences}. */
+    public Map<Treatment, Sides> sides() {
+        Map<Treatment, Sides> all = new HashMap<>();
+        for (Setting setting : settings) {
+            Entry reference = setting.entries.stream()
+                    .filter(entry -> entry.name.equals(question.against()))
+                    .findAny()
+                    .orElse(setting.leader());
+            setting.entries.forEach(
+                    entry -> all.put(entry.treatment(), new Sides(reference.candidate, entry.candidate)));
+        }
+        List<Difference> shown = differences().rows();
+        return IntStream.range(0, shown.size())
+                .boxed()
+                .collect(Collectors.toMap(
+                        row -> shown.get(row).treatment(),
+                        row -> all.get(changes.rows().get(row).treatment())));
     }
 
     /** Ranks policies, given only their costs. The result is empty if there are none. */

@@ -90,8 +90,7 @@ public final class AnswerNotes {
         return switch (note.kind()) {
             case KNOWLEDGE, TWO_WAY_LINKS, SMALL_RING, EXCUSED -> false;
             case NO_PATH ->
-                !ResultColumn.UNREACHABLE_SHARE.isCalled(answer.outcome().name())
-                        && answer.settings().stream().anyMatch(AnswerNotes::missingPathsMatter);
+                !showsMissingPaths() && answer.settings().stream().anyMatch(AnswerNotes::missingPathsMatter);
             // Built-in figures leave out the warm-up. If the start still shows in one, it has not settled.
             case FIRST_LINKS -> Outcomes.find(answer.outcome().name()).isEmpty();
             case FEWER_LINKS, LOST_LINKS, NO_ROOM -> !winsDespite(note);
@@ -104,6 +103,14 @@ public final class AnswerNotes {
                                 .anyMatch(entry -> entry.mean().count() < 2 || entry.verdict() == Verdict.UNCLEAR);
             default -> true;
         };
+    }
+
+    /** Returns whether the missing paths are the outcome, or stand beside it as the share delivered. */
+    private boolean showsMissingPaths() {
+        String name = answer.outcome().name();
+        return ResultColumn.UNREACHABLE_SHARE.isCalled(name)
+                || ResultColumn.UNREACHABLE_SHARE.isCalled(
+                        Outcomes.describe(name).omits());
     }
 
     private boolean comparesPaths() {

@@ -178,7 +178,7 @@ public final class AnswerSummary {
     private static boolean hasOneLeader(Answer.Setting setting) {
         Verdict first = setting.leader().verdict();
         return setting.entries().size() > 1
-                && AnswerText.tied(setting) == 1
+                && AnswerText.tied(setting).size() == 1
                 && first != Verdict.CUT_OFF
                 && first != Verdict.CANNOT_DIFFER;
     }

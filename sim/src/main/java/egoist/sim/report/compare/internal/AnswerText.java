@@ -82,12 +82,12 @@ public record AnswerText(Answer answer) {
         return new Point(own).toString();
     }
 
-    /** Returns how many competitors have the best mean. */
-    static long tied(Answer.Setting setting) {
+    /** Returns the leader, and the competitors that could lead with the same mean. */
+    static List<Answer.Entry> tied(Answer.Setting setting) {
         double best = setting.leader().mean().mean();
         return setting.entries().stream()
-                .filter(entry -> entry.competes() && entry.mean().mean() == best)
-                .count();
+                .filter(entry -> entry.competes() && entry.mean().mean() == best && !entry.isAheadByShortfall())
+                .toList();
     }
 
     /** Returns the answer for one setting. */
@@ -114,18 +114,19 @@ public record AnswerText(Answer answer) {
         }
         List<Answer.Entry> unbeaten = setting.casting(Doubt.UNBEATEN);
         Answer.Entry next = unbeaten.isEmpty() ? entries.get(1) : unbeaten.get(0);
-        long tied = tied(setting);
-        if (tied > 1) {
-            return names(entries.stream().limit(tied)) + " are tied: " + result + "." + reference(setting, next)
-                    + caveats(setting);
+        List<Answer.Entry> tied = tied(setting);
+        if (tied.size() > 1) {
+            return names(tied.stream()) + " are tied: " + result + "." + reference(setting, next) + caveats(setting);
         }
+        String leads = next.isAheadByShortfall() ? " leads by delivering more" : " leads";
         String standing = switch (leader.verdict()) {
             case BEST -> " has the " + superlative(setting) + ", " + amount(leader);
-            case UNTESTED -> " leads, but one seed allows no test: " + result;
+            case UNTESTED -> leads + ", but one seed allows no test: " + result;
             default ->
-                (answer.tolerance() > 0
-                                ? " leads, but either not significantly or within the tolerance: "
-                                : " leads, but not significantly: ")
+                leads
+                        + (answer.tolerance() > 0
+                                ? ", but either not significantly or within the tolerance: "
+                                : ", but not significantly: ")
                         + result;
         };
         String lead = name(leader) + standing + "." + (hasPlainMargin(setting) ? margin(leader, next) + "." : "")
@@ -191,7 +192,7 @@ public record AnswerText(Answer answer) {
                 : setting.entries().stream()
                         .skip(1)
                         .filter(entry -> !entry.equals(compared) || !hasPlainMargin(setting))
-                        .filter(this::isReference)
+                        .filter(entry -> isReference(entry) && !entry.isAheadByShortfall())
                         .map(entry -> margin(leader, entry)
                                 + switch (test.verdict()) {
                                     case BETTER, WORSE -> ", which is significant.";
@@ -201,9 +202,10 @@ public record AnswerText(Answer answer) {
                         .collect(Collectors.joining());
     }
 
-    /** A margin over a ranked rival would mislead if a value that is not ranked lies ahead of that rival. */
+    /** A margin over a ranked rival would mislead if a value that cannot lead lies ahead of that rival, or of the leader. */
     static boolean hasPlainMargin(Answer.Setting setting) {
-        return setting.casting(Doubt.UNRANKED_AHEAD).isEmpty();
+        return setting.casting(Doubt.UNRANKED_AHEAD).isEmpty()
+                && setting.casting(Doubt.AHEAD_BY_SHORTFALL).isEmpty();
     }
 
     private String caveats(Answer.Setting setting) {
@@ -229,7 +231,7 @@ public record AnswerText(Answer answer) {
                                 : " lacks more paths than ")
                         + name(first) + ": " + undelivered(leader) + " against " + undelivered(first) + ".";
             case DISCONNECTED -> " With " + all + ", " + missing(first) + " of the pairs have no path.";
-            case UNRANKED_AHEAD ->
+            case UNRANKED_AHEAD, AHEAD_BY_SHORTFALL ->
                 first.verdict() == Verdict.INCOMPLETE
                         ? " With " + all + " it may be as good, but some seeds have no value."
                         : " With " + name(first) + " it is " + amount(first) + ", but only " + delivered(first) + ".";

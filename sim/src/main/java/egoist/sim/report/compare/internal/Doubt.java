@@ -14,6 +14,8 @@ public enum Doubt {
     DISCONNECTED,
     /** This value is not ranked, but it is ahead of the second that is. */
     UNRANKED_AHEAD,
+    /** This rival's mean is at least as good as the leader's, but it has a large shortfall that is not significant. */
+    AHEAD_BY_SHORTFALL,
     /** This value has no result in any seed. */
     NO_VALUE,
     /** This rival has the best paths, and is behind only through its missing ones. */

@@ -19,9 +19,9 @@ import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.inference.TTest;
 
 /**
- * Gives the verdict on one candidate, B, against another, A. Every verdict of the simulator comes from here. A difference in
- * the outcome decides only if the better side has left out no more than the other, or keeps its lead when what it
- * has left out counts as the worst.
+ * Gives the verdict on one candidate, B, against another, A. Every verdict of the simulator comes from here. A side with a large
+ * shortfall in delivery is never better. One with a small shortfall must keep its lead when what it has left out counts
+ * as the worst.
  *
  * @param level the significance level for the adjusted p-values
  * @param tolerance differences up to this share of A's mean do not count
@@ -29,7 +29,7 @@ import org.apache.commons.math3.stat.inference.TTest;
  */
 record Judge(
         ResultColumn outcome, double level, double tolerance, BiFunction<Treatment, List<Integer>, Pairing> pairing) {
-    /** A shortfall in delivery, in percentage points, that counts even if the seeds are too few to prove it. */
+    /** A shortfall in delivery, in percentage points, above which a candidate cannot win, even if the shortfall is not significant. */
     static final double LARGE_SHORTFALL = 1;
 
     /** @param recorded whether one side is the single observation of a real overlay */
@@ -86,28 +86,41 @@ record Judge(
                 .toList();
     }
 
-    /** Each pair is tested alone: Holm's correction would let more candidates win, the more rows a table has. */
+    /** Returns whether a candidate has a shortfall against another that is large or significant. */
     boolean deliversLess(Candidate candidate, Candidate other) {
+        return hasLargeShortfall(candidate, other) || hasSignificantShortfall(candidate, other);
+    }
+
+    static boolean hasLargeShortfall(Candidate candidate, Candidate other) {
+        return shortfall(candidate, other) > LARGE_SHORTFALL + Welch.ROUNDING && !candidate.cannotDifferFrom(other);
+    }
+
+    private static double shortfall(Candidate candidate, Candidate other) {
+        return other.mean(Beside.DELIVERED) - candidate.mean(Beside.DELIVERED);
+    }
+
+    /** Each pair is tested alone: Holm's correction would let more candidates win, the more rows a table has. */
+    private boolean hasSignificantShortfall(Candidate candidate, Candidate other) {
         Test test = test(new Pair(other, candidate), each -> each.of(Beside.DELIVERED));
         double shortfall = -test.difference.mean();
         // The same shortfall in every seed counts even if the seeds are few, because it can only prevent a win.
         boolean constant = test.difference.halfWidth() <= Welch.ROUNDING * shortfall;
-        return shortfall > LARGE_SHORTFALL || (shortfall > 0 && (constant || test.pValue < level));
+        return shortfall > 0 && (constant || test.pValue < level);
     }
 
     /**
-     * Returns whether a candidate cannot be ranked with another, because it delivers less and that may explain its lead. Without
-     * a lead, only a shortfall that is large or of unknown effect bars it.
+     * Returns whether a significant shortfall keeps a candidate from being ranked with another. A small one does so only if it
+     * may explain a lead, or if its effect is unknown.
      */
     boolean isBarredBy(Candidate candidate, Candidate other) {
-        double shortfall = other.mean(Beside.DELIVERED) - candidate.mean(Beside.DELIVERED);
-        if (!(shortfall > 0) || candidate.cannotDifferFrom(other)) {
+        if (!(shortfall(candidate, other) > 0) || candidate.cannotDifferFrom(other)) {
             return false;
         }
         boolean matters = leads(candidate.values(), other)
                 ? !keepsLead(candidate, other)
-                : shortfall > LARGE_SHORTFALL || !filled(candidate, other).isComplete();
-        return matters && deliversLess(candidate, other);
+                : hasLargeShortfall(candidate, other)
+                        || !filled(candidate, other).isComplete();
+        return matters && hasSignificantShortfall(candidate, other);
     }
 
     /** Returns the values of a candidate if its missing results beyond those of another count as the worst; NaN if that is unknown. */
@@ -117,7 +130,7 @@ record Judge(
     }
 
     private boolean keepsLead(Candidate candidate, Candidate other) {
-        return leads(filled(candidate, other), other);
+        return !hasLargeShortfall(candidate, other) && leads(filled(candidate, other), other);
     }
 
     private boolean leads(SeedValues values, Candidate other) {
@@ -190,12 +203,15 @@ record Judge(
                 || (verdict == Difference.Verdict.WORSE && keepsLead(pair.a, pair.b))) {
             return verdict;
         }
-        if (verdict != Difference.Verdict.WORSE && deliversLess(pair.b, pair.a)) {
+        if (verdict != Difference.Verdict.WORSE && hasSignificantShortfall(pair.b, pair.a)) {
             return Difference.Verdict.DELIVERS_LESS;
         }
-        return verdict != Difference.Verdict.BETTER && deliversLess(pair.a, pair.b)
-                ? Difference.Verdict.DELIVERS_MORE
-                : verdict;
+        if (verdict != Difference.Verdict.BETTER && hasSignificantShortfall(pair.a, pair.b)) {
+            return Difference.Verdict.DELIVERS_MORE;
+        }
+        boolean winnerFallsShort = (verdict == Difference.Verdict.BETTER && hasLargeShortfall(pair.b, pair.a))
+                || (verdict == Difference.Verdict.WORSE && hasLargeShortfall(pair.a, pair.b));
+        return winnerFallsShort ? Difference.Verdict.SAME : verdict;
     }
 
     /** Returns the two-sided p-value of a paired t-test, or {@link Welch#chanceOfConstants} if all differences are equal. */

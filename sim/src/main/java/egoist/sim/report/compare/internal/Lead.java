@@ -30,6 +30,7 @@ final class Lead {
         this.order = setting.stream()
                 .sorted(Comparator.comparing(
                                 (Candidate each) -> !ranking.verdict(each).competes())
+                        .thenComparing(each -> !ranking.leaders().contains(each.treatment()))
                         .thenComparing(Ranking.bestFirst(outcome)))
                 .toList();
         this.ranked =
@@ -38,7 +39,7 @@ final class Lead {
         this.sign = judge.moreIsBetter(leader) ? -1 : 1;
     }
 
-    /** Returns the ranked candidates from best to worst, followed by the others. */
+    /** Returns the leader, then the other ranked candidates from best to worst, and then the rest. */
     List<Candidate> order() {
         return order;
     }
@@ -75,13 +76,15 @@ final class Lead {
             case SAME_IN_FEW_SEEDS ->
                 isRival
                         && verdict == Verdict.UNCLEAR
+                        && !casts(candidate, Doubt.AHEAD_BY_SHORTFALL)
                         && loss(candidate) != loss(leader)
                         && Judge.areEqual(
                                 differences(candidate).values(leader.values().common(candidate.values())));
             case UNRANKED_AHEAD ->
                 !verdict.competes()
                         && !verdict.isOfMesh()
-                        && loss(candidate) < loss(ranked.get(Math.min(1, ranked.size() - 1)));
+                        && loss(candidate) < Math.max(loss(leader), loss(ranked.get(Math.min(1, ranked.size() - 1))));
+            case AHEAD_BY_SHORTFALL -> isRival && !mayLead(candidate) && loss(candidate) <= loss(leader);
             case NO_VALUE ->
                 verdict == Verdict.INCOMPLETE && candidate.values().seeds().isEmpty();
             case SHORTFALL ->
@@ -101,12 +104,16 @@ final class Lead {
                 isRival
                         && candidate.mean(Beside.NO_PATH) > leader.mean(Beside.NO_PATH)
                         && bestPaths().equals(Optional.of(candidate));
-            case REVERSED -> isRival && endsAhead(candidate);
+            case REVERSED -> isRival && mayLead(candidate) && endsAhead(candidate);
             case UNSETTLED ->
                 leads
                         ? worsening(leader) > 0 && ranked.stream().skip(1).anyMatch(this::mayOvertake)
                         : isRival && worsening(candidate) < 0 && mayOvertake(candidate);
         };
+    }
+
+    private boolean mayLead(Candidate candidate) {
+        return !ranking.farShort().contains(candidate.treatment());
     }
 
     private double loss(Candidate candidate) {
@@ -130,7 +137,8 @@ final class Lead {
 
     /** Either trend may end first, so only those that narrow the lead count. */
     private boolean mayOvertake(Candidate rival) {
-        return loss(rival) + Math.min(0, worsening(rival)) < loss(leader) + Math.max(0, worsening(leader));
+        return mayLead(rival)
+                && loss(rival) + Math.min(0, worsening(rival)) < loss(leader) + Math.max(0, worsening(leader));
     }
 
     /** Returns how much worse the outcome may become in a run of twice the length. The trend of the cost says nothing on the size of other outcomes. */

@@ -23,14 +23,16 @@ import java.util.stream.Stream;
  *
  * @param tests the tests against the leaders
  * @param ofReference the tests against the question's reference, in the order of their pairs
- * @param excused the candidates that are ranked although they deliver less than another
+ * @param excused the candidates that may win although they deliver less than another
+ * @param farShort the candidates that cannot lead, because they have a large shortfall in delivery
  */
 public record Ranking(
         Set<Treatment> leaders,
         List<Difference> tests,
         List<Difference> ofReference,
         Map<Treatment, Verdict> verdicts,
-        Set<Treatment> excused) {
+        Set<Treatment> excused,
+        Set<Treatment> farShort) {
     /** The usual level of significance. */
     public static final double LEVEL = 0.05;
 
@@ -47,13 +49,18 @@ public record Ranking(
             List<Judge.Pair> references,
             boolean differences) {
         Set<Treatment> excused = new HashSet<>();
+        Set<Treatment> farShort = new HashSet<>();
         Map<Treatment, Verdict> verdicts = new HashMap<>();
         List<Candidate> leaders = new ArrayList<>();
         List<Judge.Pair> pairs = new ArrayList<>();
         for (List<Candidate> setting : settings) {
             excused.addAll(bar(setting, axis, judge, verdicts));
+            List<Candidate> rivals = rivals(setting, axis);
+            rivals.stream()
+                    .filter(each -> rivals.stream().anyMatch(rival -> Judge.hasLargeShortfall(each, rival)))
+                    .forEach(each -> farShort.add(each.treatment()));
             setting.stream()
-                    .filter(each -> !verdicts.containsKey(each.treatment()))
+                    .filter(each -> !verdicts.containsKey(each.treatment()) && !farShort.contains(each.treatment()))
                     .min(bestFirst(judge.outcome()))
                     .ifPresent(leader -> {
                         leaders.add(leader);
@@ -63,6 +70,7 @@ public record Ranking(
                                 .forEach(rival -> pairs.add(new Judge.Pair(leader, rival)));
                     });
         }
+        excused.removeAll(farShort);
         Map<Set<Treatment>, Judge.Significance> family =
                 judge.family(Stream.concat(references.stream(), pairs.stream()).toList());
         family.putAll(judge.family(differences ? references : List.of()));
@@ -70,7 +78,15 @@ public record Ranking(
         Map<Treatment, Difference.Verdict> tested =
                 tests.stream().collect(Collectors.toMap(Difference::treatment, Difference::verdict));
         for (Judge.Pair pair : pairs) {
-            Verdict rival = verdict(pair.b(), tested.getOrDefault(pair.b().treatment(), Difference.Verdict.INCOMPLETE));
+            Difference.Verdict test = tested.getOrDefault(pair.b().treatment(), Difference.Verdict.INCOMPLETE);
+            Verdict rival = verdict(pair.b(), test);
+            // A large shortfall explains no defeat, and one against the leader bars only if their own test says so.
+            if (farShort.contains(pair.b().treatment())
+                    && (rival == Verdict.WORSE
+                            || (Judge.hasLargeShortfall(pair.b(), pair.a())
+                                    && test != Difference.Verdict.DELIVERS_LESS))) {
+                verdicts.remove(pair.b().treatment());
+            }
             // A rival that cannot win does not keep the leader from winning.
             if (verdicts.putIfAbsent(pair.b().treatment(), rival) == null || rival == Verdict.WORSE) {
                 Verdict leader = switch (rival) {
@@ -87,7 +103,8 @@ public record Ranking(
                 tests,
                 judge.rows(references, family),
                 verdicts,
-                excused);
+                excused,
+                farShort);
     }
 
     Verdict verdict(Candidate candidate) {
@@ -97,10 +114,7 @@ public record Ranking(
     /** Gives a verdict to the candidates of a setting that cannot win, and returns those that can despite a shortfall. */
     private static List<Treatment> bar(
             List<Candidate> setting, ComparedAxis axis, Judge judge, Map<Treatment, Verdict> verdicts) {
-        List<Candidate> rivals = setting.stream()
-                .filter(each ->
-                        !axis.isUnrankedMesh(each, setting) && each.values().isComplete())
-                .toList();
+        List<Candidate> rivals = rivals(setting, axis);
         List<Treatment> excused = new ArrayList<>();
         for (Candidate each : setting) {
             if (axis.isUnrankedMesh(each, setting)) {
@@ -117,6 +131,13 @@ public record Ranking(
             }
         }
         return excused;
+    }
+
+    private static List<Candidate> rivals(List<Candidate> setting, ComparedAxis axis) {
+        return setting.stream()
+                .filter(each ->
+                        !axis.isUnrankedMesh(each, setting) && each.values().isComplete())
+                .toList();
     }
 
     /** Only the full mesh is a bound, and only for its paths. Even there it can lose, if its peers are misled or paths are missing. */

@@ -68,10 +68,13 @@ final class SeedsNeeded {
                     .findAny();
             for (Answer.Entry entry : rivals) {
                 Difference test = entry.change();
-                if (entry.verdict() == Verdict.UNCLEAR) {
+                if (entry.verdict() == Verdict.UNCLEAR && !entry.isAheadByShortfall()) {
                     gaps.add(new Gap(setting, entry, setting.entries().get(0), entry.margin()));
                 }
-                if (reference.isPresent() && test != null && test.verdict() == Difference.Verdict.SAME) {
+                if (reference.isPresent()
+                        && test != null
+                        && test.verdict() == Difference.Verdict.SAME
+                        && !(test.pValue() < answer.level())) {
                     Margin margin = new Margin(
                             test.difference().mean(), test.difference().halfWidth(), 100 * test.relative());
                     gaps.add(new Gap(setting, entry, reference.get(), margin));

@@ -82,7 +82,10 @@ final class ShownLimits {
                         .isPresent())
                 .min(Comparator.comparing(name -> !name.endsWith("-p90-ms")))
                 .map(name -> NoteKind.NO_QUESTION
-                        .note("the verdict is on the cost")
+                        .note("the verdict is on the "
+                                + Outcomes.describe(
+                                                Answer.defaultQuestion(folder).by())
+                                        .title())
                         .advising(new Remedy(
                                 "for another, add 'compare: {by: " + name + "}'", Map.of("compare.by", name)))
                         .withDetail("That compares the "

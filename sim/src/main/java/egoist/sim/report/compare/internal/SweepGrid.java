@@ -96,7 +96,8 @@ record SweepGrid(Answer answer, String axis, Function<Answer.Entry, String> mean
             case BEST -> "* significantly best";
             case UNCLEAR -> "? may be best";
             case CANNOT_DIFFER -> "= cannot differ";
-            case CUT_OFF, DELIVERS_LESS, INCOMPLETE -> "! cannot win, see the notes";
+            case DELIVERS_LESS -> "< delivers less, so it cannot win";
+            case CUT_OFF, INCOMPLETE -> "! cannot win, see the notes";
             case BOUND, REFERENCE -> "^ links to all peers, not ranked";
             case WORSE, UNTESTED, NONE -> " ";
         };

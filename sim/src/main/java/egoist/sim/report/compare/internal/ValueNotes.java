@@ -23,7 +23,7 @@ record ValueNotes(Answer answer) {
                         unsettled(),
                         smallPenalty(),
                         incomplete(),
-                        deliversLess(),
+                        unclearShortfall(),
                         excused(),
                         skipped(),
                         cutOff())
@@ -82,10 +82,10 @@ record ValueNotes(Answer answer) {
                 .map(note -> note.advising("run any missing cells, or compare by a measure that all seeds have"));
     }
 
-    private Optional<Note> deliversLess() {
-        String start = "not ranked, because another value delivers more: ";
-        return note(NoteKind.UNRANKED, entry -> entry.verdict() == Verdict.DELIVERS_LESS, start, "")
-                .map(note -> note.advising("compare the shares that they deliver instead"));
+    private Optional<Note> unclearShortfall() {
+        String start = "cannot win, because of a shortfall in delivery that is large but not significant: ";
+        return note(NoteKind.UNRANKED, Answer.Entry::isAheadByShortfall, start, "")
+                .map(note -> note.advising("more seeds may decide it"));
     }
 
     private Optional<Note> excused() {

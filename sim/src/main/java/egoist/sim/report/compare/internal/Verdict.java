@@ -11,8 +11,8 @@ import java.util.Map;
 /** How a treatment stands among those that differ from it only along the compared axis. A leader gets the last verdict that any rival gives it. */
 public enum Verdict {
     BEST("best", "significantly better than every other %s (paired t-tests, Holm's correction, p < %s)"),
-    UNCLEAR("unclear", "has the best mean or is not significantly worse than it; more seeds may find a winner"),
-    WORSE("worse", "significantly worse than the %s with the best mean"),
+    UNCLEAR("unclear", "neither wins nor loses significantly; more seeds may find a winner"),
+    WORSE("worse", "significantly worse than the leading %s"),
     UNTESTED("1 seed", "a test for a winner needs at least two seeds"),
     CUT_OFF("cut off", "the deadline ended some messages first, so the true time is longer and cannot win"),
     CANNOT_DIFFER("cannot differ", "is the same run as another %s; the note gives the reason"),

@@ -1,4 +1,4 @@
-package egoist.sim.run;
+package egoist.sim.run.internal;
 
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Question;
@@ -10,10 +10,10 @@ import java.util.Collection;
  * Chooses the question of a study that states none. Churn and faults leave some pairs without a path, and the default
  * penalty for these grows with the number of peers until it hides all delays. Such a study ranks the paths that exist.
  */
-final class DefaultQuestion {
+public final class DefaultQuestion {
     private DefaultQuestion() {}
 
-    static Question of(Sweep sweep) {
+    public static Question of(Sweep sweep) {
         Collection<Scenario> all = sweep.scenarios().values();
         return all.stream().anyMatch(DefaultQuestion::losesPaths)
                         && all.stream().noneMatch(DefaultQuestion::setsPenalty)

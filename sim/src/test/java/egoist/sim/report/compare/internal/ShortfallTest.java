@@ -1,0 +1,150 @@
+package egoist.sim.report.compare.internal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.protocol.random.SplitMix64;
+import egoist.sim.Effort;
+import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.MessageAdvice;
+import egoist.sim.report.results.internal.SeedValues;
+import egoist.sim.result.internal.Outcomes;
+import egoist.sim.result.internal.Question;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.apache.commons.math3.stat.inference.TTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the rule for a shortfall of over one percentage point on generated results. */
+class ShortfallTest {
+    private final SplitMix64 random = new SplitMix64(1);
+
+    /** The worst result is so close to the mean that no shortfall could explain a clear lead. */
+    private Candidate candidate(String name, int seeds, double delay, double delivered) {
+        List<Integer> all = IntStream.range(0, seeds).boxed().toList();
+        return new Candidate(
+                new Treatment(name, 2, 9, "delay"),
+                SeedValues.of(all, Integer::intValue, seed -> delay + noise()),
+                Set.copyOf(all),
+                Map.of(Beside.DELIVERED, SeedValues.of(all, Integer::intValue, seed -> delivered + noise())),
+                new Missing(130, 1, false),
+                false,
+                "",
+                Map.of(),
+                Candidate.Paths.UNKNOWN,
+                MessageAdvice.UNKNOWN);
+    }
+
+    private double noise() {
+        return 5 * (random.nextDouble() - random.nextDouble());
+    }
+
+    private Candidate anyCandidate(String name, int seeds) {
+        return candidate(name, seeds, 80 + 20 * random.nextInt(3), 95 - 4 * random.nextInt(3));
+    }
+
+    private static Answer answer(List<Candidate> candidates, String outcome, String against) {
+        Judge judge = new Judge(
+                Outcomes.column(outcome, false), Ranking.LEVEL, 0, (treatment, seeds) -> Judge.Pairing.BY_SEED);
+        return Answer.of(candidates, Question.DEFAULT.with("against", against), judge, true, !against.isEmpty());
+    }
+
+    private static boolean exceeds(SeedValues one, SeedValues other) {
+        return one.average() > other.average()
+                && new TTest().pairedTTest(one.values(one.seeds()), other.values(one.seeds()), Ranking.LEVEL);
+    }
+
+    private static Verdict expected(Candidate less, Candidate more) {
+        if (less.values().seeds().size() == 1) {
+            return Verdict.UNTESTED;
+        }
+        if (exceeds(less.values(), more.values())) {
+            return Verdict.WORSE;
+        }
+        return exceeds(more.of(Beside.DELIVERED), less.of(Beside.DELIVERED)) ? Verdict.DELIVERS_LESS : Verdict.UNCLEAR;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"path-cost", "messages-p90-ms"})
+    void theRankingAndTheDifferencesFollowOneRule(String outcome) {
+        Set<Verdict> seen = EnumSet.noneOf(Verdict.class);
+        for (int study = 0; study < Effort.cases(200, 10_000); study++) {
+            Candidate less = anyCandidate("less", 1 + study % 6);
+            Candidate more = anyCandidate("more", 1 + study % 6);
+            if (more.mean(Beside.DELIVERED) - less.mean(Beside.DELIVERED) < 1.001) {
+                continue;
+            }
+            List<Candidate> both = List.of(less, more);
+            Verdict verdict = expected(less, more);
+            Verdict ofLeader = switch (verdict) {
+                case WORSE -> Verdict.BEST;
+                case DELIVERS_LESS -> Verdict.NONE;
+                default -> verdict;
+            };
+            String where = "study " + study;
+            assertEquals(
+                    List.of("more " + ofLeader, "less " + verdict),
+                    answer(both, outcome, "")
+                            .entries()
+                            .map(entry -> entry.name() + " " + entry.verdict())
+                            .toList(),
+                    where);
+            boolean loses = verdict == Verdict.WORSE || verdict == Verdict.DELIVERS_LESS;
+            Answer againstMore = answer(both, outcome, "more");
+            Answer againstLess = answer(both, outcome, "less");
+            assertEquals(loses, againstMore.hasWorse(), where);
+            assertEquals(loses, againstLess.hasBetter(), where);
+            assertFalse(againstMore.hasBetter() || againstLess.hasWorse(), where);
+            seen.add(verdict);
+        }
+        assertEquals(EnumSet.of(Verdict.UNTESTED, Verdict.WORSE, Verdict.DELIVERS_LESS, Verdict.UNCLEAR), seen);
+    }
+
+    @Test
+    void amongManyRivalsALargeShortfallNeverLeads() {
+        for (int study = 0; study < Effort.cases(150, 10_000); study++) {
+            int seeds = 1 + study % 5;
+            List<Candidate> all = IntStream.range(0, 3 + study % 3)
+                    .mapToObj(i -> anyCandidate("p" + i, seeds))
+                    .toList();
+            Answer answer = answer(all, "path-cost", "");
+            Answer.Entry leader = answer.settings().get(0).leader();
+            String sentence = new AnswerSummary(answer).sentences().get(0);
+            String where = "study " + study + ": " + sentence;
+            assertTrue(sentence.matches("(There is no clear winner. )?" + leader.name() + " .*"), where);
+            answer.entries().skip(1).forEach(entry -> {
+                double shortfall = leader.candidate().mean(Beside.DELIVERED)
+                        - entry.candidate().mean(Beside.DELIVERED);
+                assertTrue(shortfall > -1.001, where);
+                assertNotEquals(Verdict.BEST, entry.verdict(), where);
+                if (shortfall > 1.001) {
+                    Difference.Verdict row = entry.change().verdict();
+                    assertEquals(row == Difference.Verdict.WORSE, entry.verdict() == Verdict.WORSE, where);
+                    assertEquals(
+                            row == Difference.Verdict.DELIVERS_LESS, entry.verdict() == Verdict.DELIVERS_LESS, where);
+                }
+            });
+        }
+    }
+
+    /** The delays and the shares are each tested at 5 %. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 5, 10})
+    void chanceDecidesAtMostOneStudyInTenBetweenEqualRivals(int seeds) {
+        int studies = Effort.cases(500, 20_000);
+        long decided = IntStream.range(0, studies)
+                .mapToObj(study -> answer(
+                        List.of(candidate("a", seeds, 100, 90), candidate("b", seeds, 100, 90)), "path-cost", ""))
+                .filter(answer -> answer.entries().anyMatch(entry -> entry.verdict() != Verdict.UNCLEAR))
+                .count();
+        double standardError = Math.sqrt(0.1 * 0.9 * studies);
+        assertTrue(decided < 0.1 * studies + 2 * standardError, decided + " of " + studies);
+    }
+}
