@@ -198,9 +198,10 @@ final class Observations {
         if (!measured && !inSeries) {
             return;
         }
-        int[] present = own.read(running, claims == null && mostRelays == WiringPolicy.ANY_RELAYS);
+        boolean anyPath = claims == null && mostRelays == WiringPolicy.ANY_RELAYS;
+        int[] present = own.read(running, anyPath);
         if (inSeries) {
-            seen.outages.add(nowMicros, own.share(() -> paths(running, own.overlay(running)), claims != null));
+            seen.outages.add(nowMicros, own.share(() -> paths(running, own.overlay(running)), anyPath, claims != null));
         }
         if (measured) {
             addToMeans(own, running, present);
@@ -215,20 +216,15 @@ final class Observations {
         long check = seen.checks++;
         MissingPaths missing = seen.missing == null ? new MissingPaths(own.groups()) : seen.missing;
         seen.missing = missing;
-        boolean added = own.addAll(missing);
-        if (added && seen.views == null) {
-            return;
-        }
-        Overlay now = own.overlay(running);
-        SampledCosts.Paths paths = paths(running, now);
-        if (!added) {
-            OverlayCosts costs = own.addSome(missing, check, now, paths);
+        if (!own.addAll(missing)) {
+            Overlay now = own.overlay(running);
+            OverlayCosts costs = own.addSome(missing, check, now, paths(running, now));
             if (claims != null) {
                 seen.misled.add(costs, present, claims);
             }
         }
         if (seen.views != null) {
-            seen.views.check(running, now, present, metric.algebra(), check, paths);
+            seen.views.check(running, own, present, metric.algebra(), check, now -> paths(running, now));
         }
     }
 

@@ -9,9 +9,9 @@ import egoist.sim.measure.OverlayCosts;
 import egoist.sim.measure.SampledCosts;
 import egoist.sim.measure.internal.MissingPaths;
 import egoist.sim.measure.internal.TargetWeights;
+import egoist.sim.measure.internal.UnreachablePairs;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.internal.PathChecks;
-import egoist.sim.scenario.internal.TimedFaults;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -52,6 +52,11 @@ final class PathChecker {
     private Overlay links = new Overlay(0, 1);
     private int[] present = {};
 
+    /** The usable links with their costs at {@link #usableMicros}; null if they have not been needed since they changed. */
+    private @Nullable Overlay usable;
+
+    private long usableMicros;
+
     /** The result of the last check, if it came from the components. It holds until the overlay changes. */
     private @Nullable MissingPaths exact;
 
@@ -72,7 +77,7 @@ final class PathChecker {
         this.penalty = penalty;
         this.groups = Math.max(1, membership.groups().size());
         this.targets = new TargetWeights(weights, groupOf, groups);
-        this.searches = !large ? peers : TimedFaults.of(scenario).isEmpty() ? MAX_SEARCHES : SERIES_SEARCHES;
+        this.searches = large ? MAX_SEARCHES : peers;
         long perCheck = 1 + (large ? scenario.game().sources() : peers) / Math.min(CHECKS_PER_SAMPLE, times.count());
         this.sources = large ? perCheck : Math.max(MIN_SOURCES, perCheck);
     }
@@ -96,6 +101,7 @@ final class PathChecker {
         if (changed != null || !now.equals(blocked)) {
             links = changed == null ? links : changed;
             blocked = now;
+            usable = null;
             searchedShare = Double.NaN;
             present = running.presentIds();
             targets.setPresent(present);
@@ -108,14 +114,19 @@ final class PathChecker {
      * Returns the share of pairs without a path among the peers that were read, or 1 if no pair is left. If it needs searches, their
      * sources do not take turns, which would make a constant share fluctuate.
      *
+     * @param anyPath whether every path over the links counts
      * @param routed whether the paths depend on the peers' views, and so may change although the links do not
      */
-    double share(Supplier<SampledCosts.Paths> search, boolean routed) {
+    double share(Supplier<SampledCosts.Paths> search, boolean anyPath, boolean routed) {
         if (present.length < 2) {
             return 1;
         }
         if (exact != null) {
             return exact.share();
+        }
+        if (anyPath && Double.isNaN(searchedShare)) {
+            UnreachablePairs.count(blocked.removedFrom(links), present, SERIES_SEARCHES)
+                    .ifPresent(pairs -> searchedShare = (double) pairs / present.length / (present.length - 1));
         }
         if (routed || Double.isNaN(searchedShare)) {
             SampledCosts.Paths paths = search.get();
@@ -132,7 +143,42 @@ final class PathChecker {
 
     /** Returns the usable links of the peers that were read, with their costs. */
     Overlay overlay(ObservedPeers running) {
-        return blocked.removedFrom(running.overlay());
+        if (usable == null || usableMicros != running.nowMicros()) {
+            usable = blocked.removedFrom(running.overlay());
+            usableMicros = running.nowMicros();
+        }
+        return usable;
+    }
+
+    /**
+     * Returns true only if a peer that routes by a view reaches all peers to which it has a path. That is certain without a search
+     * if the view has exactly the usable links, as it does in a quiet overlay.
+     */
+    boolean findsEveryPath(Overlay view, ObservedPeers running) {
+        if (exact == null) {
+            return false;
+        }
+        // A link without bandwidth carries nothing, so only then do the present costs matter.
+        boolean costsMatter = algebra.extend(algebra.empty(), 0) == algebra.unreachable();
+        int leastCost = costsMatter ? 1 : 0;
+        Overlay truth = usable == null || costsMatter ? overlay(running) : usable;
+        // For each peer, the last one so far that has a usable link to it.
+        int[] linkedFrom = new int[truth.peers()];
+        Arrays.fill(linkedFrom, -1);
+        for (int from : present) {
+            if (view.degree(from) != truth.degree(from)) {
+                return false;
+            }
+            for (int link = truth.first(from), end = link + truth.degree(from); link < end; link++) {
+                linkedFrom[truth.targets()[link]] = truth.costs()[link] < leastCost ? -1 : from;
+            }
+            for (int link = view.first(from), end = link + view.degree(from); link < end; link++) {
+                if (linkedFrom[view.targets()[link]] != from || view.costs()[link] < leastCost) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 
     /** Adds the missing paths of all peers that were read, or returns false if the components have not given them. */

@@ -7,6 +7,7 @@ import egoist.sim.measure.RoutedPaths;
 import egoist.sim.measure.SampledCosts;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.function.Function;
 
 /**
  * Measures the efficiency (CoNEXT 2008, section 4.4) of peers that route with their current views. A path over a
@@ -61,22 +62,26 @@ final class RoutingViews {
     /**
      * Adds a check. It estimates only by how much the failed routes exceed the missing paths, which are known more precisely.
      *
-     * @param measured finds the paths that count for the cost
+     * @param search creates the search for the paths that count for the cost, in a given overlay
      */
     void check(
             ObservedPeers peers,
-            Overlay truth,
+            PathChecker checker,
             int[] present,
             PathAlgebra algebra,
             long check,
-            SampledCosts.Paths measured) {
-        costs = costs.length < truth.peers() ? new long[truth.peers()] : costs;
+            Function<Overlay, SampledCosts.Paths> search) {
+        costs = costs.length < peers.peers() ? new long[peers.peers()] : costs;
         PathChecker.Turn turn = PathChecker.Turn.of(present, CHECKED_SOURCES, check);
         for (int source : turn.sources()) {
-            paths.from(peers.view(source), truth, algebra, source, NOBODY, costs);
-            long failed = unreached(present, algebra);
-            measured.from(source, costs);
-            misroutedSum += turn.weight() * (failed - unreached(present, algebra)) / (present.length - 1);
+            Overlay view = peers.view(source);
+            if (!checker.findsEveryPath(view, peers)) {
+                Overlay truth = checker.overlay(peers);
+                paths.from(view, truth, algebra, source, NOBODY, costs);
+                long failed = unreached(present, algebra);
+                search.apply(truth).from(source, costs);
+                misroutedSum += turn.weight() * (failed - unreached(present, algebra)) / (present.length - 1);
+            }
             checkedWeight += turn.weight();
         }
     }

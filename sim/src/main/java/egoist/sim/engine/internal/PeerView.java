@@ -12,13 +12,8 @@ public final class PeerView {
     /** Returns the overlay as a peer sees it: the links announced to it, and its own. */
     public static Overlay of(Peer peer, int peers) {
         Overlay heard = peer.countedLinks();
-        Overlay view = new Overlay(peers, Math.max(1, heard.stride()));
-        for (int from = 0; from < heard.peers(); from++) {
-            int first = from * heard.stride();
-            for (int link = first; from != peer.id() && link < first + heard.degree(from); link++) {
-                view.add(from, heard.targets()[link], heard.costs()[link]);
-            }
-        }
+        Overlay view = heard.peers() == peers ? heard : resized(heard, peers);
+        view.clear(peer.id());
         Wiring own = peer.carrying();
         for (int i = 0; i < own.size(); i++) {
             int cost = peer.linkCost(own.neighbour(i));
@@ -27,5 +22,15 @@ public final class PeerView {
             }
         }
         return view;
+    }
+
+    private static Overlay resized(Overlay heard, int peers) {
+        Overlay copy = new Overlay(peers, Math.max(1, heard.stride()));
+        for (int from = 0; from < heard.peers(); from++) {
+            for (int link = heard.first(from), end = link + heard.degree(from); link < end; link++) {
+                copy.add(from, heard.targets()[link], heard.costs()[link]);
+            }
+        }
+        return copy;
     }
 }
