@@ -136,14 +136,36 @@ final class AnswerLimits {
             }
             long nextSample = (fault.fromMicros() + sample - 1) / sample * sample;
             long start = Math.max(fault.fromMicros(), scenario.timing().warmupMicros());
-            if (start < fault.untilMicros() && fault.untilMicros() <= nextSample) {
+            if (!fault.isCrash() && start < fault.untilMicros() && fault.untilMicros() <= nextSample) {
                 String shorter = scenario.speedUp().written((fault.untilMicros() - start + 1) / 2);
                 notes.add(NoteKind.UNSEEN_FAULT
                         .note(subject + " falls between two samples, so only the paths that it cuts count")
                         .advising(Remedy.set("sample", shorter).followedBy(" to see its delays")));
+            } else if (fault.delays()) {
+                misweighted(scenario, fault, subject).ifPresent(notes::add);
             }
         }
         return notes;
+    }
+
+    /** Returns a note if a fault's share of the samples is off by more than a fifth from its share of the measured time. */
+    private static Optional<Note> misweighted(Scenario scenario, Fault fault, String subject) {
+        long sample = scenario.timing().sampleMicros();
+        long warmup = scenario.timing().warmupMicros();
+        long end = scenario.timing().durationMicros();
+        long length = Math.min(end, fault.untilMicros()) - Math.max(warmup, fault.fromMicros());
+        long covered =
+                Math.min(end, fault.untilMicros() - 1) / sample - Math.max(warmup, fault.fromMicros() - 1) / sample;
+        long samples = Math.max(1, end / sample - warmup / sample);
+        long counted = (end - warmup) / samples * covered;
+        if (length <= 0 || Math.abs(counted - length) <= length / 5) {
+            return Optional.empty();
+        }
+        SpeedUp speedUp = scenario.speedUp();
+        return Optional.of(NoteKind.UNSEEN_FAULT
+                .note(subject + " takes " + speedUp.written(length)
+                        + " of the measured time, but the samples count its delays for " + speedUp.written(counted))
+                .advising(Remedy.set("sample", speedUp.written((length + 9) / 10))));
     }
 
     /** Returns the settings that an axis sets. A key without an index applies to every item of a list. */
@@ -201,9 +223,10 @@ final class AnswerLimits {
 
     private static Stream<Note> freeKnowledge(Scenario scenario) {
         boolean departures = scenario.simulated()
-                && scenario.settings().stream()
-                        .anyMatch(setting -> setting.path().endsWith("churn.model")
-                                && !setting.value().equals("none"));
+                && (scenario.faults().stream().anyMatch(Fault::isCrash)
+                        || scenario.settings().stream()
+                                .anyMatch(setting -> setting.path().endsWith("churn.model")
+                                        && !setting.value().equals("none")));
         return senders(scenario).flatMap(sender -> {
             Pieces pieces = sender.rule.pieces();
             String knows = sender.rule.needsOverlay()

@@ -115,6 +115,8 @@ class AdviceTest {
                 "FULL_PEERS|k: 6; game.epochs: 2; policies: [{policy: close-random, most-links: 5}]",
                 "UNSEEN_FAULT|peers: 5; mode: protocol; speed-up: 2; warmup: 1m; duration: 3m; "
                         + "faults: [{fault: slow, peers: 0-2, by: 1ms, from: 122s, until: 128s}]",
+                "UNSEEN_FAULT|peers: 5; mode: protocol; warmup: 1m; duration: 3m; "
+                        + "faults: [{fault: slow, peers: 0-2, by: 1ms, from: 120s, until: 125s}]",
                 "OVERLOAD|peers: 5; k: 2; warmup: 10s; duration: 13s; sample: 1s; "
                         + "messages: {repair: false, deadline: 1s, kbytes: 50, uplink-mbps: 1}; messages.classes.big.rate: 20; compare.by: big/messages-copies",
                 "CUT_OFF|peers: 5; k: 2; warmup: 10s; duration: 13s; sample: 1s; "

@@ -85,11 +85,10 @@ class UnseenFaultsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"30, partition, true", "50, partition, false", "30, hidden, false"})
-    void aShareThatIsFarOffIsNoted(int peers, String fault, boolean noted) throws IOException {
-        String said = Run.egoist("validate", scenario(peers, fault + ", peers: 20%"))
-                .expect(0)
-                .out();
-        assertEquals(noted, said.contains(noted ? "20% selects 9 of the 30 peers" : "selects"), said);
+    @CsvSource({"120, 125, true", "65, 175, true", "90, 150, false", "0, 999, false"})
+    void aDelayIsNotedIfTheSamplesGiveItAnotherWeight(int from, int until, boolean noted) throws IOException {
+        String answer = answer("slow, peers: 0-2, from: " + from + "s, until: " + until + "s")
+                .replaceAll("\\s+", " ");
+        assertEquals(noted, answer.contains("but the samples count its delays for"), answer);
     }
 }
