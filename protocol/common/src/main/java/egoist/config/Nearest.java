@@ -39,6 +39,8 @@ public final class Nearest {
             Map.entry("k-nearest", List.of("k-closest")),
             Map.entry("class", List.of("classes")),
             Map.entry("rule", List.of("forwarding")),
+            Map.entry("at", List.of("from")),
+            Map.entry("kill", List.of("crash")),
             Map.entry("time", List.of("duration")),
             Map.entry("time-s", List.of("duration")),
             Map.entry("seed", List.of("seeds", "bootstrap")),

@@ -5,6 +5,7 @@ import egoist.sim.measure.Measured;
 import egoist.sim.measure.internal.RecoveryMeasures;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.internal.PathChecks;
+import egoist.sim.scenario.internal.RecordingPolicies;
 import egoist.sim.scenario.internal.TimedFaults;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +57,11 @@ final class Recovery {
 
     /** Returns the {@link RecoveryMeasures} of a finished run; empty if it has no timed fault. */
     static List<Measured> of(Scenario scenario, OutageSeries series, boolean churn) {
-        return TimedFaults.of(scenario).isEmpty() ? List.of() : new Recovery(scenario, series, churn).measures();
+        if (TimedFaults.of(scenario).isEmpty()) {
+            return List.of();
+        }
+        boolean taken = RecoveryMeasures.ALL.stream().anyMatch(name -> RecordingPolicies.mentions(scenario, name));
+        return taken ? series.rows() : new Recovery(scenario, series, churn).measures();
     }
 
     private List<Measured> measures() {

@@ -1,5 +1,7 @@
 package egoist.sim.measure.internal;
 
+import java.util.Set;
+
 /** The names of the measures of a run with a timed fault. */
 public final class RecoveryMeasures {
     public static final String WORST = "worst-unreachable-share";
@@ -9,6 +11,9 @@ public final class RecoveryMeasures {
     public static final String UNRECOVERED = "unrecovered-share";
 
     public static final String BEFORE = "pre-fault-unreachable-share";
+
+    /** Users' programs could take these names before Egoist did. If one does, the run has none of Egoist's four measures. */
+    public static final Set<String> ALL = Set.of(WORST, RECOVERY, UNRECOVERED, BEFORE);
 
     /**
      * The share of pairs without a path from the second in {@code at} on. It goes to {@code outages.csv} instead of

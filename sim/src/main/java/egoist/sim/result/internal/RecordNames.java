@@ -1,5 +1,6 @@
 package egoist.sim.result.internal;
 
+import egoist.sim.measure.internal.RecoveryMeasures;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.regex.Matcher;
@@ -44,6 +45,7 @@ public final class RecordNames {
     public static boolean isReserved(String name) {
         return OwnOutcome.isReserved(name)
                 || Outcomes.all().stream()
+                        .filter(each -> !RecoveryMeasures.ALL.contains(each.name()))
                         .anyMatch(each ->
                                 !each.source().startsWith("graph ") && (each.name() + ":").startsWith(name + ":"));
     }

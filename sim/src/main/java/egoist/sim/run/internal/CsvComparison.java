@@ -95,8 +95,9 @@ public record CsvComparison(List<String> differences, List<String> extended) {
             String name = String.valueOf(now.getFileName());
             Path then = stored.resolve(name);
             if (!Files.exists(then)) {
-                // Versions up to 0.3 could sweep the mode, but did not compare the modes.
-                if (sameBuild || !name.equals(ModeTables.FILE)) {
+                // Versions up to 0.3 could sweep the mode, but did not compare the modes. Those up to 0.12 listed no
+                // outages.
+                if (sameBuild || !(name.equals(ModeTables.FILE) || name.equals(ResultFile.OUTAGES.fileName()))) {
                     differences.add(name + " is missing");
                 }
                 continue;

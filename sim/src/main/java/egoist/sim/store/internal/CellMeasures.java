@@ -7,11 +7,15 @@ import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Experiment;
 import egoist.sim.experiment.Grid;
+import egoist.sim.experiment.Replication;
 import egoist.sim.history.Measure;
 import egoist.sim.measure.Measured;
 import egoist.sim.measure.internal.MeasureLabels;
+import egoist.sim.measure.internal.RecoveryMeasures;
+import egoist.sim.report.CellRows;
 import egoist.sim.report.Numbers;
 import egoist.sim.result.internal.OwnOutcome;
+import egoist.sim.result.internal.ResultFile;
 import egoist.sim.store.CellRecord;
 import egoist.sim.store.Hash;
 import java.io.IOException;
@@ -20,8 +24,11 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
@@ -129,6 +136,10 @@ public record CellMeasures(Grid grid, Cell cell, Path folder) {
         List<String> errors = new ArrayList<>();
         Set<String> taken =
                 record.figures().measures().stream().map(Measured::name).collect(Collectors.toCollection(HashSet::new));
+        boolean hasRecovery = taken.containsAll(RecoveryMeasures.ALL);
+        if (hasRecovery) {
+            taken.removeAll(RecoveryMeasures.ALL);
+        }
         for (Selection selection : grid.scenario(cell).measures()) {
             JsonNode document = read(selection);
             String file = fileName(selection);
@@ -156,7 +167,19 @@ public record CellMeasures(Grid grid, Cell cell, Path folder) {
                 }
             }
         }
-        return new Stored(record.with(values), outcomes, errors);
+        boolean replaced = hasRecovery && !Collections.disjoint(taken, RecoveryMeasures.ALL);
+        return new Stored((replaced ? withoutRecovery(record) : record).with(values), outcomes, errors);
+    }
+
+    private static CellRecord withoutRecovery(CellRecord record) {
+        Replication run = record.figures();
+        Replication bare = new Replication(run.cell(), run.figures(), run.traceHash(), List.of());
+        Map<String, List<List<String>>> rows = new LinkedHashMap<>(record.rows().rows());
+        rows.remove(ResultFile.MEASURES.fileName());
+        return new CellRecord(bare, new CellRows(rows), record.places(), record.notes())
+                .with(run.measures().stream()
+                        .filter(each -> !RecoveryMeasures.ALL.contains(each.name()))
+                        .toList());
     }
 
     private JsonNode read(Selection selection) throws IOException {
