@@ -2,8 +2,8 @@
 name: faults
 description: >
   How well does the overlay recover from faults? A fifth of the peers is cut off for four minutes, then one message in five is
-  lost, then a tenth of the peers pauses for a minute; clocks drift throughout. timeseries.csv shows the cost returning to its
-  earlier level after each fault, and overhead.csv counts the lost messages.
+  lost, then a tenth of the peers pauses for a minute; clocks drift throughout. outages.csv shows the missing paths
+  around each fault, and overhead.csv counts the lost messages.
 mode: protocol
 peers: 50
 k: 5

@@ -11,7 +11,6 @@ import egoist.sim.network.internal.PeerResolver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -103,7 +102,7 @@ public final class FaultModels {
                                 peers(
                                         "peers",
                                         "the peers that crash, where 'busiest 10%' means those with the most links at that moment")),
-                        Crash::of);
+                        FaultModels::crash);
     }
 
     /** Returns a fault as it affects the peers of one network, among which a seed draws its shares. */
@@ -196,6 +195,13 @@ public final class FaultModels {
                 description + ": all, a share like 10%, or groups, nodes, regions and ranges like Paris,asia,20-29");
     }
 
+    private static Fault crash(Parameters parameters) {
+        Matcher share = BUSIEST.matcher(parameters.text("peers"));
+        return share.matches()
+                ? new Crash(Window.of(parameters), parse(share.group(1), "peers"), true)
+                : new Crash(Window.of(parameters), set(parameters, "peers"), false);
+    }
+
     private static PeerSet set(Parameters parameters, String name) {
         String text = parameters.text(name);
         if (BUSIEST.matcher(text).matches()) {
@@ -211,53 +217,6 @@ public final class FaultModels {
             return PeerSet.withNames(text);
         } catch (RefusalException e) {
             throw new RefusalException("'" + name + "': " + e.getMessage(), e);
-        }
-    }
-
-    /** The period in which a fault is active. */
-    private record Window(long fromMicros, long untilMicros) {
-        static Window of(Parameters parameters) {
-            Window window = new Window(parameters.micros("from"), parameters.micros("until"));
-            if (window.untilMicros < window.fromMicros) {
-                throw new RefusalException("'until' must not be before 'from'");
-            }
-            return window;
-        }
-
-        /** Formats a fault as a scenario line; {@code rest} holds the parameters specific to the fault. */
-        String line(String name, String rest) {
-            return "{fault: " + name + ", from: " + Durations.text(fromMicros) + ", until: "
-                    + Durations.text(untilMicros) + ", " + rest + "}";
-        }
-    }
-
-    /** A fault whose start and end come from a {@link Window}. */
-    private interface Timed extends Fault {
-        Window window();
-
-        /** Returns a copy with each set of peers replaced. */
-        Fault with(UnaryOperator<PeerSet> change);
-
-        @Override
-        default Fault among(int peers) {
-            return with(set -> set.exactAmong(peers));
-        }
-
-        @Override
-        default void onMessage(Transit transit) {
-            if (blocks(transit.from(), transit.to())) {
-                transit.lose();
-            }
-        }
-
-        @Override
-        default long fromMicros() {
-            return window().fromMicros();
-        }
-
-        @Override
-        default long untilMicros() {
-            return window().untilMicros();
         }
     }
 
@@ -458,54 +417,6 @@ public final class FaultModels {
         @Override
         public String describe() {
             return window.line("pause", "peers: \"" + peers + "\"");
-        }
-    }
-
-    /** @param busiest whether {@code peers} is a share that goes to the peers with the most links */
-    private record Crash(Window window, PeerSet peers, boolean busiest) implements Timed {
-        static Crash of(Parameters parameters) {
-            Matcher share = BUSIEST.matcher(parameters.text("peers"));
-            return share.matches()
-                    ? new Crash(Window.of(parameters), parse(share.group(1), "peers"), true)
-                    : new Crash(Window.of(parameters), set(parameters, "peers"), false);
-        }
-
-        Crash {
-            if (busiest && window.fromMicros() == 0) {
-                throw new RefusalException(
-                        "no peer has links at the start, so 'busiest' needs a later 'from', such as 10m");
-            }
-        }
-
-        @Override
-        public Fault with(UnaryOperator<PeerSet> change) {
-            return new Crash(window, change.apply(peers), busiest);
-        }
-
-        @Override
-        public Fault among(int count) {
-            return busiest ? this : Timed.super.among(count);
-        }
-
-        @Override
-        public boolean isCrash() {
-            return true;
-        }
-
-        @Override
-        public boolean readsLinks() {
-            return busiest;
-        }
-
-        @Override
-        public IntPredicate victims(int[] partners) {
-            PeerSet victims = busiest ? peers.highest(partners) : peers;
-            return victims::contains;
-        }
-
-        @Override
-        public String describe() {
-            return window.line("crash", "peers: \"" + (busiest ? "busiest " : "") + peers + "\"");
         }
     }
 

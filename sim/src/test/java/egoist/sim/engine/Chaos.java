@@ -58,7 +58,8 @@ record Chaos(long seed, int peers, List<Disruption> disruptions) {
 
     static Fault fault(SplittableRandom random, int peers) {
         List<String> names = FaultModels.registry().names().stream()
-                .filter(name -> !name.equals("none"))
+                // Another name would change the cases of the seeds that once found bugs.
+                .filter(name -> !name.equals("none") && !name.equals("crash"))
                 .toList();
         String name = names.get(random.nextInt(names.size()));
         long from = random.nextLong(FROM_MICROS, CALM_MICROS);
@@ -91,6 +92,20 @@ record Chaos(long seed, int peers, List<Disruption> disruptions) {
             default:
                 return random.nextInt(5, 96) + "%/" + random.nextInt(100);
         }
+    }
+
+    /** Returns this run with two further faults, which crash some of the busiest peers and some others. */
+    Chaos withCrashes() {
+        SplittableRandom random = new SplittableRandom(~seed);
+        List<Disruption> more = new ArrayList<>(disruptions);
+        for (String victims : List.of("busiest " + random.nextInt(5, 50) + "%", someOf(random, peers))) {
+            long from = random.nextLong(FROM_MICROS, CALM_MICROS);
+            Map<String, String> values =
+                    Map.of("peers", victims, "from", from + "us", "until", random.nextLong(from, CALM_MICROS) + "us");
+            more.add(new Disruption.FaultDisruption(
+                    FaultModels.registry().get("crash").create(values)));
+        }
+        return with(more);
     }
 
     Chaos with(List<Disruption> fewer) {

@@ -55,6 +55,13 @@ class TwoEnginesTest {
         assertNull(TwoEngines.of(5003, 70, 80).difference(80 * SECOND));
     }
 
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void theFastPathDoesNotLookBeyondACrash(long seed) {
+        Chaos chaos = Chaos.of(seed, 10, 24).withCrashes();
+        assertNull(TwoEngines.difference(chaos::simulator, 100 * SECOND, 25 * SECOND), chaos::describe);
+    }
+
     private static TwoEngines calm() {
         return new TwoEngines(
                 1,

@@ -170,6 +170,7 @@ class CheckpointedRunTest {
                 "peers: 20, policies: [k-closest], preferences: zipf, groups.few: {count: 5}",
                 "peers: 20, policies: [quorum-mesh]",
                 "peers: 20, policies: [best-response], messages: {rate: 1}, faults: [{fault: partition, peers: 20%, from: 9s, until: 20s}]",
+                "peers: 20, policies: [k-closest], faults: {fault: crash, peers: busiest 30%, from: 4s, until: 45s}",
                 "peers: 100, policies: [bounded-best-response], protocol.view: partial"
             })
     void aStopBetweenAnyTwoEventsChangesNothing(String settings) throws IOException {

@@ -1,20 +1,27 @@
 package egoist.sim.experiment;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
+import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.Effort;
 import egoist.sim.engine.Simulator;
 import egoist.sim.game.EpochSample;
 import egoist.sim.measure.Measured;
+import egoist.sim.measure.RoutedPaths;
+import egoist.sim.measure.SampledCosts;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.RunSamples;
-import egoist.sim.scenario.ScenarioReader;
+import egoist.sim.result.internal.Outcomes;
+import egoist.sim.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +55,8 @@ class TimeMeansTest {
             "rewired",
             "links",
             "undelivered-share",
+            "worst-unreachable-share",
+            "recovery-s",
             "refused-requests",
             "unreachable-to-share",
             "liars-cost-to-honest",
@@ -72,11 +81,12 @@ class TimeMeansTest {
                 "policies=quorum-mesh",
                 "misbehaviour={share: 0.2, relay: false}",
                 "preferences=zipf; groups.few={count: 5, policy: close-random}",
-                "metric=load; faults={fault: pause, peers: 0-5, from: 200s, until: 290s}");
+                "metric=load; faults={fault: crash, peers: 0-5, from: 200s, until: 290s}");
     }
 
     @ParameterizedTest
     @MethodSource("variants")
+    @ValueSource(strings = "metric=load; faults={fault: pause, peers: 0-5, from: 200s, until: 290s}")
     void noMeanDependsOnTheSamples(String variant) {
         for (int seed = 1; seed <= Effort.cases(1, 5); seed++) {
             Replication rare = run(CHURN, variant + "; sample=60s; seed=" + seed);
@@ -85,9 +95,16 @@ class TimeMeansTest {
             assertEquals(often.groups(), rare.groups());
             assertEquals(messages(often), messages(rare));
             assertTrue(rare.value(ResultColumn.UNREACHABLE_SHARE) > 0);
-            EXACT.forEach(name -> assertEquals(value(often, name), value(rare, name), name));
-            SAMPLED.forEach(
-                    name -> assertEquals(value(often, name), value(rare, name), TOLERANCE * value(often, name), name));
+            assertEquals(variant.contains("partial"), values(rare, "undelivered-share").length == 0);
+            EXACT.forEach(name -> assertArrayEquals(values(often, name), values(rare, name), name));
+            for (String name : SAMPLED) {
+                double[] expected = values(often, name);
+                assertArrayEquals(
+                        expected,
+                        values(rare, name),
+                        TOLERANCE * Arrays.stream(expected).sum(),
+                        name);
+            }
         }
     }
 
@@ -129,6 +146,17 @@ class TimeMeansTest {
         assertMissing(18.0 / 30 * 3 / 600, run.figures());
     }
 
+    /** Five of ten peers are frozen for half of the time, when only the 20 pairs of the others have a path. */
+    @ParameterizedTest
+    @ValueSource(strings = {"1s", "60s"})
+    void aPauseCountsAlikeWhoeverNoticesIt(String keepAlive) {
+        Replication run = run(
+                CHURN,
+                "churn=none; peers=10; k=9; penalty=1000; faults={fault: pause, peers: 0-4, from: 430s}; protocol.keep-alive="
+                        + keepAlive);
+        assertMissing(70.0 / 90 / 2, run.figures());
+    }
+
     private static void assertMissing(double share, Map<ResultColumn, Double> figures) {
         assertEquals(share, figures.get(ResultColumn.UNREACHABLE_SHARE), 1e-12);
         assertEquals(
@@ -167,11 +195,8 @@ class TimeMeansTest {
     @ParameterizedTest
     @MethodSource("variants")
     void theCheckedLinksAreThoseOfTheOverlay(String variant) {
-        Grid grid = grid(CHURN, variant.replaceAll("groups.*", "k=2"));
-        Cell cell = grid.cells().get(0);
-        Worlds.Shared world = new Worlds(grid, grid.cells()).of(cell);
-        try (Simulator simulator = new Simulator(
-                CellSettings.of(grid.scenario(cell), cell, world, 1).actual())) {
+        try (Simulator simulator =
+                OneCell.of(folder, CHURN, variant.replaceAll("groups.*", "k=2")).simulator()) {
             Set<List<Integer>> checked = Set.of();
             for (long now = 0; now < 300_000_000; now += 70_000) {
                 simulator.run(now);
@@ -180,6 +205,41 @@ class TimeMeansTest {
                 assertEquals(links(simulator.overlay(), simulator), checked, "at " + now);
             }
         }
+    }
+
+    /** A check skips its searches if it finds a peer's view current. */
+    @ParameterizedTest
+    @ValueSource(strings = {"metric=delay", "metric=bandwidth", "faults={fault: cut, peers: 0-3, to: 4-9, from: 200s}"})
+    void aViewThatIsNotSearchedRoutesToAllReachablePeers(String variant) {
+        OneCell study = OneCell.of(folder, CHURN, "churn.session=30m; " + variant);
+        Scenario scenario = study.grid().scenario(study.cell());
+        Worlds.Shared world = new Worlds(study.grid(), study.grid().cells()).of(study.cell());
+        PathChecker checker = new PathChecker(scenario, study.cell(), world, null, 1);
+        PathAlgebra algebra = scenario.metrics().get(0).made().algebra();
+        int skipped = 0;
+        try (Simulator simulator = study.simulator()) {
+            for (int second = 130; second < 730; second++) {
+                simulator.run(second * 1_000_000L);
+                int[] present = checker.read(simulator, true);
+                int source = present[second % present.length];
+                if (checker.findsEveryPath(simulator.view(source), simulator)) {
+                    skipped++;
+                    long[] routed = new long[20];
+                    long[] best = new long[20];
+                    Overlay truth = checker.overlay(simulator);
+                    new RoutedPaths().from(simulator.view(source), truth, algebra, source, new BitSet(), routed);
+                    SampledCosts.shortest(truth, algebra, WiringPolicy.ANY_RELAYS)
+                            .from(source, best);
+                    for (int peer : present) {
+                        assertEquals(
+                                best[peer] == algebra.unreachable(),
+                                routed[peer] == algebra.unreachable(),
+                                "at " + second);
+                    }
+                }
+            }
+        }
+        assertTrue(skipped > 300 && skipped < 600, skipped + " of 600");
     }
 
     private static Set<List<Integer>> links(Overlay overlay, Simulator simulator) {
@@ -197,26 +257,18 @@ class TimeMeansTest {
         return run.traffic().stream().map(KindTraffic::messages).toList();
     }
 
-    /** Returns a figure, or the sum of a measure's values. */
-    private static double value(Replication run, String name) {
-        return ResultColumn.ALL.stream()
-                .filter(column -> column.isCalled(name))
-                .mapToDouble(run::value)
-                .findAny()
+    /** Returns a figure, or the values of a measure, of which a run may have none. */
+    private static double[] values(Replication run, String name) {
+        assertTrue(Outcomes.all().stream().anyMatch(each -> (each.name() + ":").startsWith(name + ":")), name);
+        return Outcomes.figure(name)
+                .map(column -> new double[] {run.value(column)})
                 .orElse(run.measures().stream()
                         .filter(each -> each.name().equals(name))
                         .mapToDouble(Measured::value)
-                        .sum());
-    }
-
-    private Grid grid(String text, String overrides) {
-        return Grid.of(new ScenarioReader()
-                .readSweep(folder.resolve("s.yaml"), text, List.of(overrides.split("; ")), folder)
-                .orThrow());
+                        .toArray());
     }
 
     private Replication run(String text, String overrides) {
-        Grid grid = grid(text, overrides);
-        return new Experiment(grid, grid.cells()).run(grid.cells().get(0), () -> false);
+        return OneCell.of(folder, text, overrides).run();
     }
 }

@@ -4,6 +4,7 @@ import egoist.cli.UserError;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Experiment;
 import egoist.sim.experiment.Grid;
+import egoist.sim.fault.Fault;
 import egoist.sim.network.internal.HostDelays;
 import egoist.sim.realtime.internal.Host;
 import egoist.sim.realtime.internal.Hosts;
@@ -25,6 +26,10 @@ public final class HostsRun {
                 || !live.stream().allMatch(cell -> grid.scenario(cell).partialViews())) {
             throw new UserError(
                     "--hosts needs live cells, all with partial views: set 'mode: live' and 'protocol.view: partial'");
+        }
+        if (live.stream().flatMap(cell -> grid.scenario(cell).faults().stream()).anyMatch(Fault::readsLinks)) {
+            throw new UserError(
+                    "with --hosts, no host knows in time which peers are the busiest; crash a share like 10%, a group or a list of peers");
         }
         IntSummaryStatistics peers = live.stream().mapToInt(Cell::peers).summaryStatistics();
         if (peers.getMin() < hosts) {

@@ -1,0 +1,50 @@
+package egoist.sim.fault;
+
+import egoist.protocol.error.internal.RefusalException;
+import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * The fault {@code crash}. It only selects its victims, which the driver of the peers then stops.
+ *
+ * @param busiest whether {@code peers} is a share that goes to the peers with the most links
+ */
+record Crash(Window window, PeerSet peers, boolean busiest) implements Timed {
+    Crash {
+        if (busiest && window.fromMicros() == 0) {
+            throw new RefusalException(
+                    "no peer has links at the start, so 'busiest' needs a later 'from', such as 10m");
+        }
+    }
+
+    @Override
+    public Fault with(UnaryOperator<PeerSet> change) {
+        return new Crash(window, change.apply(peers), busiest);
+    }
+
+    @Override
+    public Fault among(int count) {
+        return busiest ? this : Timed.super.among(count);
+    }
+
+    @Override
+    public boolean isCrash() {
+        return true;
+    }
+
+    @Override
+    public boolean readsLinks() {
+        return busiest;
+    }
+
+    @Override
+    public IntPredicate victims(int[] partners) {
+        PeerSet victims = busiest ? peers.highest(partners) : peers;
+        return victims::contains;
+    }
+
+    @Override
+    public String describe() {
+        return window.line("crash", "peers: \"" + (busiest ? "busiest " : "") + peers + "\"");
+    }
+}

@@ -1,0 +1,33 @@
+package egoist.sim.fault;
+
+import java.util.function.UnaryOperator;
+
+/** A fault whose start and end come from a {@link Window}. */
+interface Timed extends Fault {
+    Window window();
+
+    /** Returns a copy with each set of peers replaced. */
+    Fault with(UnaryOperator<PeerSet> change);
+
+    @Override
+    default Fault among(int peers) {
+        return with(set -> set.exactAmong(peers));
+    }
+
+    @Override
+    default void onMessage(Transit transit) {
+        if (blocks(transit.from(), transit.to())) {
+            transit.lose();
+        }
+    }
+
+    @Override
+    default long fromMicros() {
+        return window().fromMicros();
+    }
+
+    @Override
+    default long untilMicros() {
+        return window().untilMicros();
+    }
+}

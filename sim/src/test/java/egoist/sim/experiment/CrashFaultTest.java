@@ -1,0 +1,145 @@
+package egoist.sim.experiment;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.protocol.overlay.Overlay;
+import egoist.sim.engine.Simulator;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The fault {@code crash} stops exactly the peers that it names, for exactly its period. */
+class CrashFaultTest {
+    private static final long SECOND = 1_000_000;
+    private static final String STUDY =
+            "{mode: protocol, peers: 20, k: 3, seeds: 1, policies: [k-closest], join-over: 5s, warmup: 1m, duration: 3m}";
+
+    @TempDir
+    Path folder;
+
+    private OneCell cell(String overrides) {
+        return OneCell.of(folder, STUDY, overrides);
+    }
+
+    private static Set<Integer> offline(Simulator simulator, long micros) {
+        simulator.run(micros);
+        return IntStream.range(0, simulator.peers())
+                .filter(peer -> !simulator.present(peer))
+                .boxed()
+                .collect(Collectors.toSet());
+    }
+
+    private Set<Integer> victims(String peers, String overrides) {
+        try (Simulator simulator = cell("faults={fault: crash, from: 6s, peers: " + peers + "}; " + overrides)
+                .simulator()) {
+            assertEquals(Set.of(), offline(simulator, 6 * SECOND));
+            return offline(simulator, 6 * SECOND + 1);
+        }
+    }
+
+    @Test
+    void aShareIsExactNestedAlikeForAllPoliciesAndDrawnForEachSeed() {
+        Set<Set<Integer>> drawn = new HashSet<>();
+        for (int seed = 1; seed <= 4; seed++) {
+            Set<Integer> few = victims("10%", "seed=" + seed);
+            Set<Integer> many = victims("30%", "policies=k-random; seed=" + seed);
+            assertEquals(List.of(2, 6), List.of(few.size(), many.size()));
+            assertTrue(many.containsAll(few));
+            assertTrue(drawn.add(many));
+        }
+        assertTrue(drawn.add(victims("30%/2", "seed=1")));
+    }
+
+    @Test
+    void theFirstPeerAGroupAndARegionCanCrash() {
+        assertEquals(Set.of(0), victims("0", "seed=1"));
+        assertEquals(Set.of(3, 4, 5), victims("few", "groups.few={names: 3-5}"));
+        OneCell world = cell("seed=1");
+        List<String> regions = new Worlds(world.grid(), world.grid().cells())
+                .of(world.cell())
+                .world
+                .resolver()
+                .regions();
+        assertEquals(
+                IntStream.range(0, 20)
+                        .filter(peer -> regions.get(peer).equals(regions.get(0)))
+                        .boxed()
+                        .collect(Collectors.toSet()),
+                victims(regions.get(0), "seed=1"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"protocol.view=full", "protocol.view=partial", "policies=best-response-both-ways; k=4"})
+    void theBusiestPeersHaveTheMostLinksAtThatMoment(String variant) {
+        try (Simulator simulator = cell("faults={fault: crash, from: 90s, peers: busiest 20%}; " + variant)
+                .simulator()) {
+            simulator.run(90 * SECOND);
+            Overlay links = simulator.overlay();
+            IntUnaryOperator partners = peer -> (int) IntStream.range(0, 20)
+                    .filter(other -> links.cost(peer, other) >= 0 || links.cost(other, peer) >= 0)
+                    .count();
+            assertEquals(
+                    IntStream.range(0, 20)
+                            .map(partners)
+                            .sorted()
+                            .skip(16)
+                            .boxed()
+                            .toList(),
+                    offline(simulator, 90 * SECOND + 1).stream()
+                            .map(partners::applyAsInt)
+                            .sorted()
+                            .toList());
+        }
+    }
+
+    /** The first crash begins while peers still join, and the second overlaps it. */
+    @ParameterizedTest
+    @ValueSource(strings = {"full", "partial"})
+    void aPeerIsOfflineWhileItsChurnOrAnyCrashSaysSo(String view) {
+        String churn = "churn={model: exponential, session: 30s, absence: 15s}; protocol.view=" + view;
+        String faults =
+                "; faults=[{fault: crash, peers: 0-9, from: 2s, until: 60s}, {fault: crash, peers: 5-14, from: 40s, until: 90s}]";
+        try (Simulator plain = cell(churn).simulator();
+                Simulator faulty = cell(churn + faults).simulator()) {
+            for (int second = 1; second <= 120; second++) {
+                Set<Integer> expected = new HashSet<>(offline(plain, second * SECOND));
+                if (second > 2 && second <= 60) {
+                    IntStream.range(0, 10).forEach(expected::add);
+                }
+                if (second > 40 && second <= 90) {
+                    IntStream.range(5, 15).forEach(expected::add);
+                }
+                assertEquals(expected, offline(faulty, second * SECOND), "at " + second);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"protocol.view=full", "protocol.view=partial", "network.loss=0.1", "messages={rate: 0.2}"})
+    void aCrashHasTheResultsOfTheSameTrace(String variant) throws IOException {
+        Files.writeString(folder.resolve("sessions.csv"), "node,up_s,down_s\n0,0,70\n0,130,999\n1,0,70\n1,130,999\n");
+        Replication traced = cell("churn={model: trace, file: sessions.csv, assign: by-name, crashes: 1}; " + variant)
+                .run();
+        Replication crashed = cell("faults={fault: crash, peers: 0-1, from: 70s, until: 130s}; " + variant)
+                .run();
+        assertEquals(traced.figures(), crashed.figures());
+        assertEquals(19, OneCell.value(crashed.measures(), "mean-present"));
+        assertEquals(
+                List.of("churn-per-s"),
+                traced.measures().stream()
+                        .filter(each -> !crashed.measures().contains(each))
+                        .map(each -> each.name())
+                        .toList());
+    }
+}
