@@ -86,6 +86,12 @@ public final class JournaledPeer implements Machine, StateMachine {
     /** The line with {@link #LETTER_RULES}. It is the fourth line of a journal without a header. */
     static final String LETTER_RULES_LINE = LETTER_RULES + " 2";
 
+    /** Header key: the version of the rules for two-way links. Journals up to commit cac20ae3 lack it. */
+    static final String LINK_RULES = "link-rules";
+
+    /** The line with {@link #LINK_RULES}. It precedes the first input of a journal without a header. */
+    static final String LINK_RULES_LINE = LINK_RULES + " 2";
+
     /** Prefix of a journal line that records a peer's position on the ring, the circular order of all peers. */
     static final String PLACE = "place ";
 
@@ -167,6 +173,7 @@ public final class JournaledPeer implements Machine, StateMachine {
         if (talks) {
             lines.accept(LETTER_RULES_LINE);
         }
+        lines.accept(LINK_RULES_LINE);
         recipe.protocol().forEach((key, value) -> lines.accept("protocol." + key + " " + value));
         lines.accept("begin");
     }
@@ -185,6 +192,7 @@ public final class JournaledPeer implements Machine, StateMachine {
             if (talks) {
                 lines.accept(LETTER_RULES_LINE);
             }
+            lines.accept(LINK_RULES_LINE);
         }
         input("start", peer::start);
     }

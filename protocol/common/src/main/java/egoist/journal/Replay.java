@@ -16,6 +16,7 @@ import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.Arrivals;
 import egoist.protocol.policy.internal.Decision;
 import egoist.protocol.policy.internal.FirstLetterRules;
+import egoist.protocol.policy.internal.FirstLinkRules;
 import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.protocol.policy.internal.Talk;
 import egoist.protocol.policy.internal.WithoutHealing;
@@ -111,6 +112,9 @@ public final class Replay {
         }
         if (!replay.skip(JournaledPeer.LETTER_RULES_LINE) && Talk.isUsedBy(recorded.policy())) {
             recorded = recorded.withPolicy(FirstLetterRules.of(recorded.policy()), recorded.degree());
+        }
+        if (!replay.skip(JournaledPeer.LINK_RULES_LINE)) {
+            recorded = recorded.withPolicy(FirstLinkRules.of(recorded.policy()), recorded.degree());
         }
         return replay.run(new JournaledPeer(id, seed, recorded, world, replay::write), world, recorded);
     }
@@ -229,6 +233,7 @@ public final class Replay {
                 && !entry.equals(JournaledPeer.LINK_LIMITS_LINE)
                 && !entry.equals(JournaledPeer.RING_LINE)
                 && !entry.equals(JournaledPeer.HEALING_LINE)
+                && !entry.equals(JournaledPeer.LINK_RULES_LINE)
                 && !entry.equals(JournaledPeer.LETTER_RULES_LINE)) {
             written.add(entry);
         }
@@ -281,6 +286,9 @@ public final class Replay {
         }
         if (!header.containsKey(JournaledPeer.LETTER_RULES) && Talk.isUsedBy(made)) {
             made = FirstLetterRules.of(made);
+        }
+        if (!header.containsKey(JournaledPeer.LINK_RULES)) {
+            made = FirstLinkRules.of(made);
         }
         return new PeerRecipe(
                 Integer.parseInt(required(header, "degree")),

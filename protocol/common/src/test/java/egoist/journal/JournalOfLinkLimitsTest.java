@@ -25,14 +25,7 @@ class JournalOfLinkLimitsTest {
         List<String> lines = new ArrayList<>();
         // Until it decides, a peer without a limit behaves as a limited peer of version 0.4 did.
         PeerRecipe recorded = recipe(refuses ? 3 : 0);
-        JournaledPeer peer = header
-                ? new JournaledPeer(
-                        0, 5, recorded, RingOrder.BY_ID, LinkBias.Source.NOBODY, new StillWorld(), lines::add)
-                : new JournaledPeer(0, 5, recorded.config(), new StillWorld(), lines::add);
-        peer.start();
-        for (int from = 1; from <= 3; from++) {
-            peer.receive(from, new LinkOpen(false, 0));
-        }
+        askForThreeLinks(recorded, header, lines);
         lines.replaceAll(line -> line.replace("most-links 0", "most-links 3"));
         Supplier<Replay.Outcome> replay = () -> header
                 ? Replay.of(lines.iterator())
@@ -41,5 +34,34 @@ class JournalOfLinkLimitsTest {
         lines.remove(JournaledPeer.LINK_LIMITS_LINE);
         assertEquals(!refuses, replay.get().identical(), "without it");
         assertEquals(4, replay.get().inputs());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,true", "true,false", "false,true", "false,false"})
+    void theJournalTellsWhetherADefaultLimitIsSoft(boolean header, boolean soft) {
+        List<String> lines = new ArrayList<>();
+        PeerRecipe byDefault = new PeerRecipe(2, "bounded-best-response", Map.of(), "delay", Map.of());
+        // A written limit behaves as the default of version 0.12 did.
+        PeerRecipe recorded =
+                soft ? byDefault : new PeerRecipe(2, byDefault.policy(), Map.of("most-links", "3"), "delay", Map.of());
+        askForThreeLinks(recorded, header, lines);
+        lines.removeIf(line -> line.startsWith("policy.most-links"));
+        Supplier<Replay.Outcome> replay = () -> header
+                ? Replay.of(lines.iterator())
+                : Replay.of(lines.iterator(), 0, 5, byDefault.config(), opener -> true);
+        assertEquals(soft, replay.get().identical(), "with the line");
+        lines.remove(JournaledPeer.LINK_RULES_LINE);
+        assertEquals(!soft, replay.get().identical(), "without it");
+    }
+
+    private static void askForThreeLinks(PeerRecipe recorded, boolean header, List<String> lines) {
+        JournaledPeer peer = header
+                ? new JournaledPeer(
+                        0, 5, recorded, RingOrder.BY_ID, LinkBias.Source.NOBODY, new StillWorld(), lines::add)
+                : new JournaledPeer(0, 5, recorded.config(), new StillWorld(), lines::add);
+        peer.start();
+        for (int from = 1; from <= 3; from++) {
+            peer.receive(from, new LinkOpen(false, 0));
+        }
     }
 }

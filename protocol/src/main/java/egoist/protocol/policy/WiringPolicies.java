@@ -59,6 +59,12 @@ public final class WiringPolicies {
                             LinkRules.bothWays(SEARCH),
                             p -> bestResponse(0, 0, p))
                     .add(
+                            "balanced-best-response",
+                            "best response that avoids busy peers while there are others;"
+                                    + " links carry traffic in both directions",
+                            LimitedLinks.with(BalancedLinks.BUSY_AT, CountedHops.VALIDATION),
+                            WiringPolicies::balanced)
+                    .add(
                             "best-response-one-swap",
                             "the 2009 client: the best link replaces a random one",
                             List.of(),
@@ -184,6 +190,11 @@ public final class WiringPolicies {
         BestResponse fast = new BestResponse(threshold, parameters.integer("starts"), order, earlyStop);
         BestResponse policy = parameters.choice("search").equals("plain") ? fast.plain(JGraphTDijkstra::new) : fast;
         return LinkRules.apply(policy, policy.bothWays(), parameters);
+    }
+
+    private static WiringPolicy balanced(Parameters parameters) {
+        WiringPolicy policy = new BalancedLinks(new BestResponse().bothWays(), parameters.integer("busy-at"));
+        return CountedHops.of(LimitedLinks.of(policy, parameters), parameters);
     }
 
     /**

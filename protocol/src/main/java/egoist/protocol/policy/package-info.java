@@ -16,7 +16,7 @@
  *       the exact optimum for comparison.
  *   <li>Other objectives: {@code MinMaxBestResponse} and {@code VariableDegree} (on {@code HopTable}), and
  *       {@code SocialBestResponse} (on {@code SocialTable}).
- *   <li>Restrictions and wrappers: {@code CandidateFilter}, {@code CountedHops}, {@code LimitedLinks},
+ *   <li>Restrictions and wrappers: {@code BalancedLinks}, {@code CandidateFilter}, {@code CountedHops}, {@code LimitedLinks},
  *       {@code LinkRules}, {@code TwoWayLinks}.
  *   <li>Target weights: {@code Preference}, {@code Preferences}, {@code ZipfPreference}, {@code TablePreference}.
  * </ul>

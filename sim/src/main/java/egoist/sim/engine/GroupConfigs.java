@@ -3,6 +3,7 @@ package egoist.sim.engine;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.InLinkLimit;
+import egoist.protocol.policy.internal.SoftLimit;
 import egoist.sim.group.internal.MixedPolicy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,10 +37,10 @@ final class GroupConfigs {
         }
     }
 
-    /** A peer with a link limit refuses the links beyond it, because peers of other groups do not know that limit. */
+    /** A peer with a firm limit refuses the links beyond it, because peers of other groups do not know that limit. */
     private PeerConfig configure(PeerConfig common, WiringPolicy inGroup, int degree, WiringPolicy own) {
         PeerConfig.Partnership usual = common.partnership();
-        int limit = InLinkLimit.inGame(own, degree);
+        int limit = InLinkLimit.inGame(common.viewing().partial() ? own : SoftLimit.without(own), degree);
         if (limit >= usual.maxInLinks()) {
             return common.withPolicy(inGroup, degree);
         }

@@ -56,9 +56,12 @@ final class CellGroups {
         List<Scenario.Chosen<WiringPolicy>> policies = new ArrayList<>(scenario.policies());
         policies.set(
                 cell.policy(),
-                alike
-                        ? first
-                        : new Scenario.Chosen<>(common.selection(), new MixedPolicy(membership, made, cell.degree())));
+                alike ? first : new Scenario.Chosen<>(common.selection(), mixed(scenario, cell, membership, made)));
         return scenario.with(policies, membership.weighted(scenario.preference()));
+    }
+
+    private static MixedPolicy mixed(Scenario scenario, Cell cell, Membership membership, List<WiringPolicy> policies) {
+        MixedPolicy mixed = new MixedPolicy(membership, policies, cell.degree());
+        return scenario.partialViews() ? mixed : mixed.withRoomForAll(cell.peers(), !scenario.simulated());
     }
 }

@@ -49,7 +49,10 @@ final class RoomChecks {
             boolean limited = own.stream().anyMatch(each -> each.mostLinks(1) != TwoWayLinks.ANY_LINKS);
             for (int degree : degrees.apply(policy.label())) {
                 if (limited && !problems.containsKey(policy.label())) {
-                    LinkRoom room = LinkRoom.of(new MixedPolicy(membership, own, degree), peers);
+                    MixedPolicy mixed = new MixedPolicy(membership, own, degree);
+                    LinkRoom room = LinkRoom.of(
+                            scenario.partialViews() ? mixed : mixed.withRoomForAll(peers, !scenario.simulated()),
+                            peers);
                     if (room.withoutRoom() > 0) {
                         problems.put(policy.label(), problem(policy.label(), degree, peers, room));
                     }

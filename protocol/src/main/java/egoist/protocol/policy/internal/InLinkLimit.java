@@ -10,6 +10,7 @@ import egoist.protocol.policy.WiringPolicy;
  *   <li>A game allows exactly what {@link WiringPolicy#mostLinks} leaves, and ignores {@link WiringPolicy#mostInLinks}.
  *   <li>With partial views, {@code mostInLinks} takes precedence.
  *   <li>With full views it does too, and otherwise a peer accepts at least one link more than it opens, unless groups differ.
+ *       A {@link SoftLimit} does not count.
  * </ul>
  */
 public final class InLinkLimit {
@@ -30,7 +31,7 @@ public final class InLinkLimit {
 
     /** A newcomer has no link state and cannot know which peers are full. It could not join an overlay in which all are. */
     public static int withFullView(WiringPolicy policy, int degree) {
-        return atLeast(degree + 1, policy, degree);
+        return atLeast(degree + 1, FirstLinkRules.marks(policy) ? policy : SoftLimit.without(policy), degree);
     }
 
     private static int atLeast(int least, WiringPolicy policy, int degree) {

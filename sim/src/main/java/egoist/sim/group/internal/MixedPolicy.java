@@ -11,6 +11,7 @@ import egoist.protocol.policy.internal.Decision;
 import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.protocol.policy.internal.InLinkLimit;
 import egoist.protocol.policy.internal.ProblemBuilder;
+import egoist.protocol.policy.internal.SoftLimit;
 import egoist.protocol.policy.internal.Talk;
 import java.util.Arrays;
 import java.util.List;
@@ -83,6 +84,19 @@ public final class MixedPolicy implements WiringPolicy, Decision.Maker {
     /** Returns {@code other} for all peers, keeping the k and the refusal of links of any groups of {@code policy}. */
     public static WiringPolicy replace(WiringPolicy policy, WiringPolicy other) {
         return policy instanceof MixedPolicy mixed ? mixed.map(own -> other) : other;
+    }
+
+    /**
+     * Returns this policy without its {@linkplain SoftLimit soft limits} if they leave no room for all links. Otherwise
+     * they are firm in a game, whose peers never fail. Partial views have only firm limits, and must not call this method.
+     */
+    public MixedPolicy withRoomForAll(int peers, boolean game) {
+        boolean soft = parts().stream()
+                .anyMatch(own -> ForwardingPolicy.unwrap(own) instanceof SoftLimit limit && limit.isSoft());
+        if (soft && LinkRoom.of(this, peers).withoutRoom() > 0) {
+            return map(SoftLimit::without);
+        }
+        return soft && game ? map(SoftLimit::firm) : this;
     }
 
     private MixedPolicy map(UnaryOperator<WiringPolicy> change) {

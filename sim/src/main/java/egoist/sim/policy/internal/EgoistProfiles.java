@@ -54,6 +54,13 @@ final class EgoistProfiles {
                                 Knowledge.LINK_STATE,
                                 "It is best-response with 'links: both-ways', which the original does not have.")
                         .decision(Decision.EXACT),
+                profile(
+                                "balanced-best-response",
+                                "this project",
+                                Knowledge.LINK_STATE,
+                                "A busy peer refuses no link, so peers that choose at the same moment can take it past 'busy-at'.")
+                        .has(Trait.LISTED_FIRST)
+                        .decision(Decision.EXACT),
                 profile("best-response-one-swap", "the EGOIST client of 2009", Knowledge.LINK_STATE, "None known.")
                         .style(20)
                         .decision(Decision.EXACT)

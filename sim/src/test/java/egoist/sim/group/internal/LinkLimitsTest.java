@@ -49,7 +49,7 @@ class LinkLimitsTest {
                 mode,
                 HOME,
                 "peers=40",
-                "policies=[{policy: bitcoin, most-links: 6}, gossipsub-unscored, bounded-best-response, k-random]");
+                "policies=[{policy: bitcoin, most-links: 6}, gossipsub-unscored, {policy: bounded-best-response, most-links: 7}, k-random]");
         assertTrue(
                 problems.contains(
                         "48 of the 80 links have no room within the peers' link limits (bitcoin, n = 40, k = 4)"),

@@ -11,6 +11,7 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.LandmarkRule;
 import egoist.protocol.policy.internal.SeeksAllPaths;
+import egoist.protocol.policy.internal.SoftLimit;
 import egoist.protocol.policy.internal.UnenforcedReads;
 import java.util.List;
 
@@ -30,9 +31,11 @@ import java.util.List;
  */
 @UnenforcedReads
 public record BoundedBestResponse(int landmarks, int probes, int limit, double epsilon, double redundancy)
-        implements WiringPolicy, LandmarkRule, SeeksAllPaths {
-    /** The limit that lets a peer accept 2.5 links for each link that it opens. */
+        implements WiringPolicy, LandmarkRule, SeeksAllPaths, SoftLimit {
+    /** The soft limit that lets a peer accept 2.5 links for each link that it opens. */
     public static final int BY_DEGREE = -1;
+
+    private static final int FIRM_BY_DEGREE = -2;
 
     public static final List<Parameter> PARAMETERS = List.of(
             Parameter.integer(
@@ -54,7 +57,8 @@ public record BoundedBestResponse(int landmarks, int probes, int limit, double e
                     BY_DEGREE,
                     100_000,
                     "greatest number of links of a peer, in-links included; 0 for no limit; -1 for 3.5 times the"
-                            + " links that it opens, which is 7 at k = 4"),
+                            + " links that it opens, which is 7 at k = 4, and which yields with full views if a peer has"
+                            + " no other way in"),
             Parameter.number("epsilon", 0.003, 0, 1, "share of its cost that a peer must save to rewire"),
             Parameter.number(
                     "redundancy",
@@ -112,8 +116,23 @@ public record BoundedBestResponse(int landmarks, int probes, int limit, double e
     }
 
     @Override
+    public boolean isSoft() {
+        return limit == BY_DEGREE;
+    }
+
+    @Override
+    public WiringPolicy withoutLimit() {
+        return new BoundedBestResponse(landmarks, probes, TwoWayLinks.ANY_LINKS, epsilon, redundancy);
+    }
+
+    @Override
+    public WiringPolicy withFirmLimit() {
+        return new BoundedBestResponse(landmarks, probes, FIRM_BY_DEGREE, epsilon, redundancy);
+    }
+
+    @Override
     public int mostLinks(int degree) {
-        return limit == BY_DEGREE ? 7 * degree / 2 : limit;
+        return limit == BY_DEGREE || limit == FIRM_BY_DEGREE ? SoftLimit.byDegree(degree) : limit;
     }
 
     /**

@@ -6,6 +6,7 @@ import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.SoftLimit;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 
@@ -43,8 +44,9 @@ final class LinkStateSurroundings extends TableSurroundings {
         vectors.spread(table, elected, sum / linkable.length, Workers.ONE);
         // Ids differ between real nodes, but the ring does not, so all peers measure heights from the same root.
         vectors.rank(table, problem.ring()[0], Workers.ONE);
-        Surroundings world =
-                new LinkStateSurroundings(table, vectors, linkable, lengths, rule.mostLinks(problem.degree()));
+        int limit = rule.mostLinks(problem.degree());
+        Surroundings world = new LinkStateSurroundings(
+                table, vectors, linkable, lengths, rule.isSoft() ? SoftLimit.inDecision(problem, limit) : limit);
         BoundedSearch search = new BoundedSearch(rule, vectors.words(), problem.degree());
         SplitMix64 seeds = new SplitMix64(problem.seed());
         BoundedSearch.Change change;
