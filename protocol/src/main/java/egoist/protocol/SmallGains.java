@@ -1,12 +1,18 @@
 package egoist.protocol;
 
+import egoist.protocol.metric.PathAlgebra;
+import egoist.protocol.overlay.PrimitiveDijkstra;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Reads;
 import egoist.protocol.policy.Reads.Input;
+import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringCost;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.FirstLinkRules;
+import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.protocol.policy.internal.RingSetting;
+import egoist.protocol.policy.internal.SeeksAllPaths;
 import java.util.Arrays;
 
 /** Recognises the rewirings that only follow the noise of pings. */
@@ -18,25 +24,75 @@ final class SmallGains {
      * noise.
      */
     static boolean isNoise(PeerConfig config, WiringProblem problem, Wiring chosen, Wiring next, PingNoise noise) {
-        WiringPolicy rule = config.policy().forPeer(problem.self());
-        boolean selfish = RingSetting.isSelfish(rule) && config.policy().linkUse() == WiringPolicy.LinkUse.ONE_WAY;
-        // A policy that follows a pattern, such as a ring, must get its links even if the present ones cost less.
-        Reads reads = rule.reads(config.degree());
-        boolean byPaths = !rule.followsMembershipAlone()
-                && rule.nearestNeeded(config.degree()) == WiringPolicy.ALL_PEERS
-                && (!reads.isDeclared() || reads.has(Input.LINKS));
         // A neighbour added after the problem was created may have an id beyond the problem's range.
         boolean posed = Arrays.stream(chosen.toArray())
                 .allMatch(id -> id < problem.overlay().peers());
-        if (!selfish || !byPaths || !posed || next.equals(chosen) || next.size() != chosen.size()) {
+        if (!posed || next.equals(chosen) || next.size() != chosen.size()) {
             return false;
         }
+        WiringPolicy rule = config.policy().forPeer(problem.self());
+        if (config.policy().linkUse() == WiringPolicy.LinkUse.ONE_WAY) {
+            return choosesByPaths(rule, config.degree()) && isOneWayNoise(problem, chosen, next, noise.level());
+        }
+        return ForwardingPolicy.unwrap(rule) instanceof SeeksAllPaths
+                && !FirstLinkRules.marks(config.policy())
+                && !next.hasDonated()
+                && isTwoWayNoise(problem, chosen, next, noise.level());
+    }
+
+    /** A policy that follows a pattern, such as a ring, must get its links even if the present ones cost less. */
+    private static boolean choosesByPaths(WiringPolicy rule, int degree) {
+        Reads reads = rule.reads(degree);
+        return RingSetting.isSelfish(rule)
+                && !rule.followsMembershipAlone()
+                && rule.nearestNeeded(degree) == WiringPolicy.ALL_PEERS
+                && (!reads.isDeclared() || reads.has(Input.LINKS));
+    }
+
+    private static boolean isOneWayNoise(WiringProblem problem, Wiring chosen, Wiring next, int noise) {
         WiringCost held = WiringCost.of(problem, chosen);
         WiringCost found = WiringCost.of(problem, next);
         long weights = 0;
         for (int target : problem.members()) {
-            weights += problem.weights() == null ? 1 : problem.weights()[target];
+            weights += weight(problem, target);
         }
-        return found.unreachable() == held.unreachable() && held.sum() - found.sum() <= noise.level() * weights;
+        return found.unreachable() == held.unreachable() && held.sum() - found.sum() <= noise * weights;
+    }
+
+    /**
+     * The in-links carry many of the paths and stay as they are, so only the targets whose paths change count. A clear
+     * loss is no noise either: a policy may accept one for another aim, such as redundancy.
+     */
+    private static boolean isTwoWayNoise(WiringProblem problem, Wiring chosen, Wiring next, int noise) {
+        // A link to a suspected or excluded member must go, however little its replacement gains.
+        if (Arrays.stream(chosen.toArray()).anyMatch(id -> problem.linkCosts()[id] == PathAlgebra.NO_LINK)) {
+            return false;
+        }
+        long[] heldPaths = pathsWithInLinks(problem, chosen);
+        long[] foundPaths = pathsWithInLinks(problem, next);
+        long weights = Arrays.stream(problem.members())
+                .filter(target -> heldPaths[target] != foundPaths[target])
+                .mapToLong(target -> weight(problem, target))
+                .sum();
+        WiringCost held = WiringCost.of(problem, heldPaths);
+        WiringCost found = WiringCost.of(problem, foundPaths);
+        return noise > 0
+                && found.unreachable() == held.unreachable()
+                && Math.abs(held.sum() - found.sum()) <= noise * weights;
+    }
+
+    private static long[] pathsWithInLinks(WiringProblem problem, Wiring own) {
+        Wiring partners = Wiring.of(Arrays.stream(problem.members())
+                .filter(member -> own.contains(member) || TwoWayLinks.linksHere(problem, member))
+                .toArray());
+        long[] paths = new long[problem.overlay().peers()];
+        new PrimitiveDijkstra()
+                .fromRewired(
+                        problem.overlay(), problem.algebra(), problem.self(), partners, problem.linkCosts(), paths);
+        return paths;
+    }
+
+    private static int weight(WiringProblem problem, int target) {
+        return problem.weights() == null ? 1 : problem.weights()[target];
     }
 }
