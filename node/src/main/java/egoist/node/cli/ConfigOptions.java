@@ -82,7 +82,8 @@ final class ConfigOptions implements ConfigSource {
             case "invite --k" ->
                 DegreeNotes.BOTH_WAYS_DEGREE + ", or " + setting.defaultValue() + " with --policy or another metric";
             case "invite --policy" ->
-                setting.defaultValue() + ", with links both ways if the metric is delay and k is at least 4";
+                DegreeNotes.RECOMMENDED_POLICY + ", or " + setting.defaultValue()
+                        + " with another metric or a k below 4";
             case "join --k", "join --policy", "join --metric" -> "the inviter's";
             default -> setting.defaultValue();
         };

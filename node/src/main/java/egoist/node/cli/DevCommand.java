@@ -50,6 +50,7 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /**
@@ -86,7 +87,8 @@ public final class DevCommand implements Callable<Integer> {
             names = "--k",
             paramLabel = "K",
             defaultValue = "2",
-            description = "Number of links per node (default: ${DEFAULT-VALUE}).")
+            description = "Number of links per node (default: ${DEFAULT-VALUE}, or " + DegreeNotes.BOTH_WAYS_DEGREE
+                    + " for eight or more nodes without --policy).")
     private int degree;
 
     @Option(
@@ -99,7 +101,7 @@ public final class DevCommand implements Callable<Integer> {
     @Option(
             names = "--policy",
             paramLabel = "POLICY",
-            defaultValue = "best-response",
+            defaultValue = DegreeNotes.RECOMMENDED_POLICY,
             description = "Policy that chooses the links: a name, a script, a Java file, a jar, or a scenario's entry"
                     + " with options (default: ${DEFAULT-VALUE}).")
     private String policy;
@@ -186,7 +188,8 @@ public final class DevCommand implements Callable<Integer> {
         try (StatusServer api = startApi(recipe, Token.keptIn(token));
                 DevStreams streams = new DevStreams(running.subList(1, running.size()), out);
                 DevMessages messages = new DevMessages(running.subList(1, running.size()), out, api::showSpread)) {
-            out.println("a bootstrap node and " + nodes + " nodes run on 127.0.0.1, k " + degree + ", epoch " + epoch);
+            out.println(
+                    "a bootstrap node and " + nodes + " nodes run on 127.0.0.1, k " + degree() + ", epoch " + epoch);
             out.println("  live map  http://127.0.0.1:" + api.port() + "/");
             Terminal.say(
                     out,
@@ -213,6 +216,15 @@ public final class DevCommand implements Callable<Integer> {
         }
     }
 
+    /** Returns k. By default it is that of a new overlay, unless that would link every node to all others. */
+    private int degree() {
+        ParseResult given = spec.commandLine().getParseResult();
+        int usual = Integer.parseInt(DegreeNotes.BOTH_WAYS_DEGREE);
+        return given.hasMatchedOption("--k") || given.hasMatchedOption("--policy") || nodes <= usual + 1
+                ? degree
+                : usual;
+    }
+
     private PeerRecipe recipe() {
         // The variables of a real node on this machine must not affect the trial.
         Map<String, String> environment = new HashMap<>(System.getenv());
@@ -222,7 +234,7 @@ public final class DevCommand implements Callable<Integer> {
                 .recipe();
         try {
             PeerRecipe recipe = new PeerRecipe(
-                            degree, given.policy(), given.policyParameters(), given.metric(), Map.of(), given.own())
+                            degree(), given.policy(), given.policyParameters(), given.metric(), Map.of(), given.own())
                     .with("epoch", epoch)
                     .with("ping", "5s")
                     .with("boot-delay", "2s")

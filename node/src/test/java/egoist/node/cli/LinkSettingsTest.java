@@ -52,6 +52,7 @@ class LinkSettingsTest extends InvitingMachines {
         assertEquals(
                 List.of("both ways 6", "both ways 6", "both ways 8", "both ways 3", "one way 6"),
                 Stream.of("a", "b", "c", "d", "e").map(this::links).toList());
+        assertEquals("balanced-best-response", config("c").recipe().policy());
     }
 
     @Test

@@ -13,7 +13,10 @@ import tools.jackson.databind.JsonNode;
 
 /** Advises on a node's policy and k, and on the direction in which it uses its links. */
 public final class DegreeNotes {
-    /** The settings of a new overlay. Version 0.6 reads this form of the policy too. */
+    /** The policy of a new overlay. */
+    public static final String RECOMMENDED_POLICY = "balanced-best-response";
+
+    /** The policy with which versions 0.7 to 0.12 founded an overlay. Version 0.6 reads it too. */
     public static final String BOTH_WAYS_POLICY = "{policy: best-response, links: both-ways}";
 
     public static final String BOTH_WAYS_DEGREE = "6";
@@ -37,7 +40,7 @@ public final class DegreeNotes {
         }
         return List.of("no links lead to "
                 + (others == 0 ? "this node" : others == 1 ? "1 member" : others + " members")
-                + ", so messages arrive late there. If that lasts, set 'policy: " + BOTH_WAYS_POLICY + "' and 'k: "
+                + ", so messages arrive late there. If that lasts, set 'policy: " + RECOMMENDED_POLICY + "' and 'k: "
                 + BOTH_WAYS_DEGREE + "' on " + (isBothWays(recipe) ? "the other members" : "all members")
                 + ", and restart them one at a time, the open ones last");
     }

@@ -7,6 +7,7 @@ import egoist.node.config.NodeConfig;
 import egoist.node.doctor.internal.AddressNotes;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
@@ -47,13 +48,16 @@ public final class JoinWait {
                                 + ". If the token was revoked, get a new one from 'egoist node invite'");
             }
             if (late) {
+                Optional<String> full = FullMembers.explain(
+                        client.get("/v1/events").path("events"),
+                        client.get("/v1/members").path("members"));
                 throw new UserError(
                         ExitCodes.ERROR,
-                        "could not join through " + AddressNotes.text(config.bootstraps()) + " in "
+                        full.orElse("could not join through " + AddressNotes.text(config.bootstraps()) + " in "
                                 + timeout.toSeconds()
                                 + " s (" + status.path("notReady").asString("")
                                 + "). Check that a node runs there and that its TCP port is open, or give another"
-                                + " address with --overlay.bootstrap. A revoked token has the same effect");
+                                + " address with --overlay.bootstrap. A revoked token has the same effect"));
             }
             node.pause();
         }

@@ -25,6 +25,10 @@ public final class LinkSetup {
     private static final int MIN_DEGREE = 4;
 
     private static final TokenLinks NEW_OVERLAY = new TokenLinks(
+            true, Map.of("policy.policy", DegreeNotes.RECOMMENDED_POLICY, "k", DegreeNotes.BOTH_WAYS_DEGREE));
+
+    /** The settings of an overlay whose tokens state only that its links carry traffic both ways. */
+    private static final TokenLinks EARLIER_OVERLAY = new TokenLinks(
             true,
             Map.of(
                     "policy.policy",
@@ -55,20 +59,24 @@ public final class LinkSetup {
 
     /** Writes the settings of a new overlay, unless the operator's choices rule them out. */
     public void found() {
+        inheritUnlessRuledOut(NEW_OVERLAY);
+    }
+
+    private void inheritUnlessRuledOut(TokenLinks overlay) {
         boolean fewLinks = chosen("k")
                 .filter(k -> k.matches("[0-9]") && Integer.parseInt(k) < MIN_DEGREE)
                 .isPresent();
         if (chosen("policy").isEmpty() && chosen("metric").orElse("delay").equals("delay") && !fewLinks) {
-            inherit(NEW_OVERLAY);
+            inherit(overlay);
         }
     }
 
-    /** Writes the settings of a token. One of an earlier version can only ask for those of a new overlay. */
+    /** Writes the settings of a token. One of an earlier version can only ask for two-way links. */
     public void join(TokenLinks inviter) {
         if (!inviter.values().isEmpty()) {
             inherit(inviter);
         } else if (inviter.bothWays()) {
-            found();
+            inheritUnlessRuledOut(EARLIER_OVERLAY);
         }
     }
 

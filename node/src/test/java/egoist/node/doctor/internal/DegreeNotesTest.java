@@ -28,7 +28,8 @@ class DegreeNotesTest {
     @Test
     void membersThatNoLinkLeadsToGetAdvice() {
         assertEquals("", advice("one-way", 0, 1));
-        assertTrue(advice("one-way", 2, 1).matches("no links lead to 2 members.*both-ways.* on all members.*"));
+        assertTrue(advice("one-way", 2, 1)
+                .matches("no links lead to 2 members.*balanced-best-response.* on all members.*"));
         assertTrue(advice("one-way", 0, 0).startsWith("no links lead to this node"));
         assertTrue(advice("both-ways", 1, 1).contains("on the other members"));
     }

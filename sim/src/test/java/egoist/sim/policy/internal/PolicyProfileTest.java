@@ -24,7 +24,7 @@ class PolicyProfileTest {
     private static final Map<String, String> OTHER_USES = Map.of(
             "PeerRecipe.java", "best-response", // the default of a peer
             "NodeFormat.java", "best-response", // the default of a node
-            "DevCommand.java", "best-response", // the default of an option
+            "DegreeNotes.java", "balanced-best-response", // the default of a new overlay
             "DataCommand.java", "wirings", // the policy whose reader shows a file of links
             "EngineAnswers.java", "best-response", // a query that scripts can send
             "Nearest.java", "k-closest", // the suggestion for 'nearest'
