@@ -65,6 +65,9 @@ public interface CellWatch {
     /** Reports the mean cost in a cell's latest epoch or sample, in thousandths of the metric's unit. */
     default void measured(Cell cell, double cost) {}
 
+    /** Follows {@link #measured} in a simulation, with the mean cost of the paths that exist. */
+    default void measuredPaths(Cell cell, double cost) {}
+
     /** Called several times a second while a cell runs on real nodes. */
     default void ranLive(Cell cell, long nowMicros, long durationMicros) {}
 

@@ -395,7 +395,10 @@ public final class Experiment implements CellRun {
         List<ChurnEvent> churn = settings.actual().options().churn();
         Claims claims = settings.actual().options().claims();
         Observations observations = observations(scenario, cell, shared, metric);
-        observations.reportCosts(cost -> watch.measured(cell, cost));
+        observations.reportCosts(sample -> {
+            watch.measured(cell, sample.mean());
+            watch.measuredPaths(cell, sample.pathMean());
+        });
         observations.watchStart(() -> RandomStart.isKept(scenario, cell));
         boolean departures =
                 !churn.isEmpty() || !Crashes.among(scenario.faults()).isEmpty();

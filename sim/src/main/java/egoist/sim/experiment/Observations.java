@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
-import java.util.function.DoubleConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +52,7 @@ final class Observations {
     private BitSet silent = new BitSet();
     private ObservationState seen;
     private BooleanSupplier keepsRandomStart = () -> false;
-    private DoubleConsumer costSink = cost -> {};
+    private Consumer<OverlayCosts> costSink = costs -> {};
 
     /** Null if the paths of all peers are measured. */
     private @Nullable SampledPaths sampled;
@@ -127,8 +127,8 @@ final class Observations {
         keepsRandomStart = kept;
     }
 
-    /** Passes the mean cost of each sample to a consumer, possibly on a background thread. */
-    void reportCosts(DoubleConsumer sink) {
+    /** Passes the costs of each sample to a consumer, possibly on a background thread. */
+    void reportCosts(Consumer<OverlayCosts> sink) {
         costSink = sink;
     }
 
@@ -246,7 +246,7 @@ final class Observations {
         int changed = Math.toIntExact(running.linksChanged());
         Supplier<EpochSample> sample = () -> {
             OverlayCosts measured = costs.get();
-            costSink.accept(measured.mean());
+            costSink.accept(measured);
             return new EpochSample(nowMicros, measured, rewired, changed, rewirings.get());
         };
         if (inBackground && present.length >= MIN_BACKGROUND_PEERS) {

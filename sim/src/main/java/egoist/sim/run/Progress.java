@@ -102,6 +102,11 @@ public final class Progress implements AutoCloseable {
         values.measured(cell, cost);
     }
 
+    /** Records the current cost of its existing paths. */
+    synchronized void measuredPaths(Cell cell, double cost) {
+        values.measuredPaths(cell, cost);
+    }
+
     /** Records the run time of a cell that ran on another machine. */
     void ranElsewhere(Cell cell, double seconds) {
         timeLeft.ran(cell, seconds);

@@ -30,6 +30,7 @@ final class ProvisionalValues {
     private final String asked;
     private final Map<Grid.Setting, List<Replication>> finished = new HashMap<>();
     private final Map<Cell, Double> currentCosts = new LinkedHashMap<>();
+    private final Map<Cell, Double> currentPaths = new HashMap<>();
     private Grid.@Nullable Setting latest;
 
     /** The cost is shown instead of an outcome that only the result files have, such as that of a group. */
@@ -43,7 +44,13 @@ final class ProvisionalValues {
         latest = Grid.Setting.of(cell);
     }
 
+    /** Records the cost of the paths that exist in that sample. Games do not report it. */
+    void measuredPaths(Cell cell, double cost) {
+        currentPaths.put(cell, cost);
+    }
+
     void ended(Cell cell) {
+        currentPaths.remove(cell);
         currentCosts.remove(cell);
     }
 
@@ -65,8 +72,9 @@ final class ProvisionalValues {
         if (setting == null || labels.isEmpty()) {
             return List.of();
         }
-        String outcome =
-                runs.stream().anyMatch(run -> value(run, asked).isPresent()) ? asked : ResultColumn.COST.name();
+        boolean known = runs.stream().anyMatch(run -> value(run, asked).isPresent())
+                || running.stream().anyMatch(this::showsPaths);
+        String outcome = known ? asked : ResultColumn.COST.name();
         int width = labels.values().stream().mapToInt(TextWidth::of).max().orElse(0);
         List<String> lines = new ArrayList<>(List.of(caption(setting, outcome)));
         labels.forEach((policy, label) -> {
@@ -76,7 +84,7 @@ final class ProvisionalValues {
             running.stream()
                     .filter(cell -> cell.policy() == policy)
                     .findFirst()
-                    .ifPresent(cell -> parts.add(current(cell)));
+                    .ifPresent(cell -> parts.add(current(cell, outcome)));
             lines.add("  " + label + TextWidth.padding(label, width + 2) + String.join("; ", parts));
         });
         return lines;
@@ -103,10 +111,15 @@ final class ProvisionalValues {
                         number(sum / runs.size()) + " in " + runs.size() + (runs.size() == 1 ? " seed" : " seeds"));
     }
 
-    private String current(Cell cell) {
-        return ("seed " + cell.seed() + " now costs " + number(currentCosts.getOrDefault(cell, Double.NaN)) + " "
-                        + Metrics.unit(cell.metric()))
-                .strip();
+    private boolean showsPaths(Cell cell) {
+        return ResultColumn.PATH_COST.isCalled(asked) && currentPaths.containsKey(cell);
+    }
+
+    /** A running cell knows only its costs. Under the heading of another outcome, its line says which one it shows. */
+    private String current(Cell cell, String outcome) {
+        double cost = (showsPaths(cell) ? currentPaths : currentCosts).getOrDefault(cell, Double.NaN);
+        return ("seed " + cell.seed() + " now costs " + number(cost) + " " + Metrics.unit(cell.metric())).strip()
+                + (showsPaths(cell) || ResultColumn.COST.isCalled(outcome) ? "" : " with any penalty");
     }
 
     private static String number(double value) {

@@ -145,6 +145,11 @@ public final class RunWatch implements CellWatch {
     }
 
     @Override
+    public void measuredPaths(Cell cell, double cost) {
+        progress.measuredPaths(cell, cost / 1000);
+    }
+
+    @Override
     public void ranLive(Cell cell, long nowMicros, long durationMicros) {
         progress.ranLive(cell, nowMicros, durationMicros);
     }

@@ -11,6 +11,7 @@ import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.Replication;
 import egoist.sim.game.GameProgress;
 import egoist.sim.measure.Measured;
+import egoist.sim.report.Numbers;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Question;
 import egoist.sim.scenario.ScenarioReader;
@@ -158,6 +159,34 @@ class ProgressTest {
         Replication run =
                 new Experiment(small, small.cells(), 1, watch).run(small.cells().get(0), () -> false);
         assertEquals(run.samples().stream().map(sample -> sample.costs().mean()).toList(), costs);
+    }
+
+    @Test
+    void provisionalPathCostsLeaveOutThePenalty() {
+        Grid split =
+                grid("{mode: protocol, peers: 10, k: 3, seeds: 1, policies: [best-response], duration: 4m, warmup: 1m,"
+                        + " faults: {fault: partition, peers: 0-4, from: 2m}}");
+        ProvisionalValues values = new ProvisionalValues(Question.DEFAULT.with("by", "path-cost"));
+        CellWatch watch = new CellWatch() {
+            @Override
+            public void measured(Cell cell, double cost) {
+                values.measured(cell, cost / 1000);
+            }
+
+            @Override
+            public void measuredPaths(Cell cell, double cost) {
+                values.measuredPaths(cell, cost / 1000);
+            }
+        };
+        Replication run =
+                new Experiment(split, split.cells(), 1, watch).run(split.cells().get(0), () -> false);
+        var last = run.samples().get(run.samples().size() - 1).costs();
+        assertTrue(last.mean() > 2 * last.pathMean());
+        assertEquals(
+                List.of(
+                        "provisional path-cost (ms), 10 peers, k = 3:",
+                        "  best-response  seed 0 now costs " + Numbers.fixed(last.pathMean() / 1000, 1) + " ms"),
+                values.lines());
     }
 
     @Test
