@@ -67,6 +67,7 @@ import picocli.CommandLine.Spec;
         })
 final class VerifyCommand implements Callable<Integer> {
     private static final int MAX_LISTED = 10;
+    private static final String BY_COST = "compare.by=cost";
 
     @Parameters(paramLabel = "DIR", description = "result folder of 'egoist sim run'")
     private Path directory = Path.of("");
@@ -130,6 +131,14 @@ final class VerifyCommand implements Callable<Integer> {
         Optional<String> exactEpochs = recorded.exactEpochs(sweep);
         if (exactEpochs.isPresent() && !asked.overrides().contains(exactEpochs.get())) {
             return verify(before, asked.with(exactEpochs.get()), scratch);
+        }
+        // Up to 0.12, --until-ci added seeds for the cost unless the scenario had a question.
+        if (asked.untilCi() > 0
+                && sweep.question().isEmpty()
+                && !recorded.isOfThisBuild()
+                && !asked.overrides().contains(BY_COST)
+                && before.manifest().path("egoist").asString("").matches("0\\.(\\d|1[0-2])\\..*")) {
+            return verify(before, asked.with(BY_COST), scratch);
         }
         recorded.notes().forEach(spec.commandLine().getOut()::println);
         own.notes().forEach(spec.commandLine().getOut()::println);
