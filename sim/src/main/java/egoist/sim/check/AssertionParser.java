@@ -3,6 +3,7 @@ package egoist.sim.check;
 import egoist.protocol.error.internal.RefusalException;
 import egoist.sim.check.Assertion.Setting;
 import egoist.sim.check.Assertion.Term;
+import egoist.sim.measure.internal.RecoveryMeasures;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.GroupColumns;
 import java.util.ArrayList;
@@ -102,6 +103,8 @@ final class AssertionParser {
                 .orElse(word);
         if (word.equals("measure")) {
             name = Assertion.measure(measure(), "");
+        } else if (RecoveryMeasures.ALL.contains(word)) {
+            name = Assertion.measure(word, "");
         } else if (word.equals("live-ratio")) {
             name = Assertion.liveRatio(measure());
         } else if (!Assertion.FIGURES.contains(name)

@@ -2,11 +2,13 @@ package egoist.sim.report;
 
 import egoist.cli.internal.Terminal;
 import egoist.protocol.annotation.Internal;
+import egoist.sim.measure.internal.RecoveryMeasures;
 import egoist.sim.messages.internal.DeliveryLog;
 import egoist.sim.report.internal.Table;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.internal.NumberStyle;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -55,7 +57,11 @@ public final class MeasureTable {
                 .filter(row -> row.measure().endsWith(DeliveryLog.CUT_OFF))
                 .map(row ->
                         Map.entry(MeasureSummary.treatment(row), row.measure().replace(DeliveryLog.CUT_OFF, row.at())))
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(HashSet::new));
+        rows.stream()
+                .filter(row -> row.measure().equals(RecoveryMeasures.UNRECOVERED)
+                        && row.value().mean() > 0)
+                .forEach(row -> cutOff.add(Map.entry(MeasureSummary.treatment(row), RecoveryMeasures.RECOVERY)));
         table.add(
                 "mean",
                 row -> (cutOff.contains(Map.entry(MeasureSummary.treatment(row), row.measure())) ? "over " : "")

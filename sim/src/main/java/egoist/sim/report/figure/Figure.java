@@ -26,6 +26,9 @@ public record Figure(
     /** The id of the chart of the share of peers that messages have reached over time. */
     public static final String REACH_ID = "reach";
 
+    /** The id of the chart of the missing paths around timed faults. */
+    public static final String OUTAGE_ID = "outage-time";
+
     /**
      * The type of a chart.
      *

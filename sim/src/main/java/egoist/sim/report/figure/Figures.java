@@ -66,6 +66,8 @@ public final class Figures {
                 figures.addAll(details);
             }
         }
+        // The measures of a fault come unasked, so they do not displace the costs.
+        figures.sort(Comparator.comparing(RecoveryFigures::isOfMeasure));
         // If a scenario measures message propagation, that is its main subject, so the propagation charts come first.
         figures.sort(
                 Comparator.comparing((Figure figure) -> !PropagationFigures.isCurve(MeasureLabels.plain(figure.id()))));
@@ -119,6 +121,7 @@ public final class Figures {
         private final Map<Point, List<ResultRows.Overhead>> overhead;
         private final List<ApplicationFigures> applications;
         private final OwnFigures own;
+        private final RecoveryFigures recovery;
         private final GroupFigures groups;
         private final JsonNode warmups;
         private final Function<Point, String> mode;
@@ -126,6 +129,7 @@ public final class Figures {
         ResultsByPoint(ResultFolder folder) {
             this.applications = ApplicationFigures.of(folder);
             this.own = new OwnFigures(folder);
+            this.recovery = new RecoveryFigures(folder);
             this.groups = new GroupFigures(GroupSummary.shown(folder));
             this.warmups = folder.manifest().path("warmup_seconds");
             this.mode = FolderModes.byPoint(folder);
@@ -137,7 +141,11 @@ public final class Figures {
 
         /** Returns the results of applications to plot against each variable of the run. */
         List<Subject> measures(List<Summary.Row> rows) {
-            return Stream.concat(own.subjects(), applications.stream().flatMap(each -> each.subjects(rows)))
+            return Stream.of(
+                            own.subjects(),
+                            applications.stream().flatMap(each -> each.subjects(rows)),
+                            recovery.subjects(rows))
+                    .flatMap(Function.identity())
                     .toList();
         }
 
@@ -155,6 +163,7 @@ public final class Figures {
         List<Figure> details(Point point) {
             double warmup = warmups.path(point.toString()).asDouble(Double.NaN);
             List<Figure> figures = own.curves(point, warmup);
+            figures.addAll(recovery.curves(point));
             applications.forEach(each ->
                     each.curves(point, summary.getOrDefault(point, List.of())).forEach(figures::add));
             figures.addAll(PathFigures.of(paths.getOrDefault(point, List.of())));

@@ -12,6 +12,7 @@ import egoist.sim.report.figure.Land;
 import egoist.sim.report.figure.PolicyStyle;
 import egoist.sim.report.figure.Ruler;
 import egoist.sim.report.figure.SweepMap;
+import egoist.sim.report.internal.Period;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.FolderModes;
@@ -93,6 +94,7 @@ final class ReportData {
         data.put("modes", ModeData.of(ModeSummary.of(folder), OwnOutcome.in(folder.manifest())));
         data.put("decimals", decimals(summary));
         data.put("dimensions", SweepMap.dimensions(summary));
+        JsonNode manifest = folder.manifest();
         List<String> first = answer.map(each -> firstCharts(each, summary)).orElse(List.of());
         data.put("first", first);
         data.put(
@@ -100,7 +102,7 @@ final class ReportData {
                 Figures.ofAllPoints(folder).stream()
                         .filter(ReportData::varies)
                         .sorted(Comparator.comparing(figure -> !first.contains(figure.id())))
-                        .map(ReportData::figure)
+                        .map(figure -> withFaults(figure, manifest))
                         .toList());
         data.put("maps", maps(summary));
         data.put("worlds", topology.worlds());
@@ -253,6 +255,16 @@ final class ReportData {
         map.put("errorBars", figure.hasErrorBars());
         map.put("warmup", number(figure.warmup()));
         map.put("series", figure.series().stream().map(ReportData::series).toList());
+        return map;
+    }
+
+    private static Map<String, Object> withFaults(Figure figure, JsonNode manifest) {
+        Map<String, Object> map = figure(figure);
+        map.put(
+                "faults",
+                Period.ofFaults(figure, manifest).stream()
+                        .map(fault -> List.of(fault.name(), numbers(new double[] {fault.from(), fault.until()})))
+                        .toList());
         return map;
     }
 

@@ -1,6 +1,7 @@
 package egoist.sim.report.internal;
 
 import egoist.cli.internal.Terminal;
+import egoist.sim.measure.internal.RecoveryMeasures;
 import egoist.sim.report.Decimals;
 import egoist.sim.report.Interval;
 import egoist.sim.report.ResultTable;
@@ -32,9 +33,13 @@ public final class ModeTables {
 
     /** Returns the table of one figure if the run has live cells, whose agreement is part of its answer; otherwise nothing. */
     public static String ofLive(ModeSummary summary, String figure, int columns) {
+        // A time to recover is only a lower bound where seeds stayed split.
+        List<String> shown = figure.equals(RecoveryMeasures.RECOVERY)
+                ? List.of(figure, RecoveryMeasures.UNRECOVERED)
+                : List.of(figure);
         List<Row> rows = summary.rows().stream()
                 .filter(row ->
-                        row.figure().equals(figure) && summary.numerator().equals(Mode.LIVE.toString()))
+                        shown.contains(row.figure()) && summary.numerator().equals(Mode.LIVE.toString()))
                 .toList();
         return of(summary, rows, ResultTable.Format.TABLE, columns);
     }

@@ -325,7 +325,7 @@ public final class PolicyNotes {
     private static void addExcess(Scenario.Chosen<WiringPolicy> policy, int opened, List<Note> notes) {
         WiringPolicy made = policy.made();
         int accepted = InLinkLimit.withFullView(made, opened);
-        if (accepted == Integer.MAX_VALUE) {
+        if (accepted == InLinkLimit.NONE) {
             return;
         }
         int most = opened + accepted;

@@ -11,6 +11,7 @@ import egoist.sim.report.figure.Land;
 import egoist.sim.report.figure.PolicyStyle;
 import egoist.sim.report.figure.SweepMap;
 import egoist.sim.report.figure.Topology;
+import egoist.sim.report.internal.Period;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.sweep.Point;
 import java.io.IOException;

@@ -6,11 +6,14 @@ import egoist.sim.report.results.internal.FolderNames;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Outcomes;
 import egoist.sim.result.internal.Question;
+import egoist.sim.result.internal.ResultFile;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -45,6 +48,18 @@ public final class MeasuredFigure {
                     row.text("measure") + (at.isEmpty() ? "" : ":" + at),
                     row.number("value"));
         });
+    }
+
+    /** Returns the rows of {@code outages.csv}: for each treatment and seed, the share without a path from each second on. */
+    public static Map<Treatment, Map<Integer, NavigableMap<Double, Double>>> outages(ResultFolder folder) {
+        Map<Treatment, Map<Integer, NavigableMap<Double, Double>>> outages = new LinkedHashMap<>();
+        CsvTable.forEach(
+                folder.axes(),
+                folder.directory().resolve(ResultFile.OUTAGES.fileName()),
+                row -> outages.computeIfAbsent(row.treatment(), treatment -> new TreeMap<>())
+                        .computeIfAbsent(row.integer("seed"), seed -> new TreeMap<>())
+                        .put(row.number("time_s"), row.number("unreachable_share")));
+        return outages;
     }
 
     /**

@@ -31,7 +31,7 @@ import java.util.Set;
  */
 public final class RunOutput {
     /** The sources of the measures that a scenario has without asking for them. */
-    private static final Set<String> ROUTINE = Set.of("figure", "overlay", "churn", "protocol");
+    private static final Set<String> ROUTINE = Set.of("figure", "overlay", "churn", "protocol", "timed faults");
 
     private final RunFolder run;
     private final String reference;

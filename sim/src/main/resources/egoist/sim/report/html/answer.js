@@ -64,8 +64,8 @@ function showAnswer() {
     ...(grid.cells ? [gridFigure(grid, notes)] : []), ...open.map((setting, i) => answerFigure(setting, i ? [] : notes)), ...(rest.length ? [more] : []));
   (open.length ? byId('answer') : more).append(make('ul', { class: 'quiet' }, ...legend.map(line => make('li', {}, typeset(line)))));
   byId('answer').hidden = false;
-  // The charts of a single setting add little to its table.
-  if (settings.length === 1) document.querySelector('main').prepend(byId('topology'));
+  // The charts of a single setting add little to its table, unless one shows the course of a fault.
+  if (settings.length === 1 && !data.figures.some(figure => figure.id === 'outage-time')) document.querySelector('main').prepend(byId('topology'));
   // A long description would push the answer off the first screen of a phone.
   byId('answer').append(byId('description'));
 }

@@ -116,6 +116,17 @@ function beside([min, max, interval]) {
 /** The curves of an answer are those of the compared values, which need not be policies. */
 const styleOf = (figure, name) => figure.id === 'reach' ? data.answer.styles[name] : policyOf(name);
 
+/** Shades the warm-up and the faults. Each fault's name has its own line, because their periods may overlap. */
+function shading(figure, end) {
+  const area = (name, from, until, tone, line) => [
+    { name, xAxis: from, itemStyle: { color: color(tone) }, label: { offset: [0, 14 * line] } }, { xAxis: Math.min(until, end) }];
+  const warmup = figure.warmup === null ? [] : [area('warm-up', -Infinity, figure.warmup, '--quiet', 0)];
+  const faults = (figure.faults || []).map(([name, [from, until]], i) => area(name, from || -Infinity, until, '--fault', warmup.length + i));
+  return {
+    silent: true, itemStyle: { opacity: 0.13 }, label: { position: 'insideTopLeft', color: color('--quiet'), opacity: 1 }, data: [...warmup, ...faults]
+  };
+}
+
 function linesOption(figure, width, height) {
   const names = figure.series.map(series => series.name), apart = figure.categories.length > 0;
   const few = !figure.distribution && (apart || figure.series.every(series => series.x.length <= 15));
@@ -128,10 +139,6 @@ function linesOption(figure, width, height) {
     const place = figure.errorBars && few && !alone ? i - (names.length - 1) / 2 : 0, share = place * Math.min(0.01, 0.05 / names.length);
     return apart ? x + place * Math.min(0.08, 0.6 / names.length) : xAxis.type === 'log' ? x * (high / low) ** share : x + share * (high - low);
   };
-  const warmup = figure.warmup === null ? undefined : {
-    silent: true, itemStyle: { color: color('--quiet'), opacity: 0.13 }, label: { position: 'insideTopLeft', color: color('--quiet'), opacity: 1 },
-    data: [[{ name: 'warm-up', xAxis: -Infinity }, { xAxis: Math.min(figure.warmup, high) }]]
-  };
   return {
     animation: false, textStyle: { color: color('--ink') }, legend: legend(names),
     grid: { left, right: 22, top: below(names, width), bottom: foot },
@@ -143,7 +150,7 @@ function linesOption(figure, width, height) {
       const style = styleOf(figure, series.name), x = series.x.map(x => moved(x, i)), step = Math.ceil(x.length / 6);
       const marked = point => few || point % step === Math.floor((2 * i + 1) * step / (2 * names.length));
       return [{
-        name: series.name, type: 'line', z: 1 + style.width, markArea: i === 0 ? warmup : undefined, data: x.map((x, i) => [x, series.y[i]]), symbol: symbolOf(style), showSymbol: true, showAllSymbol: true,
+        name: series.name, type: 'line', z: 1 + style.width, markArea: i === 0 ? shading(figure, high) : undefined, data: x.map((x, i) => [x, series.y[i]]), symbol: symbolOf(style), showSymbol: true, showAllSymbol: true,
         symbolSize: (value, point) => marked(point.dataIndex) ? 4.5 * style.width : 0, itemStyle: { color: style.color },
         lineStyle: { color: style.color, width: style.width, type: style.dash.length ? style.dash : 'solid' }, emphasis: { focus: 'series' }
       }, band(series, style, x, figure.errorBars, marked, Math.min(0, min))];

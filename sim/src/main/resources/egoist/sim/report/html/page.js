@@ -9,6 +9,9 @@ const isFirst = slot => data.first.includes(slot.id);
 const plots = [...slots.filter(isFirst), ...(sweepMap.usable ? [sweepMap.slot] : []), ...slots.filter(slot => !isFirst(slot))];
 /** The number of figures that precede the tables. */
 const FIRST_PLOTS = 2;
+// The course of a fault stands beside the first figure.
+const outage = plots.findIndex(slot => slot.id === 'outage-time');
+if (outage > 1) plots.splice(1, 0, ...plots.splice(outage, 1));
 const topology = new Topology();
 let order = { key: null, down: false };
 

@@ -114,6 +114,24 @@ class ReportInBrowserTest {
         return browser.executeScript(script);
     }
 
+    @Test
+    void theCourseOfAFaultStandsBesideTheChartOfTheAnswer() throws IOException {
+        String url = report("fault", """
+                {mode: protocol, peers: 10, k: [2, 3], seeds: 2, policies: [k-regular], warmup: 2m, duration: 5m,
+                 faults: {fault: partition, peers: 0-4, from: 190s}, sweep: {faults.until: [205s, 220s]}}
+                """);
+        load(url, "dark", 390);
+        assertEquals(
+                List.of("figure-path-cost-faults.until", "figure-outage-time"),
+                run("return [...document.querySelectorAll('#first-plots figure')].map(figure => figure.id)"));
+        Object shadedSeconds = run("""
+                const plot = document.getElementById('plot-outage-time');
+                const box = plot.querySelector('[fill="#ff9b52"]').getBBox();
+                return [box.x, box.x + box.width].map(x => Math.round(echarts.getInstanceByDom(plot).convertFromPixel('xAxis', x)));
+                """);
+        assertEquals(List.of(190L, 205L), shadedSeconds);
+    }
+
     /** The steps of this and the following tests share one page, because loading it takes most of their time. */
     @Test
     void aLightPageIsDrawnAndPrinted() throws IOException {

@@ -11,6 +11,7 @@ import egoist.sim.report.figure.Figures;
 import egoist.sim.report.figure.PolicyStyle;
 import egoist.sim.report.figure.Topology;
 import egoist.sim.report.figure.World;
+import egoist.sim.report.internal.Period;
 import egoist.sim.report.results.ResultFolder;
 import java.awt.Color;
 import java.awt.image.BufferedImage;

@@ -1,5 +1,6 @@
 package egoist.sim.report.compare.internal;
 
+import egoist.sim.measure.internal.RecoveryMeasures;
 import egoist.sim.report.results.internal.FolderModes;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Note;
@@ -108,7 +109,8 @@ public final class AnswerNotes {
     /** Returns whether the missing paths are the outcome, or stand beside it as the share delivered. */
     private boolean showsMissingPaths() {
         String name = answer.outcome().name();
-        return ResultColumn.UNREACHABLE_SHARE.isCalled(name)
+        return RecoveryMeasures.ALL.contains(name)
+                || ResultColumn.UNREACHABLE_SHARE.isCalled(name)
                 || ResultColumn.UNREACHABLE_SHARE.isCalled(
                         Outcomes.describe(name).omits());
     }

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,8 +48,7 @@ public final class AnswerTable {
         this.text = new AnswerText(answer);
         this.summary = new AnswerSummary(answer);
         this.beside = Stream.of(Beside.values())
-                .filter(column -> answer.entries()
-                        .anyMatch(entry -> column.appliesTo(entry.candidate().mean(column))))
+                .filter(column -> column.appliesTo(answer.entries()))
                 .toList();
         if (answer.entries().anyMatch(entry -> !entry.candidate().values().isComplete())) {
             add(
@@ -65,15 +65,15 @@ public final class AnswerTable {
             List<Beside> beside, Collection<Answer.Entry> entries) {
         Map<String, Function<Answer.Entry, String>> further = new LinkedHashMap<>();
         beside.stream()
-                .filter(column -> column != Beside.MAX_LINKS)
-                .forEach(column -> further.put(
-                        column.heading, entry -> column.text(entry.candidate().mean(column))));
+                .filter(column -> !column.comesLast())
+                .forEach(column -> further.put(column.heading, entry -> column.text(entry.candidate())));
         further.put(
                 "change %", ofTest(test -> (test.relative() > 0 ? "+" : "") + Numbers.fixed(100 * test.relative(), 1)));
         further.put("p", ofTest(test -> test.pValue() < 0.0005 ? "<0.001" : Numbers.fixed(test.pValue(), 3)));
-        further.put(
-                Beside.MAX_LINKS.heading,
-                entry -> Beside.MAX_LINKS.text(entry.candidate().mean(Beside.MAX_LINKS)));
+        Stream.of(Beside.values())
+                .filter(column ->
+                        column == Beside.MAX_LINKS || (column.isOfFault() && column.appliesTo(entries.stream())))
+                .forEach(column -> further.put(column.heading, entry -> column.text(entry.candidate())));
         further.values().removeIf(cell -> isBlank(entries.stream().map(cell)));
         return further;
     }
@@ -144,11 +144,19 @@ public final class AnswerTable {
 
     /** Returns a table for people with the given axes, the compared axis, the mean, and the further columns that apply. */
     public Table<Answer.Entry> table(List<Answer.Entry> rows, List<String> axes) {
+        return table(rows, axes, heading -> true);
+    }
+
+    private Table<Answer.Entry> table(List<Answer.Entry> rows, List<String> axes, Predicate<String> shown) {
         Table<Answer.Entry> table = new Table<>(rows);
         axes.forEach(axis -> table.addLeft(axis, entry -> new ComparedAxis(axis).value(entry.treatment())));
-        table.addLeft(answer.question().among(), entry -> entry.name() + (entry.verdict() == Verdict.BEST ? " *" : ""));
+        table.addLeft(
+                answer.question().among(),
+                entry -> entry.name() + (entry.verdict() == Verdict.BEST && shown.test("verdict") ? " *" : ""));
         table.endKeys();
-        columns.forEach((heading, cell) -> {
+        Map<String, Function<Answer.Entry, String>> selected = new LinkedHashMap<>(columns);
+        selected.keySet().removeIf(shown.negate());
+        selected.forEach((heading, cell) -> {
             if (heading.equals("verdict")) {
                 table.addLeft(heading, cell);
             } else {
@@ -174,7 +182,7 @@ public final class AnswerTable {
                 "p",
                 entry -> entry.change() == null ? Double.NaN : entry.change().pValue());
         Stream.of(Beside.values())
-                .filter(column -> column != Beside.MAX_LINKS)
+                .filter(column -> !column.comesLast())
                 .forEach(column ->
                         table.add(column.field, entry -> entry.candidate().mean(column)));
         table.addAxes(
@@ -187,8 +195,11 @@ public final class AnswerTable {
                         .values()
                         .keySet(),
                 entry -> entry.treatment().point());
-        // Scripts may count the columns, so this newer one follows the axes.
-        table.add(Beside.MAX_LINKS.field, entry -> entry.candidate().mean(Beside.MAX_LINKS));
+        Stream.of(Beside.values())
+                .filter(column ->
+                        column == Beside.MAX_LINKS || (column.isOfFault() && beside.contains(Beside.RECOVERY)))
+                .forEach(column ->
+                        table.add(column.field, entry -> entry.candidate().mean(column)));
         return table;
     }
 
@@ -304,13 +315,20 @@ public final class AnswerTable {
         List<Answer.Entry> all = answer.entries().toList();
         List<Answer.Entry> rows = whole || all.size() <= MAX_ROWS ? all : leadingRows();
 
-        Table<Answer.Entry> table = table(rows, varied());
+        // One table would be too wide for a terminal, so the recovery from a fault gets its own.
+        List<String> apart = beside.stream()
+                .filter(column -> column.isOfFault() && width != Terminal.NONE)
+                .map(column -> column.heading)
+                .toList();
+        String tables = table(rows, varied(), heading -> !apart.contains(heading))
+                        .terminal(width)
+                + (apart.isEmpty() ? "" : table(rows, varied(), apart::contains).terminal(width));
         List<String> caption = List.of(caption("")
                 + (rows.size() < all.size()
                         ? "; " + rows.size() + " of " + all.size()
                                 + " rows are shown: the leading ones of a setting, and its last"
                         : ""));
-        return Paragraphs.fitted(caption, width) + Paragraphs.fitted(terms, width) + table.terminal(width);
+        return Paragraphs.fitted(caption, width) + Paragraphs.fitted(terms, width) + tables;
     }
 
     /** Returns the few lines below a table: a sentence for each note that matters, and then the answer. */

@@ -1,6 +1,7 @@
 package egoist.sim.report.compare.internal;
 
 import egoist.sim.measure.internal.MeasureLabels;
+import egoist.sim.measure.internal.RecoveryMeasures;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
@@ -156,7 +157,8 @@ public record AnswerText(Answer answer) {
     /** Returns the adjective for a great or a small value of the outcome. */
     private String adjective(Answer.Entry leader, boolean great) {
         boolean isTime = Outcomes.find(answer.outcome().name())
-                .filter(declared -> declared.unit().equals("ms"))
+                .filter(declared ->
+                        declared.unit().equals("ms") || declared.name().equals(RecoveryMeasures.RECOVERY))
                 .isPresent();
         if (isTime || speaksOfPaths(leader)) {
             return great ? "long" : "short";
@@ -210,9 +212,25 @@ public record AnswerText(Answer answer) {
 
     private String caveats(Answer.Setting setting) {
         return Stream.of(Doubt.values())
-                .filter(doubt -> !setting.casting(doubt).isEmpty())
-                .map(doubt -> doubt(setting, doubt))
-                .collect(Collectors.joining());
+                        .filter(doubt -> !setting.casting(doubt).isEmpty())
+                        .map(doubt -> doubt(setting, doubt))
+                        .collect(Collectors.joining())
+                + recovery(setting.leader());
+    }
+
+    /** Returns the sentence on a timed fault, with a space before it; empty if there is none. */
+    private String recovery(Answer.Entry entry) {
+        Candidate own = entry.candidate();
+        return Double.isNaN(own.mean(Beside.RECOVERY))
+                ? ""
+                : " With " + name(entry) + ", at worst " + Beside.WORST.text(own)
+                        + " % of all paths are missing, and recovery takes " + Beside.RECOVERY.text(own) + " s.";
+    }
+
+    private String splitSeeds(Answer.Entry entry) {
+        int seeds = entry.candidate().of(Beside.UNRECOVERED).seeds().size();
+        long split = Math.round(seeds * entry.candidate().mean(Beside.UNRECOVERED) / 100);
+        return name(entry) + (seeds > 1 ? " in " + split + " of " + seeds + " seeds" : "");
     }
 
     /** Returns the sentence on a doubt that a setting has, with a space before it. */
@@ -223,6 +241,14 @@ public record AnswerText(Answer answer) {
         return switch (doubt) {
             // These belong to the margin, and stand beside it.
             case UNBEATEN, SAME_IN_FEW_SEEDS -> "";
+            case STAYS_SPLIT ->
+                " The overlay stayed split with "
+                        + setting.casting(doubt).stream()
+                                .map(this::splitSeeds)
+                                .collect(Collectors.joining(", and with "))
+                        + ".";
+            case SPLIT_BEFORE ->
+                " With " + all + ", paths were missing even before the fault, and recovery need not restore those.";
             case SHORTFALL -> " With " + all + ", " + delivered(first) + ".";
             case DELIVERS_MORE ->
                 " " + name(leader)

@@ -4,6 +4,7 @@ import egoist.sim.check.Assertion;
 import egoist.sim.check.Assertion.Finding;
 import egoist.sim.check.internal.Doubts;
 import egoist.sim.measure.internal.MeasureLabels;
+import egoist.sim.measure.internal.RecoveryMeasures;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
@@ -151,7 +152,8 @@ public final class Assertions implements Doubts {
                             + " % that were delivered",
                     sign * worst.getAsDouble()));
         }
-        return Optional.of(new Doubt(subject + " was cut off by the deadline", Double.POSITIVE_INFINITY))
+        String cause = name(term).equals(RecoveryMeasures.RECOVERY) ? "the end of the run" : "the deadline";
+        return Optional.of(new Doubt(subject + " was cut off by " + cause, Double.POSITIVE_INFINITY))
                 .filter(doubt -> own.cutOff());
     }
 

@@ -1,6 +1,7 @@
 package egoist.sim.report.compare.internal;
 
 import egoist.sim.report.Numbers;
+import java.util.stream.Stream;
 
 /** A column that stands beside the outcome of an answer, because the outcome alone would mislead. */
 public enum Beside {
@@ -15,7 +16,12 @@ public enum Beside {
     KBYTES("kB", "received_kbytes", 1, "received by a peer for each message"),
     KBYTES_PER_SECOND("kB/s", "sent_kbytes_per_s", 1, "sent by a peer for messages"),
     CONTROL("kbit/s", "control_kbits_per_s", 2, "control traffic of a peer"),
-    MAX_LINKS("max links", "max_in_degree", 0, "the most links that lead to one peer at the end of a run");
+    MAX_LINKS("max links", "max_in_degree", 0, "the most links that lead to one peer at the end of a run"),
+    WORST("worst no path %", "worst_no_path_percent", 2, "the most pairs without a path from the first fault on"),
+    RECOVERY("recovery (s)", "recovery_s", 1, "the time until no more paths are missing than before the fault"),
+    UNRECOVERED(
+            "unrecovered %", "unrecovered_percent", 0, "seeds that ended first, which make that time a lower bound"),
+    BEFORE("no path before %", "no_path_before_percent", 2, "pairs without a path just before the first fault");
 
     final String heading;
 
@@ -37,10 +43,26 @@ public enum Beside {
     }
 
     boolean appliesTo(double mean) {
-        return mean > 0 || (mean == 0 && this == DELIVERED);
+        return mean > 0 || (mean == 0 && (this == DELIVERED || this == WORST || this == RECOVERY));
     }
 
-    String text(double mean) {
-        return Numbers.fixed(mean, decimals);
+    /** Returns whether any of some entries has a value worth showing. */
+    boolean appliesTo(Stream<Answer.Entry> entries) {
+        return entries.anyMatch(entry -> appliesTo(entry.candidate().mean(this)));
+    }
+
+    /** Returns whether only a study with a timed fault has this column. */
+    boolean isOfFault() {
+        return compareTo(WORST) >= 0;
+    }
+
+    /** Scripts may count the columns, so the newer ones follow all others. */
+    boolean comesLast() {
+        return this == MAX_LINKS || isOfFault();
+    }
+
+    String text(Candidate candidate) {
+        return (this == RECOVERY && candidate.staysSplit() ? "over " : "")
+                + Numbers.fixed(candidate.mean(this), decimals);
     }
 }

@@ -16,7 +16,7 @@ import java.util.Set;
  * @param planned the seeds that its run should have
  * @param beside what must be shown beside the outcome, for the columns that apply
  * @param missing what the results that it leaves out count as
- * @param cutOff whether a deadline makes the outcome a lower bound
+ * @param cutOff whether a deadline or the end of the run makes the outcome a lower bound
  * @param noEffect why the compared axis has no effect here; empty if it may have one. Values with the same reason cannot differ
  * @param curve the mean time until each percentage of the receivers has a message, as far as it was measured
  */
@@ -62,6 +62,11 @@ public record Candidate(
 
     SeedValues of(Beside column) {
         return beside.getOrDefault(column, SeedValues.NONE);
+    }
+
+    /** Returns whether any seed ended before the overlay had recovered from a fault. */
+    boolean staysSplit() {
+        return mean(Beside.UNRECOVERED) > 0;
     }
 
     Candidate at(Treatment other) {

@@ -23,5 +23,9 @@ public enum Doubt {
     /** This rival is clearly ahead of the leader in the last quarter of the measured time. */
     REVERSED,
     /** The outcome of this value, which may be the leader, has a trend that could change the leader. */
-    UNSETTLED
+    UNSETTLED,
+    /** With this value, which may be the leader, some seeds ended before the overlay had recovered from a fault. */
+    STAYS_SPLIT,
+    /** This value lacked many paths before the fault, and its recovery need not restore those. */
+    SPLIT_BEFORE
 }

@@ -62,8 +62,10 @@ final class Lead {
     }
 
     Set<Doubt> doubts(Candidate candidate) {
-        Set<Doubt> doubts = EnumSet.allOf(Doubt.class);
-        doubts.removeIf(doubt -> ranked.isEmpty() || !casts(candidate, doubt));
+        // A split is worth reporting even if nothing leads.
+        Set<Doubt> doubts =
+                ranked.isEmpty() ? EnumSet.of(Doubt.STAYS_SPLIT, Doubt.SPLIT_BEFORE) : EnumSet.allOf(Doubt.class);
+        doubts.removeIf(doubt -> !casts(candidate, doubt));
         return doubts;
     }
 
@@ -85,6 +87,8 @@ final class Lead {
                         && !verdict.isOfMesh()
                         && loss(candidate) < Math.max(loss(leader), loss(ranked.get(Math.min(1, ranked.size() - 1))));
             case AHEAD_BY_SHORTFALL -> isRival && !mayLead(candidate) && loss(candidate) <= loss(leader);
+            case STAYS_SPLIT -> candidate.staysSplit();
+            case SPLIT_BEFORE -> candidate.mean(Beside.BEFORE) > Judge.LARGE_SHORTFALL;
             case NO_VALUE ->
                 verdict == Verdict.INCOMPLETE && candidate.values().seeds().isEmpty();
             case SHORTFALL ->

@@ -1,10 +1,12 @@
 package egoist.sim.report.compare.internal;
 
 import egoist.sim.measure.internal.MeasureLabels;
+import egoist.sim.measure.internal.RecoveryMeasures;
 import egoist.sim.messages.internal.DeliveryLog;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.ObservationTable;
 import egoist.sim.report.results.internal.SeedValues;
+import egoist.sim.report.results.internal.Trend;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.Outcomes;
 import java.util.EnumMap;
@@ -93,6 +95,9 @@ final class OutcomeValues {
         if (plain.matches("(path-)?cost(:.*)?") && ofGroup.isEmpty()) {
             beside.put(Beside.MAX_LINKS, values("in-degree:max"));
         }
+        if (observations.names(treatment).containsAll(RecoveryMeasures.ALL)) {
+            addRecovery();
+        }
         beside.values().removeIf(values -> values.seeds().isEmpty());
         return new Candidate(
                 at,
@@ -114,7 +119,10 @@ final class OutcomeValues {
                         .average(),
                 beside.getOrDefault(Beside.NO_PATH, percent(ResultColumn.UNREACHABLE_SHARE.name() + ofGroup))
                         .average(),
-                observations.trend(treatment, MeasureLabels.labelled(label, ofAllPeers())));
+                // A longer run would not change what a fault has done.
+                beside.containsKey(Beside.RECOVERY) && RecoveryMeasures.ALL.contains(plain)
+                        ? Trend.NONE
+                        : observations.trend(treatment, MeasureLabels.labelled(label, ofAllPeers())));
     }
 
     private String ofAllPeers() {
@@ -176,6 +184,19 @@ final class OutcomeValues {
                         .with(values("messages-bits-per-s:notices"), (payload, notices) -> (payload + notices) / 8e3));
     }
 
+    private void addRecovery() {
+        beside.put(Beside.RECOVERY, observations.values(treatment, RecoveryMeasures.RECOVERY));
+        Map.of(
+                        Beside.WORST,
+                        RecoveryMeasures.WORST,
+                        Beside.UNRECOVERED,
+                        RecoveryMeasures.UNRECOVERED,
+                        Beside.BEFORE,
+                        RecoveryMeasures.BEFORE)
+                .forEach((column, name) ->
+                        beside.put(column, observations.values(treatment, name).map(share -> 100 * share)));
+    }
+
     private void addPropagation() {
         String missed = plain.replaceFirst("-.*", "-missed-share");
         if (!plain.matches("propagation-reached|.*-missed-share.*")) {
@@ -196,6 +217,9 @@ final class OutcomeValues {
     }
 
     private boolean isCutOff(String name) {
+        if (name.equals(RecoveryMeasures.RECOVERY)) {
+            return values(RecoveryMeasures.UNRECOVERED).average() > 0;
+        }
         if (!name.startsWith("messages-")) {
             return false;
         }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Lays out a sweep over one axis, with a row for each compared value and a column for each setting.
@@ -71,10 +72,10 @@ record SweepGrid(Answer answer, String axis, Function<Answer.Entry, String> mean
         if (answer.entries().anyMatch(entry -> entry.candidate().mean(Beside.DELIVERED) < 100)) {
             row.add(last.apply(Beside.DELIVERED));
         }
-        if (answer.entries()
-                .anyMatch(entry -> Beside.MAX_LINKS.appliesTo(entry.candidate().mean(Beside.MAX_LINKS)))) {
-            row.add(last.apply(Beside.MAX_LINKS));
-        }
+        Stream.of(Beside.MAX_LINKS, Beside.WORST, Beside.RECOVERY)
+                .filter(column -> column.appliesTo(answer.entries()))
+                .map(last)
+                .forEach(row::add);
         return row.toArray(String[]::new);
     }
 
@@ -83,11 +84,15 @@ record SweepGrid(Answer answer, String axis, Function<Answer.Entry, String> mean
         List<String> values = answer.entries()
                 .filter(entry -> entry.name().equals(name)
                         && column.appliesTo(entry.candidate().mean(column)))
-                .sorted(Comparator.comparingDouble(entry -> entry.candidate().mean(column)))
-                .map(entry -> column.text(entry.candidate().mean(column)))
+                // A lower bound ends the range, because its true value may exceed all others.
+                .sorted(Comparator.comparing((Answer.Entry entry) ->
+                                column == Beside.RECOVERY && entry.candidate().staysSplit())
+                        .thenComparingDouble(entry -> entry.candidate().mean(column)))
+                .map(entry -> column.text(entry.candidate()))
                 .distinct()
                 .toList();
-        return values.size() < 2 ? String.join("", values) : values.get(0) + "-" + values.get(values.size() - 1);
+        String separator = column == Beside.RECOVERY ? " to " : "-";
+        return values.size() < 2 ? String.join("", values) : values.get(0) + separator + values.get(values.size() - 1);
     }
 
     /** Returns the character that marks a verdict, followed by its meaning. */

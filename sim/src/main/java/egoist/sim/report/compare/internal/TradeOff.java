@@ -46,7 +46,7 @@ public record TradeOff(String id, Figure.Words words, List<TradeOff.Point> point
         double least = Double.POSITIVE_INFINITY;
         for (Answer.Entry entry : entries) {
             Interval traffic = Interval.of(entry.candidate().mean(column));
-            boolean efficient = entry.competes() && traffic.mean() < least;
+            boolean efficient = entry.competes() && !entry.isAheadByShortfall() && traffic.mean() < least;
             least = efficient ? traffic.mean() : least;
             points.add(new Point(
                     entry.name(),

@@ -1,6 +1,7 @@
 package egoist.sim.report.compare.internal;
 
 import egoist.sim.measure.internal.MeasureLabels;
+import egoist.sim.measure.internal.RecoveryMeasures;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.MessageAdvice;
 import egoist.sim.result.ResultColumn;
@@ -107,6 +108,14 @@ record ValueNotes(Answer answer) {
 
     private Optional<Note> cutOff() {
         Predicate<Answer.Entry> applies = entry -> entry.candidate().cutOff();
+        if (answer.outcome().name().equals(RecoveryMeasures.RECOVERY)) {
+            return note(
+                            NoteKind.CUT_OFF,
+                            applies,
+                            "the run ended before the recovery, so the true time is longer with ",
+                            "")
+                    .map(note -> note.advising("a longer 'duration' shows whether the overlay heals at all"));
+        }
         Remedy remedy = answer.entries()
                 .filter(applies)
                 .map(entry -> entry.candidate().advice())

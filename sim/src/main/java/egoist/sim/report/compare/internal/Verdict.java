@@ -14,7 +14,7 @@ public enum Verdict {
     UNCLEAR("unclear", "neither wins nor loses significantly; more seeds may find a winner"),
     WORSE("worse", "significantly worse than the leading %s"),
     UNTESTED("1 seed", "a test for a winner needs at least two seeds"),
-    CUT_OFF("cut off", "the deadline ended some messages first, so the true time is longer and cannot win"),
+    CUT_OFF("cut off", "the deadline or the end of the run came first, so the true time is longer and cannot win"),
     CANNOT_DIFFER("cannot differ", "is the same run as another %s; the note gives the reason"),
     DELIVERS_LESS("delivers less", "so much less than another %s that this may explain its result, so it cannot win"),
     INCOMPLETE(

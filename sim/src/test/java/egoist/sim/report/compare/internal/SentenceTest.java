@@ -72,7 +72,13 @@ class SentenceTest {
     @Test
     void itAgreesWithEveryVerdictAndStatesEveryDoubt() {
         List<String> metrics = List.copyOf(Metrics.registry().names());
-        Set<Doubt> seen = EnumSet.of(Doubt.SHORTFALL, Doubt.DELIVERS_MORE, Doubt.AHEAD_BY_SHORTFALL, Doubt.REVERSED);
+        Set<Doubt> seen = EnumSet.of(
+                Doubt.SHORTFALL,
+                Doubt.DELIVERS_MORE,
+                Doubt.STAYS_SPLIT,
+                Doubt.SPLIT_BEFORE,
+                Doubt.AHEAD_BY_SHORTFALL,
+                Doubt.REVERSED);
         for (int seed = 0; seed < Effort.cases(400, 20_000); seed++) {
             SplitMix64 random = new SplitMix64(seed);
             String metric = metrics.get(random.nextInt(metrics.size()));
