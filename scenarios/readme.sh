@@ -51,6 +51,6 @@ for page in "$@"; do
   cp "$new" "$page"
   case $page in
     */first-study.md) figure "$folder/results/study" cost-k.delay.n30 first-study-cost-k ;;
-    */churn.md) figure "$folder/results/split" cost-time.delay.n30.k4 churn-cost-time ;;
+    */churn.md) figure "$folder/results/crash" outage-time.delay.n30.k4 crash-outage ;;
   esac
 done

@@ -100,8 +100,8 @@ class GuidesTest {
     void churnFaultsAndLiesPrintWhatIsShown() throws IOException {
         follow("churn.md", 3);
         run("egoist sim run attack.yaml --set seeds=1 --out results/attack", 0);
-        run("egoist sim plot results/split --format pdf --out figures", 0);
-        assertTrue(Files.size(study.folder.resolve("figures/cost-time.delay.n30.k4.pdf")) > 1000);
+        run("egoist sim plot results/crash --format pdf --out figures", 0);
+        assertTrue(Files.size(study.folder.resolve("figures/outage-time.delay.n30.k4.pdf")) > 1000);
     }
 
     @Test

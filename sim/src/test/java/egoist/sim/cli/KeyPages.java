@@ -81,6 +81,13 @@ final class KeyPages {
 
     private List<String> keys(String block, SharedParameters shared) {
         List<KeyRow> keys = new ArrayList<>(blocks.get(block));
+        keys.replaceAll(key -> key.name().equals("compare.by")
+                ? new KeyRow(
+                        key.name(),
+                        key.value(),
+                        key.defaultValue() + ", or [fitted](#defaults-that-follow-your-settings)",
+                        key.meaning())
+                : key);
         List<String> notes = new ArrayList<>();
         COPIES.forEach((copy, original) -> {
             List<KeyRow> copies =
