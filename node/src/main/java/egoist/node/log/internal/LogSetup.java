@@ -6,6 +6,8 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.LoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.EncoderBase;
@@ -103,11 +105,33 @@ public final class LogSetup {
     }
 
     private static EncoderBase<ILoggingEvent> json() {
-        JsonEncoder encoder = new JsonEncoder();
+        JsonEncoder encoder = new JsonEncoder() {
+            @Override
+            public byte[] encode(ILoggingEvent event) {
+                return super.encode(event.getArgumentArray() == null ? event : formatted(event));
+            }
+        };
         encoder.setWithContext(false);
         encoder.setWithNanoseconds(false);
         encoder.setWithSequenceNumber(false);
         return encoder;
+    }
+
+    /** Returns a copy with the arguments filled in, because Logback writes the bare pattern into the field {@code message}. */
+    private static ILoggingEvent formatted(ILoggingEvent event) {
+        LoggingEvent copy = new LoggingEvent();
+        copy.setMessage(event.getFormattedMessage());
+        copy.setArgumentArray(event.getArgumentArray());
+        copy.setInstant(event.getInstant());
+        copy.setLevel(event.getLevel());
+        copy.setLoggerName(event.getLoggerName());
+        copy.setThreadName(event.getThreadName());
+        copy.setMDCPropertyMap(event.getMDCPropertyMap());
+        copy.setKeyValuePairs(event.getKeyValuePairs());
+        if (event.getThrowableProxy() instanceof ThrowableProxy thrown) {
+            copy.setThrowableProxy(thrown);
+        }
+        return copy;
     }
 
     private static EncoderBase<ILoggingEvent> text() {

@@ -113,16 +113,28 @@ public final class NodeLog {
         }
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             try {
-                for (int age = OLD_FILES; age > 1; age--) {
-                    if (Files.exists(old(age - 1))) {
-                        Files.move(old(age - 1), old(age), StandardCopyOption.REPLACE_EXISTING);
-                    }
+                for (int age = lastAge(); age > 1; age--) {
+                    Files.move(old(age - 1), old(age), StandardCopyOption.REPLACE_EXISTING);
                 }
                 Files.copy(file, old(1), StandardCopyOption.COPY_ATTRIBUTES);
             } finally {
                 channel.truncate(0);
             }
         }
+    }
+
+    /**
+     * Returns the number up to which the old files move: the first unused one, or that of the third full file,
+     * which is overwritten. A smaller file is never overwritten, because another program, such as logrotate, has made it.
+     */
+    private int lastAge() {
+        int age = 1;
+        for (int full = 0; Files.exists(old(age)); age++) {
+            if (old(age).toFile().length() >= MAX_BYTES && ++full == OLD_FILES) {
+                break;
+            }
+        }
+        return age;
     }
 
     private Path old(int age) {

@@ -3,7 +3,9 @@ package egoist.node.log.internal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.LoggingEvent;
 import egoist.node.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.FileOutputStream;
@@ -13,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
@@ -20,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -122,5 +126,23 @@ class QueuedLogTest {
             output.write("new\n".getBytes(StandardCharsets.UTF_8));
         }
         assertEquals("new\n", Files.readString(file));
+    }
+
+    @Test
+    void aJsonMessageHasItsArgumentsFilledInAndKeepsItsException() {
+        LoggingEvent event = new LoggingEvent(
+                "",
+                context.getLogger("egoist"),
+                Level.WARN,
+                "{} took {} s",
+                new IllegalStateException("full"),
+                new Object[] {"\"n1\"", 3});
+        event.setMDCPropertyMap(Map.of());
+        JsonNode line =
+                JsonMapper.shared().readTree(LogSetup.encoder(context, true).encode(event));
+        assertEquals("\"n1\" took 3 s", line.path("message").asString());
+        assertEquals("full", line.at("/throwable/message").asString());
+        assertEquals("WARN", line.path("level").asString());
+        assertEquals(event.getTimeStamp(), line.path("timestamp").asLong());
     }
 }

@@ -54,6 +54,24 @@ class RotatingOutputTest {
         assertEquals(NodeLog.MAX_BYTES + 3, Files.size(folder.resolve("node.log.1")));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 7})
+    void theFilesOfLogrotateSurviveInOrderBehindThreeOfTheNode(int days) throws IOException {
+        for (int day = 1; day <= days; day++) {
+            Files.writeString(folder.resolve("node.log." + day), "day " + day);
+        }
+        Path file = folder.resolve("node.log");
+        for (int round = 0; round < 5; round++) {
+            try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
+                sparse.setLength(NodeLog.MAX_BYTES);
+            }
+            new NodeLog(file).rotateIfFull();
+        }
+        for (int day = 1; day <= days; day++) {
+            assertEquals("day " + day, Files.readString(folder.resolve("node.log." + (3 + day))));
+        }
+    }
+
     @Test
     void theOldFileIsKeptWithOneWarningWhileTheNewOneCannotBeOpened() throws IOException {
         Path file = folder.resolve("node.log");
