@@ -87,7 +87,7 @@ public final class BandwidthMeter implements AutoCloseable {
             return;
         }
         KnownNode node = context.directory().record(path.member);
-        BandwidthSearch search = path.search();
+        BandwidthSearch search = table.search(path);
         packets = 0;
         while (node != null && !search.isDone()) {
             Integer kbps = send(path.member, node, new Train(context.clock().micros(), search.nextKbps()));
@@ -96,8 +96,7 @@ public final class BandwidthMeter implements AutoCloseable {
             }
             search.arrived(kbps);
         }
-        table.measured(path, search, packets);
-        deliver(path.member);
+        table.measured(path, search, packets).forEach(this::deliver);
     }
 
     /** Sends a train, and returns its arrival rate, or null if no report comes. */

@@ -35,6 +35,11 @@ final class BandwidthSearch {
         return Math.max(MIN_KBPS, Math.min(kbps, MAX_KBPS / GROWTH) * GROWTH);
     }
 
+    /** Returns the number of packets in a measurement of a line whose rate is as expected. */
+    static int usualPackets(int kbps) {
+        return new Train(1, above(kbps)).packets() + new Train(1, kbps).packets();
+    }
+
     boolean isDone() {
         return complete || trains == MAX_TRAINS;
     }

@@ -58,7 +58,7 @@ class BandwidthSearchTest {
         for (int i = 0; i < 3; i++) {
             table.answered(1);
             BandwidthTable.Path path = table.next().orElseThrow();
-            BandwidthSearch search = path.search();
+            BandwidthSearch search = table.search(path);
             table.measured(path, search, line.run(search));
         }
         return table.kbps(1);
