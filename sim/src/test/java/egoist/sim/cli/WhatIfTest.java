@@ -1,6 +1,7 @@
 package egoist.sim.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.cli.ExitCodes;
@@ -112,6 +113,25 @@ class WhatIfTest {
         assertEquals(2, rows().size());
         assertTrue(run.err().replaceAll("\\s+", " ").contains("as many only with k = 6"), run.err());
         Run.egoist("verify", folder.resolve("out").toString()).expect(ExitCodes.OK);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"load, true", "bandwidth, true", "delay, false"})
+    void aRankingByGeneratedCostsSaysSo(String metric, boolean generated) throws IOException {
+        String said =
+                whatIf(overlay(6, 2, false), "--set=metric=" + metric).err().replaceAll("\\s+", " ");
+        assertEquals(generated, said.contains("ranks by generated"), said);
+    }
+
+    @Test
+    void measuredLoadsNeedNoWarning() throws IOException {
+        Path loads = Files.writeString(folder.resolve("loads.txt"), "10\n20\n30\n40\n50\n60\n");
+        Run run = whatIf(
+                overlay(6, 2, false),
+                "--set=metric=load",
+                "--set=network.load.model=file",
+                "--set=network.load.file=" + loads);
+        assertFalse(run.err().contains("generated"), run.err());
     }
 
     @Test
