@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import egoist.node.client.internal.NodePresence;
 import egoist.node.log.internal.NodeLog;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Tests the output of a node's own process. */
@@ -101,5 +104,23 @@ class ProcessOutputTest {
                 .toList()
                 .toString();
         assertTrue(messages.matches("(?s).*EGOIST_LISTN.*advertised as.*left.*"), messages);
+    }
+
+    /** An invalid k ends a command early, and the skipped file must be named even then. */
+    @ParameterizedTest
+    @CsvSource({
+        "start --k=0, true",
+        "config check, true",
+        "config check --k=0 --format=json, true",
+        "doctor, true",
+        "config check -c node.yaml, false"
+    })
+    void aCommandNamesTheFileThatItSkips(String command, boolean skips) throws Exception {
+        String line = command + " --security.insecure --listen=127.0.0.1:0 --api.listen=127.0.0.1:0";
+        Process process =
+                node("").command(ClassPath.nodeCommand(line.split(" "))).start();
+        String said =
+                new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).replaceAll("\\s+", " ");
+        assertEquals(skips, said.matches(".*node.yaml is skipped.*'-c node.yaml'.*"), said);
     }
 }

@@ -55,6 +55,7 @@ public final class ConfigCheckCommand implements Callable<Integer> {
         if (format.isJson()) {
             return json();
         }
+        IgnoredSettings.warnOfFile(options, spec.commandLine().getErr());
         NodeConfig config = options.config();
         check(config);
         List<Endpoint> reached = AddressNotes.announced(config);
@@ -77,6 +78,7 @@ public final class ConfigCheckCommand implements Callable<Integer> {
     private List<String> notes(NodeConfig config, List<Endpoint> reached) {
         return Stream.of(
                         options.warnings(),
+                        IgnoredSettings.underMetric(config),
                         AddressNotes.of(config, reached),
                         DegreeNotes.of(config.recipe()),
                         SecurityNotes.of(config),
@@ -110,12 +112,14 @@ public final class ConfigCheckCommand implements Callable<Integer> {
                     .put("at", "")
                     .put("message", refusal);
         }
+        IgnoredSettings.file(options)
+                .forEach(note -> document.withArrayProperty("notes").add(note));
         if (config != null) {
             List<Endpoint> reached = AddressNotes.announced(config);
             ArrayNode announces = document.putArray("announces");
             reached.forEach(endpoint -> announces.add(endpoint.toString()));
             new AccessTable(config.streams(), config.topics()).addTo(document.putArray("access"));
-            notes(config, reached).forEach(document.putArray("notes")::add);
+            notes(config, reached).forEach(document.withArrayProperty("notes")::add);
         }
         spec.commandLine().getOut().println(document);
         return ok ? ExitCodes.OK : ExitCodes.USAGE;

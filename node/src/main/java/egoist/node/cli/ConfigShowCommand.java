@@ -50,6 +50,7 @@ public final class ConfigShowCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        IgnoredSettings.warnOfFile(options, spec.commandLine().getErr());
         NodeConfig config = options.config();
         PrintWriter out = spec.commandLine().getOut();
         if (format.isJson()) {

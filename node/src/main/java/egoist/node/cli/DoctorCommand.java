@@ -10,8 +10,10 @@ import egoist.node.doctor.internal.Examination;
 import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -58,7 +60,10 @@ public final class DoctorCommand implements Callable<Integer> {
 
     /** Prints the findings, and returns the exit code. */
     private int examine(NodeConfig config) {
-        List<Examination.Finding> findings = new Examination(config, ClientOptions.timeout(timeoutSeconds)).findings();
+        List<Examination.Finding> findings = new ArrayList<>();
+        Stream.concat(IgnoredSettings.file(options).stream(), IgnoredSettings.underMetric(config).stream())
+                .forEach(text -> findings.add(new Examination.Finding(Examination.Verdict.NOTE, "settings", text)));
+        findings.addAll(new Examination(config, ClientOptions.timeout(timeoutSeconds)).findings());
         PrintWriter out = spec.commandLine().getOut();
         if (format.isJson()) {
             out.println(json(findings));
@@ -84,6 +89,7 @@ public final class DoctorCommand implements Callable<Integer> {
                 examine(lackingSecrets);
                 throw e;
             }
+            IgnoredSettings.warnOfFile(options, spec.commandLine().getErr());
             NodeConfig essential = file == null
                     ? null
                     : LocalNode.essential(file, options.reader()).value();

@@ -58,10 +58,12 @@ final class RunOptions {
         NodeConfigReader reader = options.reader(); // it keeps the programs that have loaded
         LogSetup.useJson(!background && reader.logsJson(options.source(), options.given()));
         Supplier<StartConfig> read = () -> StartConfig.read(reader, options.source(), options.given());
+        PrintWriter err = spec.commandLine().getErr();
+        IgnoredSettings.warnOfFile(options, err);
         StartConfig first = read.get();
         NodeConfig config = first.config();
-        PrintWriter err = spec.commandLine().getErr();
         options.warnings().forEach(warning -> err.println("egoist node: " + warning));
+        IgnoredSettings.underMetric(config).forEach(warning -> err.println("egoist node: " + warning));
         DegreeNotes.of(config.recipe()).forEach(warning -> err.println("egoist node: " + warning));
 
         if (background) {

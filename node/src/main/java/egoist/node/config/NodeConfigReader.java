@@ -228,6 +228,13 @@ public final class NodeConfigReader {
         Selection policy = root.selection("policy");
         Map<String, String> policyParameters = new TreeMap<>();
         policy.values().forEach((key, value) -> policyParameters.put(key, value.toString()));
+        if (!root.selection("metric").name().equals("delay")) {
+            // Released versions accept these settings with any metric, so they cause only a warning.
+            protocol.remove("audit", "coordinates");
+            if (policy.program() == null) {
+                policyParameters.remove("validation");
+            }
+        }
         return new PeerRecipe(
                 root.parameters().integer("k"),
                 policy.name(),

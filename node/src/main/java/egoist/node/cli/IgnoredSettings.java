@@ -1,0 +1,52 @@
+package egoist.node.cli;
+
+import egoist.config.Setting;
+import egoist.node.config.NodeConfig;
+import egoist.node.config.internal.ConfigSource;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Describes the settings that an operator has written, but that the node does not use. */
+final class IgnoredSettings {
+    private IgnoredSettings() {}
+
+    /** Returns a warning if the command skips the file in the working directory. */
+    static List<String> file(ConfigOptions options) {
+        return options.source() != null || !Files.exists(ConfigSource.DEFAULT_FILE)
+                ? List.of()
+                : List.of(ConfigSource.DEFAULT_FILE
+                        + " is skipped, because a flag or variable sets 'data-dir' or a 'security' key; add '-c "
+                        + ConfigSource.DEFAULT_FILE + "' to read it");
+    }
+
+    /** Prints that warning. Commands do so before they report errors, which the skipped file may explain. */
+    static void warnOfFile(ConfigOptions options, PrintWriter err) {
+        file(options).forEach(warning -> err.println("egoist node: " + warning));
+    }
+
+    /** Returns a warning for each setting that is left out because it would take the metric's costs for delays. */
+    static List<String> underMetric(NodeConfig config) {
+        String metric = config.recipe().metric();
+        List<String> warnings = new ArrayList<>();
+        for (Setting setting : config.settings()) {
+            boolean needsDelays = switch (setting.path()) {
+                case "protocol.audit" -> setting.value().equals("coordinates");
+                case "policy.validation" -> config.recipe().own() == null;
+                case "protocol.link-ping",
+                        "protocol.path-probe",
+                        "protocol.path-memory",
+                        "protocol.ignore-noise",
+                        "protocol.smoothing-reset",
+                        "protocol.steady-costs" -> true;
+                default -> false;
+            };
+            if (needsDelays && !metric.equals("delay") && !setting.origin().isDefault()) {
+                warnings.add("'" + setting.path() + ": " + setting.value()
+                        + "' is ignored: it applies only to delays, and the metric is " + metric);
+            }
+        }
+        return warnings;
+    }
+}

@@ -1,0 +1,31 @@
+package egoist.node.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import egoist.config.GivenSetting;
+import egoist.node.config.NodeConfig;
+import egoist.node.config.NodeConfigReader;
+import egoist.node.config.internal.ConfigSource;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class IgnoredSettingsTest {
+    @ParameterizedTest
+    @CsvSource({"delay, true", "load, false", "bandwidth, false"})
+    void settingsForDelaysApplyOnlyToDelaysAndOtherwiseCauseAWarning(String metric, boolean apply) {
+        List<String> settings = List.of(
+                "security.insecure=true",
+                "metric=" + metric,
+                "protocol.audit=coordinates",
+                "protocol.path-probe=5s",
+                "policy={policy: best-response, validation: 50ms}");
+        NodeConfig config = ConfigSource.valid(new NodeConfigReader(Map.of()).read(null, GivenSetting.sets(settings)));
+        assertEquals(apply, config.recipe().protocol().containsKey("audit"));
+        assertEquals(apply, config.recipe().policyParameters().containsKey("validation"));
+        assertEquals(apply, config.recipe().config().triesPaths());
+        List<String> warnings = IgnoredSettings.underMetric(config);
+        assertEquals(apply ? 0 : 3, warnings.size(), warnings.toString());
+    }
+}
