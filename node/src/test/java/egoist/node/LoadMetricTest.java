@@ -32,6 +32,7 @@ class LoadMetricTest {
 
     @Test
     void aLinkCostsTheKernelsLoadAverage() throws Exception {
+        raiseLoadAverage();
         DoubleSummaryStatistics kernel = new DoubleSummaryStatistics();
         try (LocalOverlay overlay = new LocalOverlay(directory, recipe(1))) {
             overlay.bootstrap();
@@ -45,7 +46,16 @@ class LoadMetricTest {
             double cost = outLinks(node).get(0).cost() / 1000.0;
             kernel.accept(loadAverage());
             System.out.println("cost " + cost + ", kernel " + kernel);
+            assertTrue(kernel.getMin() > 0.1, "the load is too low to differ from 0: " + kernel);
             assertTrue(cost > kernel.getMin() - 0.02 && cost < kernel.getMax() + 0.02, cost + " beside " + kernel);
+        }
+    }
+
+    /** Keeps one processor busy, because a constant cost of 0 would be right on an idle machine. */
+    private static void raiseLoadAverage() throws IOException {
+        long start = System.nanoTime();
+        while (loadAverage() < 0.25) {
+            assertTrue(System.nanoTime() - start < Await.DEADLINE.toNanos(), "the load average does not rise");
         }
     }
 
