@@ -242,6 +242,8 @@ tests:
     input_series:
       - series: 'egoist_control_bytes_total{class="ping",dir="out",instance="n1.example:61224",job="egoist"}'
         values: 0+60000x40
+      - series: 'egoist_control_bytes_total{class="chirp",dir="out",instance="n1.example:61224",job="egoist"}'
+        values: 0+9000000x40
       - series: 'egoist_control_bytes_formula{instance="n1.example:61224",job="egoist"}'
         values: 400x40
     alert_rule_test:

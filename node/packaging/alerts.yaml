@@ -72,9 +72,10 @@ groups:
         for: 30m
         annotations:
           summary: "{{ $labels.instance }} changes its wiring nearly every epoch"
+      # The formula leaves out the probes of the metric bandwidth, which have their own budget.
       - alert: EgoistTrafficAboveFormula
         expr: >-
-          sum by (job, instance) (rate(egoist_control_bytes_total{dir="out"}[10m]))
+          sum by (job, instance) (rate(egoist_control_bytes_total{dir="out",class!~"chirp.*"}[10m]))
           > on (job, instance) 4 * egoist_control_bytes_formula
         for: 15m
         annotations:

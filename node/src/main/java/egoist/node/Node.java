@@ -8,7 +8,6 @@ import egoist.node.identity.GlobalId;
 import egoist.node.identity.internal.RevocationList;
 import egoist.node.internal.LinkSettings;
 import egoist.node.state.internal.DataDirectory;
-import egoist.node.stream.Distances;
 import egoist.node.stream.Streams;
 import egoist.node.stream.rule.StreamRules;
 import egoist.node.stream.rule.TopicRules;
@@ -95,7 +94,7 @@ public final class Node implements NodeView, AutoCloseable {
             lifetime.end();
             throw e;
         }
-        this.rules = new RuleBook(transport);
+        this.rules = new RuleBook(transport, settings.peer().metric());
         OwnMachine opened = null;
         try {
             opened = new OwnMachine(settings, config, harness, transport, rules, announcer);
@@ -116,7 +115,8 @@ public final class Node implements NodeView, AutoCloseable {
             transport.reuse(snapshots::isUnknown);
             harness.members().forEach(transport::reserve);
             harness.attach(transport.endpoint(), driver::run);
-            Distances distances = PeerDistances.of(settings, transport, driver, toDriver::connect);
+            PeerDistances distances = new PeerDistances(transport, driver);
+            toDriver.connect(distances);
             this.streams = NodeStreams.open(settings, transport, threads, this::members, distances, rules, announcer);
             this.topics = new NodeTopics(
                     settings,

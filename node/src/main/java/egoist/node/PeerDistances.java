@@ -14,7 +14,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -34,6 +33,7 @@ final class PeerDistances implements Distances {
     PeerDistances(NodeTransport transport, PeerDriver driver) {
         this.transport = transport;
         this.driver = driver;
+        transport.roundTrips().onReply(this::complete);
     }
 
     @Override
@@ -57,43 +57,36 @@ final class PeerDistances implements Distances {
                 questions.poll();
             }
             questions.add(new Question(about, answer));
-            driver.run(() -> transport.send(to, new RttVectorRequest(targets)));
+            if (transport.roundTrips().costsAreDelays(to)) {
+                driver.run(() -> transport.send(to, new RttVectorRequest(targets)));
+            } else {
+                transport.roundTrips().ask(to, targets);
+            }
         }
     }
 
-    /**
-     * Handles a member's reply and returns false if it matches no pending request. Doubles the link costs, which are
-     * one-way delays.
-     */
+    /** Handles a member's link costs. Returns false unless they are one-way delays that match a pending request. */
     boolean answered(int from, RttVector vector) {
+        Map<Integer, Long> micros = new HashMap<>();
+        for (int i = 0; i < vector.targets().length; i++) {
+            micros.put(vector.targets()[i], 2L * vector.costs()[i]);
+        }
+        return transport.roundTrips().costsAreDelays(from) && complete(micros, from);
+    }
+
+    /** Completes the oldest request that these round-trip times match, and returns false if there is none. */
+    private boolean complete(Map<Integer, Long> micros, int from) {
         Queue<Question> questions = asked.getOrDefault(from, new ConcurrentLinkedQueue<>());
         Question question = questions.stream()
-                .filter(one -> Arrays.stream(vector.targets()).allMatch(one.about::contains))
+                .filter(one -> one.about.containsAll(micros.keySet()))
                 .findFirst()
                 .orElse(null);
         if (question == null || !questions.remove(question)) {
             return false;
         }
         Map<GlobalId, Long> roundTrips = new HashMap<>();
-        int delays = transport.reach().hasOtherMetric(from) ? 0 : vector.targets().length;
-        for (int i = 0; i < delays; i++) {
-            roundTrips.put(transport.global(vector.targets()[i]), 2L * vector.costs()[i]);
-        }
+        micros.forEach((target, time) -> roundTrips.put(transport.global(target), time));
         question.answer.told(roundTrips);
         return true;
-    }
-
-    /**
-     * Returns the source of round-trip times for choosing relays. The source is empty unless the node's metric is
-     * delay.
-     */
-    static Distances of(
-            NodeSettings settings, NodeTransport transport, PeerDriver driver, Consumer<PeerDistances> created) {
-        if (!settings.peer().metric().equals("delay")) {
-            return Distances.NONE;
-        }
-        PeerDistances distances = new PeerDistances(transport, driver);
-        created.accept(distances);
-        return distances;
     }
 }

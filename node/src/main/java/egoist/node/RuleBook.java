@@ -3,6 +3,7 @@ package egoist.node;
 import egoist.node.identity.GlobalId;
 import egoist.node.transport.NodeTransport;
 import egoist.protocol.LinkBias;
+import egoist.protocol.metric.Metrics;
 
 /**
  * Looks up the operator's exclusions and cost biases for a node by its local id, the small integer by which the
@@ -10,10 +11,12 @@ import egoist.protocol.LinkBias;
  */
 final class RuleBook {
     private final NodeTransport transport;
+    private final String metric;
     private volatile LinkRules rules = LinkRules.NONE;
 
-    RuleBook(NodeTransport transport) {
+    RuleBook(NodeTransport transport, String metric) {
         this.transport = transport;
+        this.metric = metric;
     }
 
     void follow(LinkRules about) {
@@ -30,7 +33,19 @@ final class RuleBook {
             return LinkBias.NONE;
         }
         NodeTransport.Card card = transport.card(local);
-        return now.to(transport.global(local).toString(), card == null ? "" : card.name());
+        return inMetric(now.to(transport.global(local).toString(), card == null ? "" : card.name()));
+    }
+
+    /**
+     * Converts a bias so that a factor above 1 makes a link worse under every metric. A duration meets another metric only
+     * after a reload that also changes the metric, and then waits for the restart as that does.
+     */
+    private LinkBias inMetric(LinkBias bias) {
+        int factor = bias.factorThousandths();
+        return new LinkBias(
+                bias.excluded(),
+                metric.equals("delay") ? bias.addedCost() : 0,
+                Metrics.widerIsBetter(metric) ? 1_000_000 / factor : factor);
     }
 
     boolean excludes(GlobalId member) {

@@ -30,6 +30,7 @@ final class SnapshotKeeper {
     private static final long FIRST_SNAPSHOT_SECONDS = 10;
 
     private final LinkSettings own;
+    private final long expiryMicros;
     private final OwnMachine machine;
     private final NodeTransport transport;
     private final Announcer announcer;
@@ -54,6 +55,7 @@ final class SnapshotKeeper {
             WallClock clock,
             int slowdown) {
         this.own = LinkSettings.of(settings.peer());
+        this.expiryMicros = settings.peer().config().announcing().expiryMicros();
         this.machine = machine;
         this.transport = transport;
         this.announcer = announcer;
@@ -94,8 +96,11 @@ final class SnapshotKeeper {
         transport.losses().leaving(now.leaving());
         machine.withPeer(peer ->
                 transport.losses().update(now.alive(), now.isLeaving() ? now.alive() : now.withPath(), now.left()));
-        machine.withPeer(peer ->
-                announcer.problems("metrics", MixedMetrics.problems(own.metric(), now.members(), linkSettings())));
+        machine.withPeer(peer -> {
+            Map<String, LinkSettings> stated = linkSettings();
+            announcer.problems("metrics", MixedMetrics.problems(own.metric(), now.members(), stated));
+            announcer.problems("refresh", MixedMetrics.slowRefresh(expiryMicros, now.members(), stated));
+        });
         if (before != null) {
             announcer.changed(before, now);
         }

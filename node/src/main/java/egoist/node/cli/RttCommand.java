@@ -43,7 +43,11 @@ public final class RttCommand extends Reading {
     void print(JsonNode document, PrintWriter out) {
         String ends = Texts.label(document.path("from")) + " to " + Texts.label(document.path("to"));
         if (!document.has("rttMicros")) {
-            out.println(ends + ": unknown");
+            String metric = document.path("metric").asString("delay");
+            out.println(ends + ": unknown"
+                    + (metric.equals("delay")
+                            ? ""
+                            : "; with the metric " + metric + ", a node knows only its own round trips"));
             return;
         }
         String how = switch (document.path("how").asString()) {

@@ -76,11 +76,14 @@ public final class WhyCommand extends Reading {
                     "  the direct connection is not a link of the overlay; it would cost "
                             + Texts.cost(document.path("directCost"), unit));
         }
+        String worse = unit.equals("kbit/s")
+                ? "is narrower than the second, which has "
+                : "costs more than the second, which costs ";
         Terminal.say(
                 out,
                 paths.size() == 1
                         ? "it changes when that path ends: there is no path over another link of this node"
-                        : "it changes when the first path costs more than the second, which costs "
+                        : "it changes when the first path " + worse
                                 + Texts.cost(paths.get(1).path("cost"), unit));
     }
 

@@ -414,6 +414,7 @@ final class Documents {
         RoundTrip.between(snapshot, from, to, view.status().metric())
                 .filter(trip -> !LinkSettingsDocuments.isNominal(trip, view))
                 .ifPresent(trip -> document.put("rttMicros", trip.micros()).put("how", trip.how()));
+        document.put("metric", view.status().metric());
         return document;
     }
 

@@ -255,7 +255,11 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
         Gauge.builder("egoist.members.unreachable", () -> pathCosts().unreachable())
                 .description("live members without a path in the overlay")
                 .register(registry);
-        Gauge.builder("egoist.members.shorter", () -> pathCosts().shorter())
+        Gauge.builder(
+                        "egoist.members.shorter",
+                        () -> view.status().metric().equals("delay")
+                                ? pathCosts().shorter()
+                                : UNKNOWN)
                 .description(
                         "members whose overlay path is faster than the direct connection by at least a tenth and 5 ms")
                 .register(registry);

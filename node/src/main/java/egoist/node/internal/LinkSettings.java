@@ -1,6 +1,7 @@
 package egoist.node.internal;
 
 import egoist.node.wire.StatedLinks;
+import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.policy.WiringPolicy;
 import java.util.Map;
@@ -11,14 +12,21 @@ import java.util.TreeMap;
  *
  * @param hasOptions false if the policy's options are unknown, because they did not fit into the record
  * @param degree k as configured, in which a link that is used both ways counts twice
+ * @param refreshMillis the time after which unchanged links are announced again; 0 for version 0.12
  */
-public record LinkSettings(PolicyEntry policy, boolean hasOptions, boolean bothWays, int degree, String metric) {
+public record LinkSettings(
+        PolicyEntry policy, boolean hasOptions, boolean bothWays, int degree, String metric, int refreshMillis) {
     /** Stands for a setting that a member does not state. */
     public static final String UNKNOWN = "unknown";
 
     public static LinkSettings of(PeerRecipe recipe) {
-        boolean bothWays = recipe.config().policy().linkUse() == WiringPolicy.LinkUse.BOTH_WAYS;
-        return new LinkSettings(PolicyEntry.of(recipe), true, bothWays, recipe.degree(), recipe.metric());
+        PeerConfig config = recipe.config();
+        PeerConfig.Announcing timers = config.announcing();
+        long refreshMicros =
+                timers.when() == PeerConfig.Announce.PERIODIC ? timers.periodMicros() : timers.refreshMicros();
+        boolean bothWays = config.policy().linkUse() == WiringPolicy.LinkUse.BOTH_WAYS;
+        return new LinkSettings(
+                PolicyEntry.of(recipe), true, bothWays, recipe.degree(), recipe.metric(), (int) (refreshMicros / 1000));
     }
 
     public static LinkSettings decode(StatedLinks stated) {
@@ -29,7 +37,8 @@ public record LinkSettings(PolicyEntry policy, boolean hasOptions, boolean bothW
                 !stated.getOptionsOmitted(),
                 stated.getBothWays(),
                 stated.getK(),
-                PolicyEntry.printable(stated.getMetric()));
+                PolicyEntry.printable(stated.getMetric()),
+                stated.getRefreshMillis());
     }
 
     public StatedLinks encode() {
@@ -38,7 +47,8 @@ public record LinkSettings(PolicyEntry policy, boolean hasOptions, boolean bothW
                 .setOptionsOmitted(!hasOptions)
                 .setBothWays(bothWays)
                 .setK(degree)
-                .setMetric(metric);
+                .setMetric(metric)
+                .setRefreshMillis(refreshMillis);
         policy.options().forEach((key, value) -> {
             if (value instanceof String text) {
                 stated.putTexts(key, text);
@@ -52,7 +62,13 @@ public record LinkSettings(PolicyEntry policy, boolean hasOptions, boolean bothW
     public LinkSettings withoutOptions() {
         return policy.options().isEmpty()
                 ? this
-                : new LinkSettings(new PolicyEntry(policy.name(), Map.of()), false, bothWays, degree, metric);
+                : new LinkSettings(
+                        new PolicyEntry(policy.name(), Map.of()), false, bothWays, degree, metric, refreshMillis);
+    }
+
+    /** Returns whether the member's version answers a request for its round-trip times under every metric. */
+    public boolean reportsRoundTrips() {
+        return refreshMillis > 0;
     }
 
     /** Returns the direction of links in the words of the option {@code links}. */

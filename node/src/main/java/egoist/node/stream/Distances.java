@@ -13,7 +13,7 @@ import java.util.Map;
  */
 @Internal
 public interface Distances {
-    /** A source without any round-trip times, for a node that does not measure delays. */
+    /** A source without any round-trip times. */
     Distances NONE = new Distances() {
         @Override
         public long roundTripMicros(GlobalId member) {

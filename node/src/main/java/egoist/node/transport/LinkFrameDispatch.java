@@ -10,9 +10,12 @@ import egoist.node.transport.internal.peer.InboundFrames;
 import egoist.node.transport.internal.peer.OwnRecord;
 import egoist.node.transport.internal.probe.BandwidthMeter;
 import egoist.node.transport.internal.probe.Pinger;
+import egoist.node.transport.internal.probe.RoundTripExchange;
 import egoist.node.wire.CallMe;
 import egoist.node.wire.CertificateRenewal;
 import egoist.node.wire.RelayedLetter;
+import egoist.node.wire.RoundTripReply;
+import egoist.node.wire.RoundTripRequest;
 import egoist.node.wire.StreamPing;
 import egoist.node.wire.StreamPong;
 import egoist.protocol.message.ChirpReport;
@@ -27,6 +30,7 @@ record LinkFrameDispatch(
         Sightings sightings,
         Pinger pinger,
         BandwidthMeter meter,
+        RoundTripExchange roundTrips,
         OwnRecord own,
         SecretFiles secrets,
         RenewalExchange renewals,
@@ -113,5 +117,15 @@ record LinkFrameDispatch(
     @Override
     public void relayed(Connection from, RelayedLetter letter) {
         context.letterDropped(from.local(), letters.receive(from, letter));
+    }
+
+    @Override
+    public void roundTripsRequested(Connection from, RoundTripRequest request) {
+        roundTrips.requested(from.local(), request);
+    }
+
+    @Override
+    public void roundTripsReported(Connection from, RoundTripReply reply) {
+        roundTrips.replied(from.local(), reply);
     }
 }

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntToLongFunction;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,7 @@ public final class MessageLinks {
     private final Membership membership;
     private final Sightings sightings;
     private final OwnRecord own;
+    private final IntToLongFunction roundTrips;
     private final ConnectionQuota incoming;
 
     /**
@@ -60,7 +62,9 @@ public final class MessageLinks {
             Legs legs,
             Membership membership,
             Sightings sightings,
-            OwnRecord own) {
+            OwnRecord own,
+            IntToLongFunction roundTrips) {
+        this.roundTrips = roundTrips;
         this.own = own;
         this.sightings = sightings;
         this.context = context;
@@ -68,6 +72,16 @@ public final class MessageLinks {
         this.legs = legs;
         this.membership = membership;
         this.incoming = new ConnectionQuota(context.settings().limits().connections(), MAX_FROM_MEMBER);
+    }
+
+    /** Returns the name of the metric that defines the costs of links. */
+    public String metric() {
+        return context.settings().peer().metric();
+    }
+
+    /** Returns the latest round-trip time to a member in microseconds, or -1. */
+    public long roundTripMicros(int local) {
+        return roundTrips.applyAsLong(local);
     }
 
     /** Accepts connections. The handler runs on the connection's own thread, and the connection closes when it returns. */

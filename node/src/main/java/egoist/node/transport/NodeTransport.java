@@ -34,6 +34,7 @@ import egoist.node.transport.internal.peer.Snapshots;
 import egoist.node.transport.internal.probe.BandwidthMeter;
 import egoist.node.transport.internal.probe.Pinger;
 import egoist.node.transport.internal.probe.ProbeSocket;
+import egoist.node.transport.internal.probe.RoundTripExchange;
 import egoist.node.transport.internal.probe.TrainReceiver;
 import egoist.node.view.Access;
 import egoist.node.view.LinkHealth;
@@ -72,6 +73,7 @@ public class NodeTransport implements AutoCloseable {
     private final ProbeKeys keys;
     private final Pinger pinger;
     private final BandwidthMeter meter;
+    private final RoundTripExchange roundTrips;
     private final Outbound outbound;
     private final MessageSender messages;
     private final ProbeSender probeSender;
@@ -150,7 +152,7 @@ public class NodeTransport implements AutoCloseable {
                 new Sightings(context.directory(), !settings.bootstraps().isEmpty(), clock::nanos);
         this.legs = new Legs(context, keys, own, membership, reach, calls, server, sightings, this::exchangeRecords);
         links.leaveLegsTo(legs);
-        this.messageLinks = new MessageLinks(context, clock, legs, membership, sightings, own);
+        this.messageLinks = new MessageLinks(context, clock, legs, membership, sightings, own, this::roundTripMicros);
         this.callReceiver = new CallReceiver(
                 context.directory(), keys, tag, direct, new CallAnswers(context, direct, legs, calls), clock::nanos);
         this.revocations = new RevocationExchange(
@@ -188,6 +190,7 @@ public class NodeTransport implements AutoCloseable {
         reaching.expectFailures(lost::isKnownToBeAway);
         this.messages = new MessageSender(context, direct, outbound, gate, snapshots, healing.schedule()::findContact);
         this.meter = new BandwidthMeter(context, probes, delivery);
+        this.roundTrips = new RoundTripExchange(context, outbound, pinger);
         this.probeSender = new ProbeSender(context, reach, probes, pinger, messages);
         this.letters = new LetterTransport(
                 context.directory(),
@@ -205,6 +208,7 @@ public class NodeTransport implements AutoCloseable {
                 sightings,
                 pinger,
                 meter,
+                roundTrips,
                 own,
                 secrets,
                 renewals,
@@ -282,6 +286,10 @@ public class NodeTransport implements AutoCloseable {
     /** Forgets the sightings of the members that the peer lists now. */
     public void forgetSighted(List<Member> listed) {
         sightings.forgetListed(listed);
+    }
+
+    public RoundTripExchange roundTrips() {
+        return roundTrips;
     }
 
     public LostMembers losses() {

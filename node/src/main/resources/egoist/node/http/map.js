@@ -379,7 +379,8 @@
       const moved = shapeOf(graph) !== shapeOf(fresh);
       graph = { ...fresh, links: fresh.links.filter(link => known.has(link.from) && known.has(link.to)) };
       if (picked && !known.has(picked)) picked = null;
-      if (moved) places = Layout.place(graph.nodes, graph.links, places);
+      const sign = graph.metric === "bandwidth" ? -1 : 1; // a wide link is a short one
+      if (moved) places = Layout.place(graph.nodes, graph.links.map(link => ({ ...link, cost: sign * (link.cost ?? 0) })), places);
       figures(status);
       lostMembers(status.lost);
       draw();

@@ -99,7 +99,8 @@ public record RoundTrips(List<String> names, long[][] micros) {
         if (!metric.equals("delay")) {
             throw new UserError(
                     ExitCodes.ERROR,
-                    "the members of this overlay do not measure round trips, because its metric is " + metric);
+                    "the matrix of round trips is built from the members' costs, so it needs the metric delay, not "
+                            + metric);
         }
         return document.path("members");
     }

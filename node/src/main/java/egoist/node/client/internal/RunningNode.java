@@ -93,8 +93,8 @@ public final class RunningNode {
     }
 
     /**
-     * Describes in a sentence what relays would save the node's streams; returns an empty string if that cannot be
-     * determined.
+     * Describes in a sentence what relays would save the node's streams, or why that is not known. Returns an empty
+     * string if the node is not a member.
      */
     public String relayGain() {
         try {
@@ -105,7 +105,7 @@ public final class RunningNode {
                 }
             }
         } catch (UserError e) {
-            return ""; // the metric is not delay, or the node is stopping
+            return "not known: " + e.getMessage();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -129,7 +129,7 @@ final class Custody {
         Comparator<Partner> order = Comparator.comparingInt((Partner partner) ->
                         partner.unkept + (profile(partner.id).relays() ? 0 : MAX_DOUBLINGS))
                 .thenComparingInt(partner -> -profile(partner.id).uplinkKbits())
-                .thenComparingInt(partner -> partner.cost);
+                .thenComparingInt(partner -> partner.delayMicros);
         Partner best = null;
         for (Partner partner : partners.all()) {
             Claim claim = stream.claim(partner);

@@ -11,7 +11,7 @@ final class Partner {
     /** The name of the partner in a {@link Route}. */
     int name;
 
-    int cost;
+    int delayMicros;
     /** Whether this peer selected the partner for its mesh. */
     boolean selected;
     /** Whether the partner selected this peer for its mesh. */

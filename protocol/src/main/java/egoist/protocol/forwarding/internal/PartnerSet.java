@@ -12,15 +12,25 @@ import java.util.Arrays;
  * @param costs the cost of the link to each partner, as rules see it
  * @param carrying the number of partners, at the start of {@code ids}, to which a link carries this peer's traffic. The
  *     rule sees only these; the others take part in repair
+ * @param delays the one-way delay to each partner in microseconds, by which repair chooses a partner and times it
  */
-public record PartnerSet(long selfKey, int[] ids, long[] keys, int[] costs, int carrying) {
+public record PartnerSet(long selfKey, int[] ids, long[] keys, int[] costs, int carrying, int[] delays) {
     /** No partners. */
     public static final PartnerSet NONE = of(0, new int[0], new int[0]);
 
     public PartnerSet {
-        if (keys.length != ids.length || costs.length != ids.length || carrying < 0 || carrying > ids.length) {
+        if (keys.length != ids.length
+                || costs.length != ids.length
+                || delays.length != ids.length
+                || carrying < 0
+                || carrying > ids.length) {
             throw new IllegalArgumentException("the arrays of a partner set must have the same length");
         }
+    }
+
+    /** Creates partners whose costs stand for their delays. */
+    public PartnerSet(long selfKey, int[] ids, long[] keys, int[] costs, int carrying) {
+        this(selfKey, ids, keys, costs, carrying, costs);
     }
 
     /** Returns partners whose keys are their ids, and whose links all carry traffic. */

@@ -94,7 +94,7 @@ final class PartnerTable {
             }
             gone.remove(partner);
             partner.name = Route.name(set.keys()[i]);
-            partner.cost = set.costs()[i];
+            partner.delayMicros = set.delays()[i];
             partner.selected = i < selected.length && selected[i];
             updated[i] = partner;
         }

@@ -263,7 +263,7 @@ final class Repair {
         Partner partner = fetch.claim.partner;
         // A slow uplink of this peer suggests a slow downlink, for which no partner is to blame.
         long sending = conditions.sendMicros(context.self, fetch.answeredBytes + ForwardingRule.CHUNK_BYTES);
-        return Math.min(silent, fetch.sentMicros + wait + 2L * partner.cost + SLOW_ANSWER_FACTOR * sending);
+        return Math.min(silent, fetch.sentMicros + wait + 2L * partner.delayMicros + SLOW_ANSWER_FACTOR * sending);
     }
 
     private static boolean hasAlternative(MessageStream stream, Fetch fetch) {
@@ -436,9 +436,9 @@ final class Repair {
         return fewer > 0 || (fewer == 0 && distance(one.partner) < distance(other.partner));
     }
 
-    /** Returns the cost of the link to a partner, plus the time that it needs to send a few chunks if that is known. */
+    /** Returns the delay to a partner, plus the time that it needs to send a few chunks if that is known. */
     private long distance(Partner partner) {
-        return partner.cost
+        return partner.delayMicros
                 + (conditions == null ? 0 : conditions.sendMicros(partner.id, 4L * ForwardingRule.CHUNK_BYTES));
     }
 

@@ -135,7 +135,7 @@ final class Searches {
             if (holds
                     && partner != asker
                     && context.relays(partner.id, stream)
-                    && (best == null || partner.cost < best.cost)) {
+                    && (best == null || partner.delayMicros < best.delayMicros)) {
                 best = partner;
             }
         }

@@ -7,11 +7,13 @@ import egoist.protocol.forwarding.internal.Interest;
 import egoist.protocol.forwarding.internal.MemberProfile;
 import egoist.protocol.forwarding.internal.PartnerSet;
 import egoist.protocol.forwarding.internal.Profiles;
+import egoist.protocol.metric.PathAlgebra;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Takes snapshots of the peer's links for the core. Only the peer's thread may use it. */
@@ -56,7 +58,27 @@ final class LinkWatch {
             topology = needsTopology ? profiles.addTo(peer.topology(now::get)) : null;
             bridges = bridges(peer);
         }
-        return new View(withBridges(peer.partnerSet(now::get)), topology, profiles);
+        PartnerSet partners = withBridges(peer.partnerSet(now::get));
+        return new View(
+                withDelays(partners, links.metric(), needsTopology, links::roundTripMicros), topology, profiles);
+    }
+
+    /**
+     * Takes the partners' delays from pings, unless their costs are delays. Under the metric load, all partners cost the
+     * same, so the rule gets the delays too, unless it adds these costs to the announced ones.
+     */
+    static PartnerSet withDelays(
+            PartnerSet partners, String metric, boolean needsTopology, IntToLongFunction roundTripMicros) {
+        if (metric.equals("delay")) {
+            return partners;
+        }
+        int[] delays = Arrays.stream(partners.ids())
+                .mapToLong(roundTripMicros)
+                .mapToInt(micros ->
+                        micros < 0 ? PathAlgebra.MAX_LINK_COST : (int) Math.min(micros / 2, PathAlgebra.MAX_LINK_COST))
+                .toArray();
+        int[] costs = metric.equals("load") && !needsTopology ? delays : partners.costs();
+        return new PartnerSet(partners.selfKey(), partners.ids(), partners.keys(), costs, partners.carrying(), delays);
     }
 
     private int[] bridges(Peer peer) {

@@ -24,6 +24,8 @@ import egoist.node.wire.RecordRequest;
 import egoist.node.wire.Records;
 import egoist.node.wire.Reject;
 import egoist.node.wire.RelayedLetter;
+import egoist.node.wire.RoundTripReply;
+import egoist.node.wire.RoundTripRequest;
 import egoist.node.wire.SignedRecord;
 import egoist.node.wire.StreamPing;
 import egoist.node.wire.StreamPong;
@@ -109,6 +111,10 @@ public final class InboundFrames implements Connection.FrameReceiver {
 
         /** Called for the reply to a ping that only checks the connection. */
         default void keptAlive(Connection from, StreamPong pong) {}
+
+        default void roundTripsRequested(Connection from, RoundTripRequest request) {}
+
+        default void roundTripsReported(Connection from, RoundTripReply reply) {}
 
         default void calledFor(Connection from, CallMe request) {}
 
@@ -363,6 +369,8 @@ public final class InboundFrames implements Connection.FrameReceiver {
                     hooks.keptAlive(from, envelope.getStreamPong());
                 }
             }
+            case ROUND_TRIP_REQUEST -> hooks.roundTripsRequested(from, envelope.getRoundTripRequest());
+            case ROUND_TRIP_REPLY -> hooks.roundTripsReported(from, envelope.getRoundTripReply());
             case CALL_ME -> hooks.calledFor(from, envelope.getCallMe());
             case REVOCATION_LIST -> revocationList(from, envelope.getRevocationList());
             case CERTIFICATE_RENEWAL -> renewal(from, envelope.getCertificateRenewal());

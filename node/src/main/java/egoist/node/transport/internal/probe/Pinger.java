@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Pinger {
     private static final int MISSES_BEFORE_STREAM = 2;
+    private static final int MAX_UNANSWERED = 2;
     private static final int DATAGRAM_TRIED_AGAIN = 8;
     private static final long NANOS_PER_MICRO = 1000;
     private static final int MAX_ASKED = 8192;
@@ -92,6 +93,10 @@ public final class Pinger {
         private volatile long verifiedNanos = context.clock().nanos() - VERIFY_NANOS;
 
         private volatile long roundTripMicros = -1;
+        private volatile long steadyMicros = -1;
+        /** The number of pings since the last reply, by datagram or on the connection. */
+        private final AtomicInteger unanswered = new AtomicInteger();
+
         private volatile String by = NOT_YET;
     }
 
@@ -135,6 +140,15 @@ public final class Pinger {
         return path == null ? -1 : path.roundTripMicros;
     }
 
+    /**
+     * Returns the lower of the last two round-trip times, because one ping may have waited behind a train. Returns -1 if
+     * the node does not answer.
+     */
+    public long steadyRoundTripMicros(int local) {
+        Path path = paths.get(local);
+        return path == null || path.unanswered.get() > MAX_UNANSWERED ? -1 : path.steadyMicros;
+    }
+
     /** Returns how the latest round-trip time was measured: {@code udp}, {@code tcp} or {@code none}. */
     public String probedBy(int local) {
         Path path = paths.get(local);
@@ -173,12 +187,14 @@ public final class Pinger {
             boolean unknownThere = path.answeredBy != node.issuedMicros()
                     || path.knownBy != ownIssuedMicros()
                     || path.misses.get() > 0;
+            path.unanswered.incrementAndGet();
             datagram(to, node, ping.sentMicros(), unknownThere);
         }
     }
 
     /** Sends a ping over the connection to a node, which is opened if necessary. */
     public void pingOnConnection(int to, Ping ping) {
+        path(to).unanswered.incrementAndGet();
         if (!mayConnect(to)) {
             return;
         }
@@ -322,6 +338,8 @@ public final class Pinger {
         long wholeMicros = (atNanos - flight.sentNanos) / NANOS_PER_MICRO;
         long roundTrip = Math.max(1, wholeMicros - Math.min(heldMicros, wholeMicros));
         Path path = path(from);
+        path.unanswered.set(0);
+        path.steadyMicros = path.roundTripMicros < 0 ? roundTrip : Math.min(roundTrip, path.roundTripMicros);
         path.roundTripMicros = roundTrip;
         boolean anew = !path.by.equals(by) && !path.by.equals(NOT_YET);
         path.by = by;

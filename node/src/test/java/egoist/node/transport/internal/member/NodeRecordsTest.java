@@ -81,7 +81,7 @@ class NodeRecordsTest {
         for (int length : new int[] {1, NodeRecords.MAX_RECORD}) {
             Map<String, Object> options = Map.of("a", "5", "b", new BigDecimal("5"), "c", "}\n\u009b".repeat(length));
             NodeRecords verifier = verifier("n");
-            verifier.links(new LinkSettings(new PolicyEntry("mine.py", options), true, true, 6, "load"));
+            verifier.links(new LinkSettings(new PolicyEntry("mine.py", options), true, true, 6, "load", 86_400_000));
             List<Endpoint> endpoints = List.of(new Endpoint("a", 1), new Endpoint("b", 2));
             KnownNode read = verifier("reader")
                     .check(
