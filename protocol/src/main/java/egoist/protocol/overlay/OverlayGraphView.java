@@ -2,21 +2,22 @@ package egoist.protocol.overlay;
 
 import java.util.AbstractSet;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jgrapht.GraphType;
 import org.jgrapht.graph.AbstractGraph;
 import org.jgrapht.graph.DefaultGraphType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A read-only JGraphT view of an {@link Overlay}, so that any JGraphT algorithm can run on it. Vertices are peer ids,
- * and edges are indexes into the overlay's link arrays. Only the lists of in-links are copied. The overlay must not
+ * A read-only JGraphT view of an {@link Overlay}, for the algorithms that do not modify their graph. Vertices are peer ids,
+ * and edges are indexes into the overlay's link arrays. The overlay must not
  * change while the view is in use.
  */
 public final class OverlayGraphView extends AbstractGraph<Integer, Integer> {
@@ -25,6 +26,11 @@ public final class OverlayGraphView extends AbstractGraph<Integer, Integer> {
     private final Overlay overlay;
     private final int residualOf;
     private final List<Set<Integer>> incoming;
+
+    /** Some algorithms compare vertices or edges by identity, so each has one object, at the index of its number. */
+    private final Integer[] boxed;
+
+    private final AtomicInteger unusedEdge;
 
     /** Creates a view of all links. */
     public OverlayGraphView(Overlay overlay) {
@@ -37,12 +43,18 @@ public final class OverlayGraphView extends AbstractGraph<Integer, Integer> {
     public OverlayGraphView(Overlay overlay, int residualOf) {
         this.overlay = overlay.withStride();
         this.residualOf = residualOf;
+        this.boxed = new Integer[Math.max(overlay.peers(), firstLink(overlay.peers()))];
+        this.unusedEdge = new AtomicInteger(boxed.length);
         this.incoming = new ArrayList<>(overlay.peers());
         for (int peer = 0; peer < overlay.peers(); peer++) {
             incoming.add(new LinkedHashSet<>());
+            boxed[peer] = peer;
+            for (int link = firstLink(peer); link < firstLink(peer) + degree(peer); link++) {
+                boxed[link] = link;
+            }
         }
         for (int peer = 0; peer < overlay.peers(); peer++) {
-            for (int link : outgoingEdgesOf(peer)) {
+            for (Integer link : outgoingEdgesOf(peer)) {
                 incoming.get(this.overlay.targets()[link]).add(link);
             }
         }
@@ -88,7 +100,7 @@ public final class OverlayGraphView extends AbstractGraph<Integer, Integer> {
         if (!containsVertex(source) || !containsVertex(target)) {
             return null;
         }
-        for (int link : outgoingEdgesOf(source)) {
+        for (Integer link : outgoingEdgesOf(source)) {
             if (overlay.targets()[link] == target) {
                 return link;
             }
@@ -107,12 +119,12 @@ public final class OverlayGraphView extends AbstractGraph<Integer, Integer> {
 
     @Override
     public Integer getEdgeSource(Integer link) {
-        return link / overlay.stride();
+        return boxed[link / overlay.stride()];
     }
 
     @Override
     public Integer getEdgeTarget(Integer link) {
-        return overlay.targets()[link];
+        return boxed[overlay.targets()[link]];
     }
 
     @Override
@@ -167,11 +179,11 @@ public final class OverlayGraphView extends AbstractGraph<Integer, Integer> {
                 .build();
     }
 
-    private static Set<Integer> range(int from, int to) {
+    private Set<Integer> range(int from, int to) {
         return new AbstractSet<>() {
             @Override
             public Iterator<Integer> iterator() {
-                return IntStream.range(from, to).iterator();
+                return Arrays.stream(boxed, from, to).iterator();
             }
 
             @Override
@@ -191,9 +203,10 @@ public final class OverlayGraphView extends AbstractGraph<Integer, Integer> {
         return null;
     }
 
+    /** Supplies numbers that are no edges of this view, for algorithms that add edges to a copy of it. */
     @Override
-    public @Nullable Supplier<Integer> getEdgeSupplier() {
-        return null;
+    public Supplier<Integer> getEdgeSupplier() {
+        return unusedEdge::getAndIncrement;
     }
 
     @Override
