@@ -103,7 +103,8 @@ public final class BestResponse implements WiringPolicy, CompactReader, SeeksAll
     }
 
     @Override
-    public Wiring choose(WiringProblem problem) {
+    public Wiring choose(WiringProblem given) {
+        WiringProblem problem = given.forLinks(linkUse());
         try {
             return use == LinkUse.ONE_WAY ? search.get().improve(problem, NONE, rule) : chooseWithInLinks(problem);
         } catch (ArrayIndexOutOfBoundsException e) {

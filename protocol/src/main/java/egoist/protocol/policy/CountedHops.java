@@ -90,7 +90,8 @@ public final class CountedHops implements ForwardingPolicy {
         return remembers() ? policy.remember(longer(problem), chosen) : Memory.NONE;
     }
 
-    private WiringProblem longer(WiringProblem problem) {
+    private WiringProblem longer(WiringProblem given) {
+        WiringProblem problem = given.forLinks(linkUse());
         Overlay overlay = problem.overlay().copy(this::longer, reusable.get());
         reusable.set(overlay);
         int[] linkCosts = Arrays.stream(problem.linkCosts())

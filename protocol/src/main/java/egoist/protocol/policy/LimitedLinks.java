@@ -60,7 +60,8 @@ public record LimitedLinks(WiringPolicy policy, int mostLinks, double inLinks) i
                 : (int) Math.floor(limited.inLinks * degree);
     }
 
-    private WiringProblem limited(WiringProblem problem) {
+    private WiringProblem limited(WiringProblem given) {
+        WiringProblem problem = given.forLinks(linkUse());
         if (policy.inLinkRule() != null || ProblemBuilder.isBrief(problem)) {
             return problem;
         }

@@ -73,7 +73,8 @@ public final class SampledBestResponse implements WiringPolicy, CompactReader, S
     }
 
     @Override
-    public Wiring choose(WiringProblem problem) {
+    public Wiring choose(WiringProblem given) {
+        WiringProblem problem = given.forLinks(linkUse());
         return search.choose(problem.withCandidates(candidates(problem)));
     }
 

@@ -115,7 +115,7 @@ public record WiringProblem(
     /** Returns what the policy remembered from earlier decisions. */
     @Override
     public Memory memory() {
-        return memory instanceof Observations all ? all.own() : memory;
+        return memory instanceof Observations all ? all.own() : TwoWayReading.without(memory);
     }
 
     /**
@@ -174,7 +174,7 @@ public record WiringProblem(
      */
     @Internal
     public Observations observations() {
-        return Observations.of(memory);
+        return Observations.of(TwoWayReading.without(memory));
     }
 
     /**
@@ -251,7 +251,32 @@ public record WiringProblem(
     /** Returns a copy with a different overlay and different link costs. */
     public WiringProblem withCosts(Overlay known, int[] costs) {
         return new WiringProblem(
-                self, degree, algebra, known, costs, members, ring, weights, candidates, current, seed, memory, ties);
+                self,
+                degree,
+                algebra,
+                known,
+                costs,
+                members,
+                ring,
+                weights,
+                candidates,
+                current,
+                seed,
+                TwoWayReading.without(memory),
+                ties);
+    }
+
+    /**
+     * Returns the problem for a policy that uses its links in the given way. Only the problem of a {@link WiringProblemBuilder}
+     * can change, because a driver knows the policy.
+     *
+     * @hidden
+     */
+    @Internal
+    public WiringProblem forLinks(WiringPolicy.LinkUse use) {
+        return use == WiringPolicy.LinkUse.BOTH_WAYS && memory instanceof TwoWayReading reading
+                ? withCosts(reading.carrying(), linkCosts).after(reading.opened(), reading.own())
+                : this;
     }
 
     /** Returns a copy with a different number of links. */
@@ -275,6 +300,9 @@ public record WiringProblem(
     /** Returns a copy with a different current wiring and memory. */
     public WiringProblem after(Wiring wiring, Memory past) {
         Memory next = memory instanceof Observations all && !(past instanceof Observations) ? all.withOwn(past) : past;
+        if (memory instanceof TwoWayReading reading && !(past instanceof Observations)) {
+            next = new TwoWayReading(reading.carrying(), wiring.equals(current) ? reading.opened() : wiring, past);
+        }
         return new WiringProblem(
                 self,
                 degree,

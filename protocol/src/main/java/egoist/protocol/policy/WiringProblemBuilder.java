@@ -4,6 +4,7 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.OverlayGraphView;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.WiringPolicy.LinkUse;
 import egoist.protocol.policy.internal.ProblemBuilder;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
@@ -32,7 +33,14 @@ public final class WiringProblemBuilder {
 
     private final int peers;
     private final int[][] delaysMicros;
-    private Overlay overlay;
+    /** Each edge in the directions that the graph gives it. */
+    private Overlay oneWay;
+    /** Each edge from its source to its target. */
+    private Overlay opened;
+    /** Each edge in both directions, as far as the matrix allows them. */
+    private Overlay carrying;
+
+    private boolean bothWays;
     private int self;
     private int degree;
     private int @Nullable [] weights;
@@ -55,7 +63,9 @@ public final class WiringProblemBuilder {
         for (int from = 0; from < peers; from++) {
             delaysMicros[from] = micros(from, delaysMillis[from], peers);
         }
-        overlay = new Overlay(peers, 1);
+        opened = new Overlay(peers, 1);
+        oneWay = opened;
+        carrying = opened;
         degree = Math.min(DEFAULT_DEGREE, peers - 1);
     }
 
@@ -85,7 +95,11 @@ public final class WiringProblemBuilder {
         return this;
     }
 
-    /** Sets k, the number of links that the deciding peer may have; by default 5, or n - 1 if that is less. */
+    /**
+     * Sets the number of links that the deciding peer opens; by default 5, or n - 1 if that is less. With one-way links, this
+     * is the k of a scenario or a node. A two-way link counts twice there, so it is k / 2; see
+     * {@link WiringPolicy#degree(int, int, int)}.
+     */
     public WiringProblemBuilder degree(int links) {
         if (links < 1 || links >= peers) {
             throw new IllegalArgumentException("degree is " + links + "; give 1 to " + (peers - 1) + " links");
@@ -104,7 +118,7 @@ public final class WiringProblemBuilder {
      * wiring}. The matrix gives their delays, not the graph's weights.
      *
      * @param links a graph whose vertices are some or all of the peers. An undirected edge is a link in each direction,
-     *     and parallel edges count once
+     *     and parallel edges count once. See {@link #bothWays} for two-way links
      */
     public WiringProblemBuilder links(Graph<Integer, ?> links) {
         Objects.requireNonNull(links, "links").vertexSet().forEach(peer -> requirePeer("links", peer));
@@ -118,12 +132,46 @@ public final class WiringProblemBuilder {
                     throw new IllegalArgumentException("links has a link from peer " + from + " to " + to
                             + ", so delaysMillis[" + from + "][" + to + "] needs a delay in milliseconds");
                 }
-                if (present.cost(from, to) == PathAlgebra.NO_LINK) {
-                    present.add(from, to, delaysMicros[from][to]);
-                }
+                add(present, from, to);
             }
         }
-        overlay = present;
+        oneWay = present;
+        readBothWays(links);
+        return this;
+    }
+
+    private <E> void readBothWays(Graph<Integer, E> links) {
+        opened = Overlay.sorted(peers, 1);
+        links.edgeSet().forEach(edge -> add(opened, links.getEdgeSource(edge), links.getEdgeTarget(edge)));
+        // Some policies draw links by their index, so a peer's own links come first, as in a game.
+        carrying = new Overlay(peers, 1);
+        for (int peer = 0; peer < peers; peer++) {
+            for (int partner : targets(opened, peer)) {
+                add(carrying, peer, partner);
+            }
+        }
+        for (int peer = 0; peer < peers; peer++) {
+            for (int partner : targets(opened, peer)) {
+                add(carrying, partner, peer);
+            }
+        }
+    }
+
+    private void add(Overlay links, int from, int to) {
+        if (delaysMicros[from][to] != PathAlgebra.NO_LINK && links.cost(from, to) == PathAlgebra.NO_LINK) {
+            links.add(from, to, delaysMicros[from][to]);
+        }
+    }
+
+    /**
+     * Makes the {@linkplain #links(Graph) links} carry traffic in both directions, unless the matrix has no delay for the way
+     * back. The source of each edge is the peer that opened the link, and only that peer may replace it. In an undirected
+     * graph, the source is the first argument of {@code addEdge}.
+     *
+     * <p>Built-in two-way policies read the links in this way even without this call. Your own policy needs it.
+     */
+    public WiringProblemBuilder bothWays() {
+        bothWays = true;
         return this;
     }
 
@@ -157,14 +205,18 @@ public final class WiringProblemBuilder {
 
     /** Returns the problem, which later calls of this builder do not change. */
     public WiringProblem build() {
-        int first = overlay.first(self);
-        Wiring current = Wiring.of(Arrays.copyOfRange(overlay.targets(), first, first + overlay.degree(self)));
+        Memory twoWay = new TwoWayReading(carrying.copy(), Wiring.of(targets(opened, self)), Memory.NONE);
         int[] members = IntStream.range(0, peers).toArray();
         return new ProblemBuilder(self, degree, PathAlgebra.ADDITIVE, members)
-                .costs(overlay.copy(), delaysMicros[self].clone())
+                .costs(oneWay.copy(), delaysMicros[self].clone())
                 .weights(weights)
                 .candidates(candidates)
-                .build(current, new SplitMix64(seed * peers + self).nextLong(), Memory.NONE);
+                .build(Wiring.of(targets(oneWay, self)), new SplitMix64(seed * peers + self).nextLong(), twoWay)
+                .forLinks(bothWays ? LinkUse.BOTH_WAYS : LinkUse.ONE_WAY);
+    }
+
+    private static int[] targets(Overlay links, int peer) {
+        return Arrays.copyOfRange(links.targets(), links.first(peer), links.first(peer) + links.degree(peer));
     }
 
     private void requirePeer(String argument, int peer) {

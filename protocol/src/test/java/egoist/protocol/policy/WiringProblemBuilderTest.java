@@ -98,6 +98,34 @@ class WiringProblemBuilderTest {
     }
 
     @Test
+    void aTwoWayLinkCarriesBackButBelongsToItsOpener() {
+        WiringProblem problem =
+                builder.links(undirected(0, 1)).self(1).bothWays().build();
+        assertEquals(Wiring.EMPTY, problem.current());
+        assertArrayEquals(new int[] {0}, problem.observed().inLinks());
+        assertEquals(2000, problem.overlay().cost(1, 0));
+        assertEquals(Wiring.of(1), builder.self(0).build().current());
+
+        delays[1][0] = Double.NaN;
+        Overlay opened = new Overlay(3, 1);
+        opened.add(0, 1, 7);
+        assertEquals(
+                0,
+                new WiringProblemBuilder(delays)
+                        .bothWays()
+                        .links(opened)
+                        .build()
+                        .overlay()
+                        .degree(1));
+    }
+
+    @Test
+    void aPolicyStartsWithAnEmptyMemory() {
+        assertEquals(Memory.NONE, builder.build().memory());
+        assertEquals(Memory.NONE, builder.bothWays().build().memory());
+    }
+
+    @Test
     void aPeerGivesUpLinksBeyondItsDegreeAndItsCandidates() {
         Graph<Integer, DefaultEdge> graph = undirected(0, 1);
         Graphs.addEdgeWithVertices(graph, 1, 2);

@@ -19,6 +19,9 @@ public final class Decide {
         WiringProblem problem = new WiringProblemBuilder(delaysMillis).links(links).self(0).degree(2).build();
         System.out.println(new BestResponse().choose(problem)); // prints [1, 3]
 
+        var builder = new WiringProblemBuilder(delaysMillis).links(links).bothWays().self(2).degree(1);
+        System.out.println(new BestResponse().bothWays().choose(builder.build())); // prints [0]
+
         Graph<Integer, Integer> view = new OverlayGraphView(problem.overlay());
         var path = DijkstraShortestPath.findPathBetween(view, 1, 3);
         System.out.println(path.getVertexList() + " in " + path.getWeight() / 1000); // prints [1, 2, 3] in 55.0

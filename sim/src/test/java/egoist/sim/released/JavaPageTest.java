@@ -34,7 +34,7 @@ class JavaPageTest {
     @Test
     @Tag("slow")
     void theDecisionCompilesAndPrintsWhatItsCommentsSay() throws Exception {
-        for (String block : find("(?s)```java\n(.*?)```").subList(0, 2)) {
+        for (String block : find("(?s)```java\n(.*?)```").subList(0, 3)) {
             assertTrue(Files.readString(EXAMPLE).contains(block.indent(8)), EXAMPLE + " lacks\n" + block);
         }
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();

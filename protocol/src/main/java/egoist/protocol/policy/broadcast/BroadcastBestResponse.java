@@ -36,7 +36,8 @@ public final class BroadcastBestResponse implements WiringPolicy, SeeksAllPaths 
     }
 
     @Override
-    public Wiring choose(WiringProblem problem) {
+    public Wiring choose(WiringProblem given) {
+        WiringProblem problem = given.forLinks(linkUse());
         FlowTable table = new FlowTable(problem, objective);
         int[] links = Arrays.stream(problem.current().toArray())
                 .filter(peer -> Arrays.binarySearch(table.hops, peer) >= 0)

@@ -86,7 +86,8 @@ public record CardanoChurn(double churn, int blocks, int validationMicros, boole
     }
 
     @Override
-    public Wiring choose(WiringProblem problem) {
+    public Wiring choose(WiringProblem given) {
+        WiringProblem problem = given.forLinks(linkUse());
         int[] hot = problem.linkableNeighbours();
         Neighbours next = new Neighbours(problem);
         if (hot.length < problem.degree()) {

@@ -38,7 +38,7 @@ public final class CloseAndRandom implements WiringPolicy {
 
     @Override
     public Wiring choose(WiringProblem any) {
-        WiringProblem problem = TwoWayLinks.withRoom(any, mostLinks);
+        WiringProblem problem = TwoWayLinks.withRoom(any.forLinks(linkUse()), mostLinks);
         Neighbours next = new Neighbours(problem);
         int count = (int) Math.round(close * problem.degree());
         return next.add(next.closest(problem, count))

@@ -101,7 +101,8 @@ public final class Perigee implements WiringPolicy {
     }
 
     @Override
-    public Wiring choose(WiringProblem problem) {
+    public Wiring choose(WiringProblem given) {
+        WiringProblem problem = given.forLinks(linkUse());
         int[] present = problem.linkableNeighbours();
         Neighbours next = new Neighbours(problem);
         if (present.length < problem.degree()) {
@@ -203,7 +204,8 @@ public final class Perigee implements WiringPolicy {
     }
 
     @Override
-    public Memory remember(WiringProblem problem, Wiring chosen) {
+    public Memory remember(WiringProblem given, Wiring chosen) {
+        WiringProblem problem = given.forLinks(linkUse());
         if (score != Score.UCB) {
             return Memory.NONE;
         }

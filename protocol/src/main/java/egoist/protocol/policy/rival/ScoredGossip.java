@@ -82,7 +82,8 @@ public final class ScoredGossip implements WiringPolicy {
     }
 
     @Override
-    public Wiring choose(WiringProblem problem) {
+    public Wiring choose(WiringProblem given) {
+        WiringProblem problem = given.forLinks(linkUse());
         int[] mesh = problem.linkableNeighbours();
         Neighbours next = new Neighbours(problem);
         if (mesh.length < problem.degree()) {
@@ -118,7 +119,8 @@ public final class ScoredGossip implements WiringPolicy {
     }
 
     @Override
-    public Memory remember(WiringProblem problem, Wiring chosen) {
+    public Memory remember(WiringProblem given, Wiring chosen) {
+        WiringProblem problem = given.forLinks(linkUse());
         return scores(problem, Deliveries.duringDecision(problem, blocks, weighted), chosen.toArray());
     }
 

@@ -65,7 +65,8 @@ public final class Scramble implements WiringPolicy {
     }
 
     @Override
-    public Wiring choose(WiringProblem problem) {
+    public Wiring choose(WiringProblem given) {
+        WiringProblem problem = given.forLinks(linkUse());
         Neighbours next = new Neighbours(problem);
         int[] closest = KClosest.best(problem, next.acquaintable(), (int) Math.round(close * problem.degree()));
         next.add(closest);

@@ -42,7 +42,8 @@ public final class ShortAndRandomRings implements WiringPolicy {
     }
 
     @Override
-    public Wiring choose(WiringProblem problem) {
+    public Wiring choose(WiringProblem given) {
+        WiringProblem problem = given.forLinks(linkUse());
         Neighbours next = new Neighbours(problem);
         int shortRings = (int) Math.round(shortShare * problem.degree());
         if (nearest != null) {

@@ -56,7 +56,8 @@ public final class XBot implements WiringPolicy {
     }
 
     @Override
-    public Wiring choose(WiringProblem problem) {
+    public Wiring choose(WiringProblem given) {
+        WiringProblem problem = given.forLinks(linkUse());
         int[] active = problem.linkableNeighbours();
         Neighbours next = new Neighbours(problem);
         if (active.length < problem.degree()) {
@@ -105,7 +106,8 @@ public final class XBot implements WiringPolicy {
     }
 
     @Override
-    public Memory remember(WiringProblem problem, Wiring chosen) {
+    public Memory remember(WiringProblem given, Wiring chosen) {
+        WiringProblem problem = given.forLinks(linkUse());
         return new Passive(passive(problem));
     }
 

@@ -82,7 +82,8 @@ public record BoundedBestResponse(int landmarks, int probes, int limit, double e
     }
 
     @Override
-    public Wiring choose(WiringProblem problem) {
+    public Wiring choose(WiringProblem given) {
+        WiringProblem problem = given.forLinks(linkUse());
         int[] linkable = problem.linkable();
         if (linkable.length <= problem.degree()) {
             return Wiring.of(linkable);
