@@ -140,6 +140,10 @@ class StreamSettingsTest {
             quoteCharacter = '`',
             value = {
                 "{links.exclude: a, links: {exclude: b}}|'links.exclude' is given twice",
+                "policy: localSearch|did you mean 'best-response-one-swap'",
+                "protocol.PING_PERIOD: 35s|did you mean 'ping'",
+                "rewiring-period: 60s|'epoch' belongs under 'protocol'",
+                "BOOTSTRAP_PORT: 61223|'bootstrap' belongs under 'overlay'",
                 "links.exclud: a|did you mean 'exclude'",
                 "expose: [{22: n1}]|each item of the list must be text, not a map",
                 "expose: 22|names no members",

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.apache.commons.text.similarity.DamerauLevenshteinDistance;
 
 /**
@@ -17,6 +18,7 @@ import org.apache.commons.text.similarity.DamerauLevenshteinDistance;
 @Internal
 public final class Nearest {
     private static final int LONGEST = 100;
+    private static final Pattern CAMEL_CASE_BOUNDARY = Pattern.compile("(?<=[a-z])(?=[A-Z])");
 
     /** What a word may stand for, because tables, filters or other tools use it so. The likelier meaning comes first. */
     private static final Map<String, List<String>> SYNONYMS = Map.ofEntries(
@@ -48,7 +50,16 @@ public final class Nearest {
             Map.entry("port", List.of("listen")),
             Map.entry("stop", List.of("leave")),
             Map.entry("run", List.of("start")),
-            Map.entry("start", List.of("run")));
+            Map.entry("start", List.of("run")),
+            // The names of the original client.
+            Map.entry("local-search", List.of("best-response-one-swap", "policies", "policy")),
+            Map.entry("select-random-neighbors", List.of("k-random")),
+            Map.entry("rewiring-period", List.of("epoch")),
+            Map.entry("ping-period", List.of("ping")),
+            Map.entry("remove-period", List.of("remove")),
+            Map.entry("erase-hash", List.of("refresh")),
+            Map.entry("huge-delay", List.of("penalty")),
+            Map.entry("bootstrap-port", List.of("bootstrap")));
 
     private Nearest() {}
 
@@ -97,9 +108,10 @@ public final class Nearest {
 
     /** Returns a word in its usual spelling, followed by the names that it may stand for. */
     static List<String> meanings(String word) {
-        List<String> meanings = new ArrayList<>(List.of(plain(word)));
-        meanings.addAll(SYNONYMS.getOrDefault(plain(word), List.of()));
-        return meanings;
+        String usual = plain(CAMEL_CASE_BOUNDARY.matcher(word).replaceAll("-"));
+        List<String> meanings = new ArrayList<>(List.of(plain(word), usual));
+        meanings.addAll(SYNONYMS.getOrDefault(usual, List.of()));
+        return meanings.stream().distinct().toList();
     }
 
     private static String plain(String name) {

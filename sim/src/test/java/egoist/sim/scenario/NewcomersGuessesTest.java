@@ -83,12 +83,29 @@ class NewcomersGuessesTest {
         "time_s, duration",
         "epoch, epoch",
         "rule, forwarding",
-        "warm-up, warmup"
+        "warm-up, warmup",
+        "localSearch, policies",
+        "rewiring-period, epoch",
+        "protocol.REWIRING_PERIOD, epoch",
+        "ping-period, ping",
+        "protocol.pingPeriod, ping",
+        "protocol.REMOVE_PERIOD, remove",
+        "ERASE_HASH, refresh",
+        "BOOT_DELAY, boot-delay",
+        "HUGE_DELAY, penalty"
     })
     void aNameFromTablesAndFiltersLeadsToItsKey(String name, String key) {
         Problem problem = problems(List.of(), name + "=1").get(0);
         assertTrue(problem.help().get(0).contains("'" + key + "'"), problem.text());
         assertTrue(problem.help().stream().noneMatch(line -> line.contains("groups.NAME")), problem.text());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"local-search", "localSearch", "LOCAL_SEARCH"})
+    void theOriginalClientsPolicyLeadsToItsName(String name) {
+        assertEquals(
+                List.of("did you mean 'best-response-one-swap'?"),
+                problems(List.of(), "policies=" + name).get(0).help());
     }
 
     @Test
