@@ -1,5 +1,6 @@
 #!/bin/bash
 # A sweep in 16 parts as a Slurm job array; run from the project's folder, which all machines share:
+#   ./egoist --version    # builds Egoist once, before the jobs start
 #   jobs=$(sbatch --parsable scenarios/examples/sweep.slurm grid.yaml results/grid)
 #   sbatch --dependency=afterok:$jobs --wrap './egoist sim merge results/grid.part-* --out results/grid'
 # A part that was killed goes on where it stood: submit the same again, with --array=7 for the seventh alone.

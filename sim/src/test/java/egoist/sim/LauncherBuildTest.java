@@ -3,6 +3,7 @@ package egoist.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -226,6 +227,28 @@ class LauncherBuildTest extends LauncherFixture {
             echo jar >sim/target/egoist-sim.jar
             """);
         Outcome both = shell("for i in 1 2; do project/egoist sim list 2>>errors & done; wait");
+        assertEquals("program\n".repeat(2), both.output());
+        assertEquals(List.of("one"), Files.readAllLines(project.resolve("builds")));
+    }
+
+    @Test
+    @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aBuildOnAnotherMachineIsAwaited() throws Exception {
+        assumeTrue(shell("command -v flock").code() == 0);
+        // To another machine, the lock names a process that does not exist.
+        script(project.resolve("mvnw"), """
+            echo '999999999 1' >target/egoist-build.lock
+            echo one >>builds
+            until grep -q waiting ../errors || [ "$(wc -l <builds)" -gt 1 ]; do sleep 0.05; done
+            echo jar >sim/target/egoist-sim.jar
+            """);
+        Outcome both = shell("""
+            touch errors
+            project/egoist sim list 2>/dev/null &
+            until [ -s project/builds ]; do sleep 0.05; done
+            project/egoist sim list 2>errors
+            wait
+            """);
         assertEquals("program\n".repeat(2), both.output());
         assertEquals(List.of("one"), Files.readAllLines(project.resolve("builds")));
     }
