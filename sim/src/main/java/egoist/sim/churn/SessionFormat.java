@@ -15,6 +15,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * A table with one row for each session: {@code node,up_s,down_s}, in seconds from the start of the trace, in Unix
@@ -29,6 +31,9 @@ final class SessionFormat {
     private static final String[] DOWN = {
         "down_s", "down", "down_ms", "end_s", "end", "end_ms", "stop", "to", "leave", "logout", "end_days"
     };
+
+    private static final Comparator<Session> BY_TIME =
+            Comparator.comparingLong(Session::up).thenComparingLong(Session::down);
 
     private record Session(long up, long down, int line) {}
 
@@ -82,10 +87,11 @@ final class SessionFormat {
         if (nodes.isEmpty()) {
             throw DataException.in(file, "holds no session");
         }
+        mergeSpellings();
         long begin = TimeColumn.beginning(earliest);
         List<SessionTrace.Node> read = new ArrayList<>();
         nodes.forEach((node, sessions) -> {
-            sessions.sort(Comparator.comparingLong(Session::up).thenComparingLong(Session::down));
+            sessions.sort(BY_TIME);
             node(node, sessions, begin, read);
         });
         warnOfSpellings();
@@ -102,7 +108,34 @@ final class SessionFormat {
                 file, "trace of sessions", read, begin, false, summary -> source.described(summary, used));
     }
 
-    /** The ids of a trace may differ only in case, so such names are not merged. */
+    /**
+     * Joins the names that differ only in case or spaces, under their first spelling. If two of them are online at once, the
+     * file has ids in which case matters, so none are joined.
+     */
+    private void mergeSpellings() {
+        Map<String, List<String>> spellings = nodes.keySet().stream().collect(Collectors.groupingBy(PeerResolver::key));
+        spellings.values().removeIf(names -> names.size() == 1);
+        if (spellings.values().stream().anyMatch(this::overlap)) {
+            return;
+        }
+        for (List<String> names : spellings.values()) {
+            nodes.put(names.get(0), sessionsOf(names));
+            names.subList(1, names.size()).forEach(nodes::remove);
+        }
+    }
+
+    private List<Session> sessionsOf(List<String> names) {
+        List<Session> all = new ArrayList<>();
+        names.forEach(node -> all.addAll(nodes.getOrDefault(node, List.of())));
+        all.sort(BY_TIME);
+        return all;
+    }
+
+    private boolean overlap(List<String> names) {
+        List<Session> all = sessionsOf(names);
+        return IntStream.range(1, all.size()).anyMatch(i -> all.get(i).up < all.get(i - 1).down);
+    }
+
     private void warnOfSpellings() {
         Map<String, String> spellings = new HashMap<>();
         for (String node : nodes.keySet()) {

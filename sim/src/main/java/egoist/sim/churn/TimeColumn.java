@@ -25,6 +25,9 @@ final class TimeColumn {
     private static final Pattern DATE_AND_OFFSET =
             Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[T ]([\\d:.,]+) ?(?:Z|([+-]\\d\\d(?::?\\d\\d)?))?(?: ?UTC)?)?");
 
+    /** Other formats are refused, because 3/1/2026 may be in January or in March. */
+    private static final String ISO_DATE = "a date in ISO 8601, such as 2026-01-05T10:00:00+01:00";
+
     private static final double MAX_MICROS = 1e18;
 
     /**
@@ -88,6 +91,9 @@ final class TimeColumn {
         if (DATE.matcher(text).matches()) {
             return date(row, text);
         }
+        if (!amount.isNumber()) {
+            throw row.wrong("'" + text + "' is not a valid time; write a number, or " + ISO_DATE);
+        }
         Unit written = amount.unit();
         if (written != null) {
             return micros(
@@ -107,7 +113,7 @@ final class TimeColumn {
     private long date(Table.Row row, String text) {
         Matcher parts = DATE_AND_OFFSET.matcher(text);
         if (!parts.matches()) {
-            throw row.wrong("'" + text + "' is not a valid time; write it like 2026-01-05T10:00:00+01:00");
+            throw row.wrong("'" + text + "' is not a valid time; write " + ISO_DATE);
         }
         try {
             LocalTime time = parts.group(2) == null
@@ -117,7 +123,7 @@ final class TimeColumn {
             return LocalDate.parse(parts.group(1)).toEpochSecond(time, offset) * 1_000_000
                     + time.get(ChronoField.MICRO_OF_SECOND);
         } catch (DateTimeException e) {
-            throw row.wrong("'" + text + "' is not a valid time");
+            throw row.wrong("'" + text + "' is not a valid time; write " + ISO_DATE);
         }
     }
 

@@ -96,7 +96,11 @@ class TraceChurnTest {
     @CsvSource({
         "'hello', 'trace.csv:1: a trace of sessions begins with the header'",
         "'node,up_s,down_s\na,5,4\n', 'trace.csv:2:1: a session ends before it begins'",
-        "'node,up_s,down_s\na,0,5\na,x,9\n', 'trace.csv:3:1: ''x'' is not a length of time'",
+        "'node,up_s,down_s\na,0,5\na,x,9\n', 'trace.csv:3:1: ''x'' is not a valid time'",
+        "'node,up,down\na,3/1/2026 10:00,3/1/2026 11:00\n', 'a date in ISO 8601'",
+        "'node,up,down\na,03.01.2026,04.01.2026\n', 'a date in ISO 8601'",
+        "'node,up,down\na,3 Jan 2026,4 Jan 2026\n', 'a date in ISO 8601'",
+        "'node,up,down\na,2026-01-03,2026/01/04\n', 'a date in ISO 8601'",
         "'user,start_s,first_online,tz_hours\nu,0,2,1,5\n', 'trace.csv:2:1: a row must have user'"
     })
     void errorsNameTheirLine(String text, String message) throws IOException {

@@ -152,10 +152,20 @@ class TraceFormatsTest {
     }
 
     @Test
-    void twoSpellingsOfANameAreReported() throws IOException {
+    void caseAndRepeatedSpacesInNamesAreIgnored() throws IOException {
+        SessionTrace trace = read("node,up_s,down_s\nNew York,7,9\nRome,0,9\nNEW  YORK,0,5\n");
+        assertEquals(
+                List.of("New York", "Rome"),
+                trace.nodes().stream().map(SessionTrace.Node::name).toList());
+        assertArrayEquals(new long[] {0, 7_000_000}, trace.nodes().get(0).upMicros());
+        assertEquals(List.of(), trace.summary().understood().warnings());
+    }
+
+    @Test
+    void twoSpellingsThatAreOnlineAtOnceAreTwoNodes() throws IOException {
         assertEquals(
                 List.of("'Paris' and 'PARIS' are read as two nodes; spell them alike if they are one"),
-                read("node,up_s,down_s\nParis,0,5\nPARIS,7,9\n")
+                read("node,up_s,down_s\nParis,0,5\nPARIS,4,9\n")
                         .summary()
                         .understood()
                         .warnings());
