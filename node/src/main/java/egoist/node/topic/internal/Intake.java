@@ -3,6 +3,7 @@ package egoist.node.topic.internal;
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.TopicGap;
+import egoist.node.topic.internal.RetainedStore.Change;
 import egoist.node.topic.internal.message.Body;
 import egoist.node.topic.internal.message.DurableWire.Item;
 import egoist.node.topic.internal.message.DurableWire.Mark;
@@ -20,6 +21,17 @@ import java.util.function.Predicate;
 /**
  * Decides what subscribers get for a message, or for a loss: it applies the rules, updates the retained messages, and counts
  * what each topic has missed. Guarded by {@link Deliveries}.
+ *
+ * <p>A <em>retained</em> message stays the value of its topic, which later subscribers get too. One with an empty payload
+ * deletes the value. Its source <em>restates</em> it, that is, sends it again, for members that lack it. A restated message
+ * must therefore reach only the filters that have not had it. The subscriptions' <em>version</em>, which grows with each
+ * new filter, tells them apart. A value is <em>withdrawn</em> when its source is gone or no longer retains it.
+ *
+ * <p>A <em>will</em> is a message to be published when a client's connection fails. Other members hold a copy, and deliver
+ * it themselves if the client's node fails. Such a message is <em>presumed</em>, because its source has not sent it.
+ *
+ * <p>A source numbers the messages of each topic. A <em>gap</em> reports missed messages to subscribers, with their count
+ * if those numbers show it.
  */
 final class Intake {
     /** The memory for the last numbers of topics. The size of a gap on a forgotten topic is unknown. */
@@ -154,12 +166,12 @@ final class Intake {
 
     private void retain(Delivery message, boolean replayed, List<Delivery> items) {
         boolean expired = message.isExpired(clock);
-        long result = retained.put(expired ? message.emptied() : message, replayed);
+        Change result = retained.put(expired ? message.emptied() : message, replayed);
         offerReplacement(message);
-        if (result == RetainedStore.OUTDATED && !expired && message.entry.mark().getWill() == 0) {
+        if (result == Change.OUTDATED && !expired && message.entry.mark().getWill() == 0) {
             // Delivering it would leave the subscribers with another value than the node's.
             items.add(Delivery.ofGap(message.origin, message.topic(), 1, TopicGap.Reason.LOST));
-        } else if (result != RetainedStore.OUTDATED && result != RetainedStore.ANTICIPATED && !expired) {
+        } else if (result != Change.OUTDATED && result != Change.ANTICIPATED && !expired) {
             items.add(message);
         }
     }
@@ -190,16 +202,21 @@ final class Intake {
         offerReplacement(message);
         boolean expired = message.isExpired(clock);
         boolean replaces = store.stamp(message.topic()) != 0;
-        long seen = retained.put(expired ? message.emptied() : message, false);
-        if (seen >= RetainedStore.OUTDATED || expired) {
+        long withdrawnAt = store.withdrawnAt(message.topic());
+        Change change = retained.put(expired ? message.emptied() : message, false);
+        if (!change.isVisible() || expired) {
             return;
         }
-        long changedFor = replaces && seen < 0 ? Long.MAX_VALUE : retained.completeVersion(source.origin.member());
         Last last = numbers.get(new TopicKey(source, message.topic()));
-        if (seen == RetainedStore.CORRECTION) {
+        if (change == Change.CORRECTION) {
             subscriptions.addCorrection(message);
             return;
-        } else if (last != null && last.number >= message.entry.number()) {
+        }
+        long changedFor =
+                replaces && change == Change.NEW ? Long.MAX_VALUE : retained.completeVersion(source.origin.member());
+        // The filters up to this version have had the message, or a later one of its topic.
+        long seen = change == Change.RETURNED ? withdrawnAt : -1;
+        if (last != null && last.number >= message.entry.number()) {
             seen = Math.max(seen, last.version);
         } else if (last == null && message.entry.kind() == Body.Kind.RESTATED) {
             seen = Math.max(seen, forgottenVersion);

@@ -77,10 +77,10 @@ final class RetainedSources {
     }
 
     /** Stores a published or restated message, with the result of {@link RetainedStore#put}. */
-    long put(Delivery message, boolean replayed) {
+    RetainedStore.Change put(Delivery message, boolean replayed) {
         boolean complete = source(message.origin.member()).state == State.COMPLETE;
         return complete && message.entry.kind() != Body.Kind.MESSAGE
-                ? RetainedStore.NO_NEWS
+                ? RetainedStore.Change.NO_NEWS
                 : store.put(message, replayed);
     }
 

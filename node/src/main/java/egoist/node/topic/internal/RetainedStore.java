@@ -29,17 +29,25 @@ import org.jspecify.annotations.Nullable;
  * another source does not return. Not thread-safe.
  */
 final class RetainedStore {
-    /** The result of {@link #put} for a message that is known, or changes nothing that subscribers see. */
-    static final long NO_NEWS = Long.MAX_VALUE;
+    /** How a message compares with the stored one of its topic. */
+    enum Change {
+        /** It is the first of its topic, or follows its source's earlier one. */
+        NEW,
+        /** It was withdrawn, and its source retains it again. */
+        RETURNED,
+        /** Subscribers may have had it, but before the one that it replaces. */
+        CORRECTION,
+        /** It is known, or changes nothing that subscribers see. */
+        NO_NEWS,
+        /** It is a will that this node has already delivered for its source. */
+        ANTICIPATED,
+        /** It is older than the stored one. */
+        OUTDATED;
 
-    /** The result for a will that this node has already delivered for its source. */
-    static final long ANTICIPATED = NO_NEWS - 1;
-
-    /** The result for a message that is older than the stored one. */
-    static final long OUTDATED = NO_NEWS - 2;
-
-    /** The result for a message that subscribers may have had, but before the one that it replaces. */
-    static final long CORRECTION = -2;
+        boolean isVisible() {
+            return this == NEW || this == RETURNED || this == CORRECTION;
+        }
+    }
 
     /** The memory of a stored message apart from its topic, payload and attributes. */
     private static final int OVERHEAD_BYTES = 280;
@@ -115,40 +123,42 @@ final class RetainedStore {
      * Stores a message unless a newer one is known. A source's own later statement always holds.
      *
      * @param replayed whether later messages of the source may have come first
-     * @return the last {@link Subscriptions#version} at which subscribers could get this message, -1 if it is new, or one
-     *     of the constants
      */
-    long put(Delivery message, boolean replayed) {
+    Change put(Delivery message, boolean replayed) {
         Value old = find(message.topic(), message.origin.member());
         boolean invisible = message.payload().isEmpty() && (old == null || old.isTombstone());
-        long result = old == null ? -1 : compare(message, old, replayed);
+        Change result = old == null ? Change.NEW : compare(message, old, replayed);
         if (old == null) {
             add(message);
-        } else if (result == NO_NEWS || result == OUTDATED) {
+        } else if (result == Change.NO_NEWS || result == Change.OUTDATED) {
             return result;
         } else {
             exposed |= old.withdrawn < 0 && message.entry.stamp() < old.message.entry.stamp();
             replace(old, message, -1);
         }
         trim();
-        return invisible && result != ANTICIPATED ? NO_NEWS : result;
+        return invisible && result != Change.ANTICIPATED ? Change.NO_NEWS : result;
     }
 
-    private static long compare(Delivery message, Value old, boolean replayed) {
+    private static Change compare(Delivery message, Value old, boolean replayed) {
         Body.Entry entry = message.entry;
         Body.Entry known = old.message.entry;
         boolean sameSource = old.message.source().equals(message.source());
         if (sameSource && known.mark().getPresumed()) {
-            return anticipates(known.mark(), entry.mark()) && old.withdrawn < 0 ? ANTICIPATED : CORRECTION;
+            return anticipates(known.mark(), entry.mark()) && old.withdrawn < 0
+                    ? Change.ANTICIPATED
+                    : Change.CORRECTION;
         } else if (!sameSource) {
-            return old.withdrawn >= 0 || replaces(message, known.stamp(), old.message.source()) ? CORRECTION : OUTDATED;
+            return old.withdrawn >= 0 || replaces(message, known.stamp(), old.message.source())
+                    ? Change.CORRECTION
+                    : Change.OUTDATED;
         } else if (isSame(old, entry)) {
             old.confirmed = true;
-            return old.withdrawn < 0 ? NO_NEWS : old.withdrawn;
+            return old.withdrawn < 0 ? Change.NO_NEWS : Change.RETURNED;
         } else if (replayed && Revision.of(old.message).isAfter(Revision.of(message))) {
-            return known.isDurable() ? NO_NEWS : OUTDATED; // a durable one is replayed after this message
+            return known.isDurable() ? Change.NO_NEWS : Change.OUTDATED; // a durable one is replayed after this message
         }
-        return entry.stamp() >= known.stamp() ? -1 : CORRECTION;
+        return entry.stamp() >= known.stamp() ? Change.NEW : Change.CORRECTION;
     }
 
     /** Expiry and withdrawal empty a message. After a crash, its source may use its stamp and number again. */
@@ -374,6 +384,12 @@ final class RetainedStore {
     long stamp(String topic) {
         Value value = values.get(topic);
         return value == null ? 0 : value.message.entry.stamp();
+    }
+
+    /** Returns the {@link Subscriptions#version} at which the message of a topic was withdrawn, or -1. */
+    long withdrawnAt(String topic) {
+        Value value = values.get(topic);
+        return value == null ? -1 : value.withdrawn;
     }
 
     /** Returns each message that matches a filter once, after a gap for each source whose messages did not all fit. */
