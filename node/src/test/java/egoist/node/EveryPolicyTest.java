@@ -7,6 +7,8 @@ import egoist.protocol.PeerRecipe;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jgrapht.Graph;
@@ -41,9 +43,25 @@ class EveryPolicyTest {
                 overlay.member(number);
             }
             overlay.await("joining", Await.DEADLINE, () -> isConnected(overlay));
-            Thread.sleep(2000); // two epochs
-            overlay.crash(overlay.members().get(0));
-            overlay.await("healing", Await.DEADLINE, () -> isConnected(overlay));
+            // The first links are random, so they show nothing about the policy.
+            overlay.decisions.clear();
+            overlay.await(
+                    "deciding",
+                    Await.DEADLINE,
+                    () -> overlay.members().stream()
+                            .allMatch(node ->
+                                    overlay.decisions.getOrDefault(node.status().name(), 0) >= 2));
+            overlay.crash(Collections.max(
+                    overlay.members(),
+                    Comparator.comparingInt(node -> node.status().peer().inLinks().length)));
+            // A node stays ready with one link, and the others often stay connected without a repair.
+            overlay.await(
+                    "healing",
+                    Await.DEADLINE,
+                    () -> isConnected(overlay)
+                            && overlay.members().stream()
+                                    .allMatch(node ->
+                                            node.status().peer().wiring().size() >= 2));
             for (Node node : overlay.members()) {
                 assertEquals(policy, node.status().policy());
                 assertEquals("", node.policyWarning());

@@ -131,6 +131,9 @@ final class LocalOverlay implements AutoCloseable {
                 .with("path-probe", "2s");
     }
 
+    /** The number of decisions that the policy of each node has completed, by the node's name. */
+    final Map<String, Integer> decisions = new ConcurrentHashMap<>();
+
     private final Semaphore turns = Underlay.sharedTurns();
 
     private final Underlay underlay = new Underlay() {
@@ -239,9 +242,17 @@ final class LocalOverlay implements AutoCloseable {
      */
     Node start(NodeSettings settings, UnaryOperator<Environment> lens) throws IOException {
         String name = settings.credentials().identity().name();
-        NodeListener keep = event -> {
-            if (event.kind() != NodeEvent.Kind.IN_LINK_OPENED && event.kind() != NodeEvent.Kind.IN_LINK_CLOSED) {
-                log.add((System.nanoTime() - startNanos) / 1_000_000 + " " + name + " " + event);
+        NodeListener keep = new NodeListener() {
+            @Override
+            public void decided(long micros) {
+                decisions.merge(name, 1, Integer::sum);
+            }
+
+            @Override
+            public void happened(NodeEvent event) {
+                if (event.kind() != NodeEvent.Kind.IN_LINK_OPENED && event.kind() != NodeEvent.Kind.IN_LINK_CLOSED) {
+                    log.add((System.nanoTime() - startNanos) / 1_000_000 + " " + name + " " + event);
+                }
             }
         };
         Node node = Node.start(settings, keep, lens);
