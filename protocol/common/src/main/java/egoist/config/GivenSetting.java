@@ -25,6 +25,11 @@ public record GivenSetting(Source source, String path) {
                 Source.flag("axis " + axis.name(), value, axis.origin().source()), axis.key());
     }
 
+    /** Replaces a default by another, which still counts as a default. */
+    public static GivenSetting fitted(String path, String value) {
+        return new GivenSetting(Source.fitted(value), path);
+    }
+
     /** Creates an override from an environment variable. */
     public static GivenSetting environment(String variable, String path, String value) {
         return new GivenSetting(Source.environment(variable, value), path);

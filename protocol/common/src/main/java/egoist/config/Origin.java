@@ -25,7 +25,7 @@ public record Origin(Source source, int line, int column, int length) {
 
     /** Returns whether this is a default that was changed, because it would conflict with a given setting. */
     public boolean isFitted() {
-        return equals(Defaults.FITTED);
+        return isDefault() && source.name().equals(Defaults.FITTED.source().name());
     }
 
     public boolean isDefault() {

@@ -91,6 +91,10 @@ public final class Source {
         return new Source(Kind.DEFAULT, name, "", null, 0);
     }
 
+    static Source fitted(String value) {
+        return new Source(Kind.DEFAULT, Defaults.FITTED.source().name, value, null, 0);
+    }
+
     /** Creates the source for an environment variable. */
     public static Source environment(String variable, String value) {
         return new Source(Kind.ENVIRONMENT, "$" + variable, value, null, 0);

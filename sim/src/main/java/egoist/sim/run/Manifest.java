@@ -315,6 +315,8 @@ public final class Manifest {
                         new TreeMap<>(Map.of(
                                 "epochs",
                                 scenario.game().epochs(),
+                                RunPeriod.DURATION,
+                                scenario.timing().durationMicros() / 1e6,
                                 "measure_epochs",
                                 scenario.game().measureEpochs(),
                                 "speed_up",

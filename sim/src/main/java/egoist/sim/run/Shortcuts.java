@@ -16,6 +16,7 @@ import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.ScenarioReader;
 import egoist.sim.scenario.ScenarioRegistries;
 import egoist.sim.scenario.Sweep;
+import egoist.sim.scenario.internal.TimedFaults;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -220,23 +221,31 @@ final class Shortcuts {
         return estimated(fewer).map(anew -> new Choice(fewer, time(grid, left, Map.of())));
     }
 
-    /** Keeps the warm-up, and a quarter of the measured time. In a game, only its messages take that long. */
+    /** Keeps the warm-up and the faults, and a quarter of the time after them. In a game, only its messages take that long. */
     private Shortcut duration() {
         long micros = cells.stream()
                 .map(grid::scenario)
                 .filter(scenario -> scenario.simulated() || scenario.publishes())
-                .mapToLong(scenario -> asWritten(scenario, quarter(scenario.timing())))
+                .mapToLong(scenario -> asWritten(scenario, quarter(scenario)))
                 .max()
                 .orElse(0);
+        boolean faults = cells.stream()
+                .anyMatch(cell -> !TimedFaults.of(grid.scenario(cell)).isEmpty());
         return new Shortcut(
                 "duration",
                 Durations.text(micros),
-                "it measures a quarter of the time, and so misses rare and late events");
+                "it measures a quarter of the time" + (faults ? " after the last fault" : "")
+                        + ", and so misses rare and late events");
     }
 
-    private static long quarter(Scenario.Timing timing) {
-        long samples = (timing.durationMicros() - timing.warmupMicros()) / timing.sampleMicros();
-        return timing.warmupMicros() + Math.max(1, samples / 4) * timing.sampleMicros();
+    private static long quarter(Scenario scenario) {
+        Scenario.Timing timing = scenario.timing();
+        long kept = scenario.faults().stream()
+                .mapToLong(fault ->
+                        fault.untilMicros() < timing.durationMicros() ? fault.untilMicros() : fault.fromMicros())
+                .reduce(timing.warmupMicros(), Math::max);
+        long samples = (timing.durationMicros() - kept) / timing.sampleMicros();
+        return kept + Math.max(1, samples / 4) * timing.sampleMicros();
     }
 
     private static long asWritten(Scenario scenario, long micros) {

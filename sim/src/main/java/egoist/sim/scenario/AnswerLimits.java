@@ -4,6 +4,7 @@ import egoist.config.Axis;
 import egoist.config.Setting;
 import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.forwarding.Pieces;
+import egoist.protocol.parameter.Durations;
 import egoist.sim.application.propagation.Propagation;
 import egoist.sim.fault.Fault;
 import egoist.sim.fault.FaultModels;
@@ -12,6 +13,7 @@ import egoist.sim.result.internal.NoteKind;
 import egoist.sim.result.internal.Remedy;
 import egoist.sim.sweep.Point;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -24,7 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the swept settings and faults that have no effect, the peers that join too late, and the knowledge that forwarding rules have for free. */
+/** Finds the swept settings and faults that have no effect, the peers that join too late, the waits that are too short, and the knowledge that forwarding rules have for free. */
 final class AnswerLimits {
     /** The points that differ only along one axis, which has no effect there for the same reason. */
     private record Alike(Map<String, String> otherAxes, String reason) {}
@@ -41,13 +43,19 @@ final class AnswerLimits {
                             freeKnowledge(scenario),
                             unseenFaults(scenario).stream(),
                             lateJoins(scenario).stream(),
-                            shortTimeout(scenario).stream())
+                            faultsInWarmup(scenario).stream(),
+                            slowNetwork(scenario).stream())
                     .flatMap(notes -> notes)
                     .forEach(note -> pointsByNote
                             .computeIfAbsent(note, key -> new ArrayList<>())
                             .add(point.toString()));
         });
         pointsByNote.forEach((note, points) -> limits.add(note.atPoints(points)));
+        if (!new RunLengths(sweep).areFitted()) {
+            limits.add(NoteKind.DIFFERENT_RUNS
+                    .note("the default warm-up and duration cannot be fitted to all faults and points")
+                    .advising("give 'warmup' and 'duration' yourself"));
+        }
         for (Axis axis : sweep.base().axes()) {
             Map<Alike, List<Point>> alike = new LinkedHashMap<>();
             sweep.scenarios().forEach((point, scenario) -> {
@@ -102,12 +110,65 @@ final class AnswerLimits {
                 .advising(Remedy.set("join-over", scenario.speedUp().written(timing.warmupMicros() / 2))));
     }
 
+    /** Returns a note on the earliest fault that the warm-up hides. */
+    private static Optional<Note> faultsInWarmup(Scenario scenario) {
+        long warmup = scenario.simulated() ? scenario.timing().warmupMicros() : 0;
+        return scenario.faults().stream()
+                .filter(fault -> RunLengths.hides(warmup, fault.fromMicros(), fault.untilMicros()))
+                .min(Comparator.comparingLong(Fault::fromMicros))
+                .map(fault -> {
+                    String key = "faults[" + scenario.faults().indexOf(fault) + "]";
+                    String effect = fault.untilMicros() <= warmup
+                            ? " lies within the warm-up, so the means leave it out"
+                            : " begins during the warm-up, so the means leave out its start";
+                    return NoteKind.UNSEEN_FAULT
+                            .note(key + effect)
+                            .advising(Remedy.set("warmup", scenario.setting(key + ".from")));
+                });
+    }
+
+    /** Returns notes on the waits that end before the answers to pings arrive. */
+    private static List<Note> slowNetwork(Scenario scenario) {
+        List<Note> notes = new ArrayList<>();
+        long median = scenario.simulated() && !scenario.floods() ? RoundTrips.median(scenario) : 0;
+        if (median > scenario.protocol().micros("ping-timeout")) {
+            long timeout = longEnough(scenario);
+            long ping = scenario.protocol().micros("ping");
+            Remedy remedy = Remedy.set("protocol.ping-timeout", Durations.text(timeout));
+            notes.add(exceeded(median, "'protocol.ping-timeout', so most peers seem dead")
+                    .advising(
+                            ping > 0 && ping < timeout
+                                    ? remedy.and(
+                                            "protocol.ping", scenario.speedUp().written(2 * timeout))
+                                    : remedy));
+        } else {
+            shortTimeout(scenario).ifPresent(notes::add);
+        }
+        if (median > scenario.protocol().micros("boot-delay")) {
+            notes.add(exceeded(
+                            median,
+                            "'protocol.boot-delay', so even random links favour the near peers that answer first")
+                    .advising(Remedy.set("protocol.boot-delay", Durations.text(longEnough(scenario)))));
+        }
+        return notes;
+    }
+
+    private static Note exceeded(long medianMicros, String wait) {
+        return NoteKind.SHORT_TIMEOUT.note(
+                "the median round trip of ", (int) (medianMicros / 1000), " ms exceeds " + wait);
+    }
+
+    /** Returns twice the longest round trip, which allows for jitter, rounded up to whole seconds. */
+    private static long longEnough(Scenario scenario) {
+        return (2 * RoundTrips.longest(scenario) / 1_000_000 + 1) * 1_000_000;
+    }
+
     /** Returns a note if the default timeout has followed {@code ping} to below a round trip. */
     private static Optional<Note> shortTimeout(Scenario scenario) {
         boolean fitted = scenario.settings().stream()
                 .anyMatch(setting -> setting.path().equals("protocol.ping-timeout")
                         && setting.origin().isFitted());
-        long roundTrip = fitted && scenario.simulated() ? SpeedUpNotes.longestRoundTrip(scenario) : 0;
+        long roundTrip = fitted && scenario.simulated() ? RoundTrips.longest(scenario) : 0;
         if (roundTrip < scenario.protocol().micros("ping-timeout")) {
             return Optional.empty();
         }

@@ -53,6 +53,7 @@ public final class ScenarioReader {
     private final ScenarioRegistries registries;
     private final ConfigReader reader;
     private final ScenarioChecks checks;
+    private final boolean fitsLengths;
 
     /** Creates a reader with all built-in policies and models, and the programs that the user has allowed. */
     public ScenarioReader() {
@@ -69,7 +70,18 @@ public final class ScenarioReader {
      * @param programs loads the user's programs that a scenario names
      */
     public ScenarioReader(ScenarioRegistries registries, OwnPrograms programs) {
+        this(registries, programs, true);
+    }
+
+    /**
+     * Creates a reader for the scenario of stored results.
+     *
+     * @param fitsLengths whether the default warm-up and duration follow the faults and the other points of a sweep, which
+     *     they did not up to version 0.12
+     */
+    public ScenarioReader(ScenarioRegistries registries, OwnPrograms programs, boolean fitsLengths) {
         this.registries = registries;
+        this.fitsLengths = fitsLengths;
         Format format = ScenarioFormat.of(registries, programs);
         this.checks = new ScenarioChecks(registries);
         this.reader = new ConfigReader(format, checks);
@@ -151,7 +163,36 @@ public final class ScenarioReader {
         if (problems.isEmpty()) {
             new QuestionBlock(sweep).problems(over).forEach(problem -> problems.put(problem.text(), problem));
         }
-        return problems.isEmpty() ? Checked.of(sweep) : Checked.failed(List.copyOf(problems.values()));
+        if (!problems.isEmpty()) {
+            return Checked.failed(List.copyOf(problems.values()));
+        }
+        return Checked.of(fitsLengths ? withFittedLengths(sweep, file, source, over) : sweep);
+    }
+
+    /** Applies the {@link RunLengths}. If they exceed a limit at any point, the sweep stays and gets a note. */
+    private Sweep withFittedLengths(Sweep sweep, Path file, Source source, List<GivenSetting> over) {
+        RunLengths lengths = new RunLengths(sweep);
+        if (lengths.areFitted()) {
+            return sweep;
+        }
+        List<Axis> axes = sweep.base().axes();
+        Map<Point, Scenario> scenarios = new LinkedHashMap<>();
+        for (Map.Entry<Point, Scenario> each : sweep.scenarios().entrySet()) {
+            List<GivenSetting> given = at(each.getKey(), axes, over);
+            Scenario fitted = given.addAll(lengths.changes(each.getValue()))
+                    ? read(file, source, given, each.getKey(), axes).value()
+                    : each.getValue();
+            if (fitted == null) {
+                return sweep;
+            }
+            scenarios.put(each.getKey(), fitted);
+        }
+        List<GivenSetting> given = new ArrayList<>(over);
+        given.addAll(lengths.changes(sweep.base()));
+        Scenario base = axes.isEmpty()
+                ? scenarios.get(Point.NONE)
+                : base(file, source, given).value();
+        return new Sweep(base == null ? sweep.base() : base, scenarios);
     }
 
     /**

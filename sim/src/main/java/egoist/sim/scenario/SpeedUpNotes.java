@@ -3,19 +3,12 @@ package egoist.sim.scenario;
 import static egoist.sim.scenario.SpeedUpChecks.text;
 
 import egoist.config.Shape;
-import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.parameter.Parameters;
-import egoist.sim.network.Placement;
-import egoist.sim.random.SeedStreams;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /** Says on which clock a run with a {@code speed-up} reports, and warns of periods that come close to its delays. */
 final class SpeedUpNotes {
-    /** The longest round trip is sought among this many peers, to keep the check fast. */
-    private static final int PEERS = 200;
-
     /** Opening a link and flooding its announcement take about this many of the longest round trips. */
     private static final int ROUND_TRIPS_PER_CHANGE = 2;
 
@@ -32,7 +25,7 @@ final class SpeedUpNotes {
             return notes;
         }
         Parameters protocol = scenario.protocol();
-        long roundTrip = longestRoundTrip(scenario);
+        long roundTrip = RoundTrips.longest(scenario);
         String prefix = "speed-up " + factor + " shortens ";
         long linkPing = protocol.micros("link-ping");
         if (linkPing > 0 && linkPing <= roundTrip) {
@@ -66,24 +59,5 @@ final class SpeedUpNotes {
                         setting.path().matches("(groups\\.[^.]+\\.)?churn\\.model|faults\\[\\d+]\\.(from|until)")
                                 && !setting.origin().isDefault()
                                 && !setting.value().equals("none"));
-    }
-
-    static long longestRoundTrip(Scenario scenario) {
-        int peers = Math.min(PEERS, Collections.max(scenario.peers()));
-        SeedStreams seeds = new SeedStreams(scenario.seed());
-        long longest = 0;
-        for (int seed = 0; seed < Math.min(scenario.seeds(), 10); seed++) {
-            Placement placement = scenario.network().latency().place(peers, seeds.replication(seed));
-            for (int from = 0; from < peers; from++) {
-                for (int to = 0; to < from; to++) {
-                    int there = placement.oneWayMicros(from, to, 0);
-                    int back = placement.oneWayMicros(to, from, 0);
-                    if (there != PathAlgebra.NO_LINK && back != PathAlgebra.NO_LINK) {
-                        longest = Math.max(longest, (long) there + back);
-                    }
-                }
-            }
-        }
-        return longest;
     }
 }

@@ -82,6 +82,14 @@ class ShortcutsTest {
     }
 
     @Test
+    void aShorterRunKeepsAFaultAndTimeToRecover() {
+        String study =
+                "peers: 6, mode: protocol, seeds: 1, duration: 100d, faults: {fault: loss, from: 1d, until: 40d}";
+        String advice = advice(shortcuts(study, List.of(), ""));
+        assertTrue(advice.contains("--set duration=55d"), advice);
+    }
+
+    @Test
     void aSelectedPolicyIsNotReplaced() {
         String advice = advice(shortcuts("peers: 3000", List.of(), "policy=best-response"));
         assertFalse(advice.contains("policies[0]"), advice);

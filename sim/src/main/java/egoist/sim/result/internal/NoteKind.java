@@ -56,7 +56,7 @@ public enum NoteKind {
     // The scenario and the measurements
     NO_EFFECT,
     UNSEEN_FAULT,
-    /** A timeout that was fitted to a short period ends before some answers can arrive. */
+    /** A timeout, or the wait before the first links, ends before some answers can arrive. */
     SHORT_TIMEOUT,
     /** A forwarding rule knows of departures earlier than a real peer could. */
     FORESIGHT,
@@ -94,6 +94,7 @@ public enum NoteKind {
             SLOW_DECISION,
             RELAY_LIMIT,
             UNSEEN_FAULT,
+            SHORT_TIMEOUT,
             OVERLOAD,
             UNLISTED_MESH,
             NO_QUESTION);

@@ -11,6 +11,7 @@ import egoist.config.Checked;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.internal.ManifestPaths;
+import egoist.sim.report.results.internal.RunPeriod;
 import egoist.sim.result.internal.ResultFile;
 import egoist.sim.run.RunSpec;
 import egoist.sim.scenario.ScenarioReader;
@@ -73,7 +74,8 @@ public final class RecordedRun {
      * @throws UserError if an input file cannot be found
      */
     public Checked<Sweep> sweep(RunSpec spec, OwnPrograms programs, ScenarioRegistries registries) {
-        Checked<Sweep> sweep = new ScenarioReader(registries, programs)
+        boolean fitsLengths = manifest.path(RunPeriod.FIELD).findValue(RunPeriod.DURATION) != null;
+        Checked<Sweep> sweep = new ScenarioReader(registries, programs, fitsLengths)
                 .readSweep(
                         spec.file(),
                         spec.text(),

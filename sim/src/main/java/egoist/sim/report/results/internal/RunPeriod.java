@@ -12,10 +12,15 @@ import tools.jackson.databind.JsonNode;
  * @param start the time after which samples count
  * @param lastFault the last start or end of a fault, or 0
  * @param speedUp the factor by which the scenario's times are longer
+ * @param keepsWarmup whether a fault starts or ends during a {@link #longer} run at any point of the sweep, all of which share the advice
  */
-public record RunPeriod(boolean inGame, double start, double end, double lastFault, double speedUp) {
+public record RunPeriod(
+        boolean inGame, double start, double end, double lastFault, double speedUp, boolean keepsWarmup) {
     /** The manifest's field with {@code epochs}, {@code measure_epochs} and {@code speed_up} for each point. Results of 0.9 and earlier lack it. */
     public static final String FIELD = "timing";
+
+    /** The duration of a point in that field. Results of 0.12 and earlier lack it. */
+    public static final String DURATION = "duration_seconds";
 
     /**
      * Reads the period of a treatment.
@@ -32,19 +37,23 @@ public record RunPeriod(boolean inGame, double start, double end, double lastFau
             double start = afterWarmup
                     ? Math.rint(warmup / last.timeSeconds() * last.epoch())
                     : epochs - timing.path("measure_epochs").asInt(1);
-            return new RunPeriod(true, start, epochs, 0, 1);
+            return new RunPeriod(true, start, epochs, 0, 1, false);
         }
-        double lastFault = manifest.path("fault_seconds")
-                .path(point)
-                .valueStream()
-                .flatMap(fault -> Stream.of(fault.path("from"), fault.path("until")))
-                .mapToDouble(time -> time.asDouble(0))
-                .filter(time -> time <= last.timeSeconds())
-                .max()
-                .orElse(0);
+        JsonNode faults = manifest.path("fault_seconds");
+        double lastFault = lastChange(faults.path(point), last.timeSeconds());
         double speedUp =
                 timing.path("speed_up").asDouble(manifest.path("speed_up").asDouble(1));
-        return new RunPeriod(false, warmup, last.timeSeconds(), lastFault, speedUp);
+        boolean anyFault = faults.valueStream().anyMatch(there -> lastChange(there, 2 * last.timeSeconds()) > 0);
+        return new RunPeriod(false, warmup, last.timeSeconds(), lastFault, speedUp, anyFault);
+    }
+
+    private static double lastChange(JsonNode faults, double end) {
+        return faults.valueStream()
+                .flatMap(fault -> Stream.of(fault.path("from"), fault.path("until")))
+                .mapToDouble(time -> time.asDouble(0))
+                .filter(time -> time <= end)
+                .max()
+                .orElse(0);
     }
 
     double timeOf(Sample sample) {
@@ -63,7 +72,7 @@ public record RunPeriod(boolean inGame, double start, double end, double lastFau
         }
         long micros = 1000 * Math.round(1000 * end * speedUp);
         String duration = Durations.text(2 * micros);
-        return hasFault()
+        return keepsWarmup
                 ? Remedy.set("duration", duration)
                 : Remedy.set("warmup", Durations.text(micros)).and("duration", duration);
     }

@@ -14,7 +14,8 @@ import org.apache.commons.math3.stat.StatUtils;
  * @param measured the samples that its mean covers
  */
 public record Trend(ResultColumn figure, double change, Series measured, RunPeriod period) {
-    public static final Trend NONE = new Trend(ResultColumn.COST, 0, Series.NONE, new RunPeriod(false, 0, 0, 0, 1));
+    public static final Trend NONE =
+            new Trend(ResultColumn.COST, 0, Series.NONE, new RunPeriod(false, 0, 0, 0, 1, false));
 
     static final int MIN_BLOCKS = 3;
 

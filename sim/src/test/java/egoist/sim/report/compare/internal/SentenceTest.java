@@ -45,7 +45,7 @@ class SentenceTest {
                         ResultColumn.COST,
                         treatment.widerIsBetter() ? 400 : -400,
                         new Series(Map.of()),
-                        new RunPeriod(true, 39, 40, 0, 1))
+                        new RunPeriod(true, 39, 40, 0, 1, false))
                 : Trend.NONE;
         return new Candidate(
                 treatment,

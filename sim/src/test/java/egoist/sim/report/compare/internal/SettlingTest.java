@@ -158,4 +158,11 @@ class SettlingTest {
         assertEquals(NoteKind.UNSETTLED, notesThatMatter().get(0).kind());
         assertFalse(said(study, new Random(1), "{'from': 0, 'until': 630}").contains("settled"));
     }
+
+    @Test
+    void theAdviceKeepsTheWarmupForTheFaultOfAnotherPoint() throws IOException {
+        Study study = new Study("cost", false, 1, 20, 0.1, 0, time -> time < 0.3 ? 90 : 60);
+        String said = said(study, new Random(1), "], 'other': [{'from': 600}");
+        assertTrue(said.contains("; set 'duration: 96m'") && !said.contains("warmup"), said);
+    }
 }
