@@ -22,7 +22,8 @@ record BalancedLinks(WiringPolicy policy, int busyAt) implements ForwardingPolic
             "number of links at which a peer is avoided while there are others; 0 for 3.5 times the links that a"
                     + " peer opens, which is 10 at k = 6");
 
-    private WiringProblem withoutBusyPeers(WiringProblem problem) {
+    private WiringProblem withoutBusyPeers(WiringProblem given) {
+        WiringProblem problem = given.forLinks(linkUse());
         int limit = busyAt == 0 ? SoftLimit.byDegree(problem.degree()) : busyAt;
         return TwoWayLinks.withRoom(problem, SoftLimit.inDecision(problem, limit));
     }

@@ -26,7 +26,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the swept settings and faults that have no effect, the peers that join too late, the waits that are too short, and the knowledge that forwarding rules have for free. */
+/**
+ * Finds the swept settings and faults that have no effect, the peers that join too late, the waits that are too short, and the
+ * knowledge that forwarding rules have for free.
+ */
 final class AnswerLimits {
     /** The points that differ only along one axis, which has no effect there for the same reason. */
     private record Alike(Map<String, String> otherAxes, String reason) {}

@@ -118,7 +118,7 @@ class AdviceTest {
                 "UNSEEN_FAULT|peers: 5; mode: protocol; warmup: 1m; duration: 3m; "
                         + "faults: [{fault: slow, peers: 0-2, by: 1ms, from: 120s, until: 125s}]",
                 "UNSEEN_FAULT|peers: 5; mode: protocol; warmup: 3m; duration: 4m; faults: {fault: crash, peers: 0-1, from: 2m}",
-                "SHORT_TIMEOUT|peers: 5; mode: protocol; warmup: 1m; duration: 2m; network.latency: {model: euclidean, side: 900ms}",
+                "SHORT_TIMEOUT|peers: 5; mode: protocol; warmup: 1m; duration: 2m; network.latency: {model: euclidean, side: 2s}",
                 "SHORT_TIMEOUT|peers: 5; mode: protocol; speed-up: 5; warmup: 5m; duration: 10m; network.latency: {model: euclidean, side: 5s}",
                 "OVERLOAD|peers: 5; k: 2; warmup: 10s; duration: 13s; sample: 1s; "
                         + "messages: {repair: false, deadline: 1s, kbytes: 50, uplink-mbps: 1}; messages.classes.big.rate: 20; compare.by: big/messages-copies",

@@ -37,6 +37,7 @@ class LibraryDecisionsTest {
     static List<Arguments> policies() {
         List<Map<String, Object>> variants = List.of(
                 Map.of(),
+                Map.of("busy-at", 5),
                 Map.of("links", "both-ways"),
                 Map.of("links", "both-ways", "sample", 4),
                 Map.of("links", "both-ways", "most-links", 5),
