@@ -3,12 +3,11 @@
 # The hosts node1 to node3 each have an sshd and a home folder, and the fourth machine is the user's computer.
 # shellcheck disable=SC2154 # hosts.sh and network.sh set the variables
 
-# Prints the block of the guide's section that contains a text, without its prompts.
+# Prints the block of the guide that contains a text, without its prompts.
 guide_block() { # TEXT
   awk -v wanted="$1" '
-    /^##+ / { section = /on several machines/ }
-    section && /^```/ { if (code && index(text, wanted)) { printf "%s", text; exit } code = !code; text = ""; next }
-    { sub(/^each\$ /, ""); text = text $0 "\n" }' "${project}/sim/docs/large-studies.md" | grep . || echo false
+    /^```/ { if (code && index(text, wanted)) { printf "%s", text; exit } code = !code; text = ""; next }
+    { sub(/^each\$ /, ""); text = text $0 "\n" }' "${project}/sim/docs/testbed.md" | grep . || echo false
 }
 
 # Runs a command in a machine's home. Each command in a network namespace has its own mounts, so the real files are untouched.
