@@ -41,6 +41,6 @@ rows game exact 'policies: [best-response]' 500 1000
 rows game 'exact, two-way' 'policies: [best-response-both-ways]' 1000
 rows game sampled 'policies: [{policy: sampled-best-response, sample: 100, epsilon: 0}]' 1000
 rows game bounded 'policies: [bounded-best-response]' 1000 5000
-rows 'game, sampled paths' bounded 'policies: [bounded-best-response]' 10000 100000
+rows 'game, paths from only 100 peers' bounded 'policies: [bounded-best-response]' 10000 100000
 rows protocol exact "$protocol, policies: [best-response]" 500 1000
 rows 'protocol, partial views' bounded "$protocol, protocol: {view: partial}, policies: [bounded-best-response]" 1000 10000
