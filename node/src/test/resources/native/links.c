@@ -21,7 +21,7 @@
 #include <time.h>
 #include <unistd.h>
 
-enum { MAX_MACHINES = 16, MTU = 1500, IPV4_HEADER = 20, LAST_OF_DESTINATION = 19 };
+enum { MAX_MACHINES = 32, MTU = 1500, IPV4_HEADER = 20, LAST_OF_DESTINATION = 19 };
 /* With this many packets in flight, the program wakes once a millisecond instead of once a packet, which saves most of its CPU time. */
 enum { MANY_PACKETS = 32 };
 
