@@ -42,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The overlays that versions 0.4, 0.5 and 0.8 to 0.11 founded keep working. Samples are named by their commits. */
@@ -126,7 +127,7 @@ class StoredFleetTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"482cc6a0", "4d590983", "88cfc420", "ce2de9ff"})
+    @ValueSource(strings = {"482cc6a0", "4d590983", "88cfc420", "ce2de9ff", "cac20ae3"})
     void theStoreOfTheServerKeepsItsRetainedMessage(String commit) throws Exception {
         StoredNode.copy(commit, folder);
         try (Node server = start("server", address)) {
@@ -141,13 +142,16 @@ class StoredFleetTest {
         }
     }
 
-    @Test
-    void aThirdMachineJoinsWithAnUnusedToken() throws Exception {
-        StoredNode.copy("ce2de9ff", folder);
+    @ParameterizedTest
+    @CsvSource({"ce2de9ff, links: both-ways", "cac20ae3, redundancy: 0.02"})
+    void aThirdMachineJoinsWithAnUnusedToken(String commit, String option) throws Exception {
+        StoredNode.copy(commit, folder);
         String[] join = {"join", "--no-start", "--config=" + folder.resolve("spare/node.yaml")};
         try (InputStream token = Files.newInputStream(folder.resolve("spare.token"))) {
             assertEquals(0, TestCommands.commandLine(Map.of(), token, join).execute(join));
         }
+        assertTrue(
+                Files.readString(folder.resolve("spare/node.yaml")).contains(option), "the overlay keeps its policy");
         try (Node server = start("server", address);
                 Node spare = start("spare", Loopback.freeEndpoint())) {
             Await.until(

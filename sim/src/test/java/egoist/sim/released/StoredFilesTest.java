@@ -162,7 +162,11 @@ class StoredFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ce2de9ff/results-plain, close-random", "ce2de9ff/results-asked, k-closest"})
+    @CsvSource({
+        "ce2de9ff/results-plain, close-random",
+        "ce2de9ff/results-asked, k-closest",
+        "cac20ae3/results-plain, k-closest"
+    })
     void resultsWithTypedNotesAreComparedReportedAndPlotted(String sample, String policy) throws IOException {
         String stored = SAMPLES.resolve(sample).toString();
         assertTrue(egoist("compare", stored, "--against", policy).contains("best-response"));
