@@ -19,10 +19,10 @@ import egoist.sim.run.RunFolder;
 import egoist.sim.run.RunSpec;
 import egoist.sim.run.SweepRun;
 import egoist.sim.run.internal.CsvComparison;
-import egoist.sim.run.internal.FaultCorrections;
 import egoist.sim.run.internal.LivePlan;
 import egoist.sim.run.internal.LiveVerification;
 import egoist.sim.run.internal.RecordedRun;
+import egoist.sim.run.internal.ResultCorrections;
 import egoist.sim.scenario.ScenarioRegistries;
 import egoist.sim.scenario.Sweep;
 import egoist.sim.store.CellKeys;
@@ -181,7 +181,7 @@ final class VerifyCommand implements Callable<Integer> {
                 CsvComparison.of(directory, again, recorded.isOfThisBuild(), SampledOutages.areIn(before));
         differences.addAll(0, files.differences());
         if (!differences.isEmpty()) {
-            differences.addAll(0, recorded.isOfThisBuild() ? List.of() : FaultCorrections.of(before, sweep));
+            differences.addAll(0, recorded.isOfThisBuild() ? List.of() : ResultCorrections.of(before, sweep));
             differences.addAll(0, recorded.otherLostInputs(keys));
         }
         differences.addAll(0, recorded.changedInputs(keys));
