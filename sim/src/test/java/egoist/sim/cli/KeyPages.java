@@ -88,6 +88,10 @@ final class KeyPages {
                         key.defaultValue() + ", or [fitted](#defaults-that-follow-your-settings)",
                         key.meaning())
                 : key);
+        // Writing out this default changes the result, so the page must not offer it as a value.
+        keys.replaceAll(key -> key.name().equals("game.exact-up-to")
+                ? new KeyRow(key.name(), key.value(), "unset; sampled above " + key.defaultValue(), key.meaning())
+                : key);
         List<String> notes = new ArrayList<>();
         COPIES.forEach((copy, original) -> {
             List<KeyRow> copies =
