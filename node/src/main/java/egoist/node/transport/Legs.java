@@ -19,6 +19,7 @@ import egoist.node.transport.internal.member.Pairs;
 import egoist.node.transport.internal.member.ProbeKeys;
 import egoist.node.transport.internal.member.Sightings;
 import egoist.node.transport.internal.peer.OwnRecord;
+import egoist.node.transport.internal.probe.SentRates;
 import egoist.node.transport.internal.socket.HeldBackOutput;
 import egoist.node.transport.internal.socket.Sockets;
 import egoist.protocol.annotation.Internal;
@@ -93,6 +94,7 @@ public final class Legs {
      */
     private final InetSocketAddress ownPort;
 
+    private final SentRates sent;
     private final int tag;
     private final SecureRandom nonces = new SecureRandom();
     private final Semaphore largeBuffers = new Semaphore(LARGE_BUFFERS);
@@ -141,6 +143,7 @@ public final class Legs {
         this.reach = reach;
         this.calls = calls;
         this.context = context;
+        this.sent = new SentRates(context.clock()::nanos);
         this.datagrams = new DatagramPort(context);
         this.keys = keys;
         this.seen = new SeenNumbers(Duration.ofHours(1), context.clock()::nanos);
@@ -549,10 +552,14 @@ public final class Legs {
         return new ProbeRecord(type, self, nonces.nextLong(), about.high(), about.low()).encode(tag, key);
     }
 
+    SentRates sentRates() {
+        return sent;
+    }
+
     private OutputStream output(Socket plain, KnownNode to, Leg.Errand errand) throws IOException {
         Underlay underlay = context.settings().underlay();
         if (underlay == Underlay.REAL) {
-            return plain.getOutputStream();
+            return sent.counted(plain.getOutputStream(), to.id());
         }
         Endpoint self = context.directory().self().endpoint();
         return new HeldBackOutput(

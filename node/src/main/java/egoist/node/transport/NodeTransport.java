@@ -189,7 +189,7 @@ public class NodeTransport implements AutoCloseable {
         pinger.neverDial(healing::isAbsent);
         reaching.expectFailures(lost::isKnownToBeAway);
         this.messages = new MessageSender(context, direct, outbound, gate, snapshots, healing.schedule()::findContact);
-        this.meter = new BandwidthMeter(context, probes, delivery);
+        this.meter = new BandwidthMeter(context, probes, legs.sentRates(), delivery);
         this.roundTrips = new RoundTripExchange(context, outbound, pinger);
         this.probeSender = new ProbeSender(context, reach, probes, pinger, messages);
         this.letters = new LetterTransport(

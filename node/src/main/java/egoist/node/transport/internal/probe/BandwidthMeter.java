@@ -24,6 +24,7 @@ public final class BandwidthMeter implements AutoCloseable {
 
     private final LinkContext context;
     private final ProbeSocket socket;
+    private final SentRates sent;
     private final PeerInput delivery;
     private final boolean enabled;
     private final BandwidthTable table;
@@ -34,13 +35,17 @@ public final class BandwidthMeter implements AutoCloseable {
     /** The train that awaits its report. */
     private record Flight(int to, Train train, BlockingQueue<Integer> arrivalKbps) {}
 
-    public BandwidthMeter(LinkContext context, ProbeSocket socket, PeerInput delivery) {
+    public BandwidthMeter(LinkContext context, ProbeSocket socket, SentRates sent, PeerInput delivery) {
         this.context = context;
         this.socket = socket;
+        this.sent = sent;
         this.delivery = delivery;
         this.enabled = context.settings().peer().config().metric().probe() == Metric.Probe.CHIRP;
         this.table = new BandwidthTable(context.clock()::nanos, new Nonces()::next);
         this.sender = context.threads().standing("bandwidth probes", this::measureNext);
+        if (enabled) {
+            sent.enable();
+        }
     }
 
     public void start() {
@@ -88,6 +93,7 @@ public final class BandwidthMeter implements AutoCloseable {
         }
         KnownNode node = context.directory().record(path.member);
         BandwidthSearch search = table.search(path);
+        search.ownTraffic(node == null ? 0 : sent.kbps(node.id()));
         packets = 0;
         while (node != null && !search.isDone()) {
             Integer kbps = send(path.member, node, new Train(context.clock().micros(), search.nextKbps()));

@@ -24,6 +24,8 @@ final class BandwidthSearch {
     private int overloadKbps;
     private int lineKbps;
     private int availableKbps;
+    private double capacityKbps;
+    private long ownKbps;
     private boolean complete;
 
     /** @param expectedKbps the {@link #lineKbps} of the previous measurement */
@@ -38,6 +40,14 @@ final class BandwidthSearch {
     /** Returns the number of packets in a measurement of a line whose rate is as expected. */
     static int usualPackets(int kbps) {
         return new Train(1, above(kbps)).packets() + new Train(1, kbps).packets();
+    }
+
+    /**
+     * Sets the rate at which this node was sending on the path before the first train. Its TCP yields to a train in the
+     * machine's own queue, so the trains alone can find a full line free.
+     */
+    void ownTraffic(long kbps) {
+        ownKbps = kbps;
     }
 
     boolean isDone() {
@@ -75,8 +85,8 @@ final class BandwidthSearch {
         if (stretch >= firstStretch) {
             return kbps; // the traffic has changed between the trains
         }
-        double capacity = (overloadKbps - lineKbps) / (firstStretch - stretch);
-        return (int) Math.ceil(Math.max(MIN_SHARE * kbps, lineKbps - (stretch - 1) * capacity));
+        capacityKbps = (overloadKbps - lineKbps) / (firstStretch - stretch);
+        return (int) Math.ceil(Math.max(MIN_SHARE * kbps, lineKbps - (stretch - 1) * capacityKbps));
     }
 
     /** Returns the rate that the path has carried, or 0 if no train has passed. */
@@ -86,6 +96,7 @@ final class BandwidthSearch {
 
     /** Returns the estimate, or 0 if no train has passed. */
     int availableKbps() {
-        return availableKbps;
+        double unused = Math.max(lineKbps, capacityKbps) - ownKbps;
+        return (int) Math.min(availableKbps, Math.ceil(Math.max(MIN_SHARE * lineKbps, unused)));
     }
 }

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.fail;
 import egoist.node.identity.GlobalId;
 import egoist.node.transport.internal.frame.ProbeRecord;
 import egoist.protocol.message.Chirp;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -101,5 +103,31 @@ class BandwidthSearchTest {
         assertEquals(
                 List.of(startMicros), reports.stream().map(Chirp::sentMicros).toList());
         assertEquals(kbps, reports.get(0).estimateKbps(), 0.45 * kbps);
+    }
+
+    /** The trains meet the share {@code competing} of the line. The rest of the node's own traffic yields to them. */
+    @ParameterizedTest
+    @CsvSource({"1, 0, 0.1", "0.5, 0, 0.5", "0.5, 0.5, 0.5", "0, 0, 1"})
+    void ownTrafficIsSubtractedOnceWhetherOrNotItYields(double own, double competing, double free) throws IOException {
+        int payloadKbps = 19_200;
+        long[] now = {0};
+        GlobalId member = new GlobalId(3, 4);
+        SentRates sent = new SentRates(() -> now[0]);
+        sent.enable();
+        try (OutputStream out = sent.counted(OutputStream.nullOutputStream(), member)) {
+            for (; now[0] < 5_500_000_000L; now[0] += 8_000_000) {
+                out.write(new byte[(int) (own * payloadKbps)]);
+            }
+        }
+        ModelLine line = new ModelLine(20_000, 1);
+        line.otherShare = competing;
+        BandwidthSearch search = new BandwidthSearch(payloadKbps);
+        search.ownTraffic(sent.kbps(member));
+        line.run(search);
+        assertEquals(free, (double) search.availableKbps() / payloadKbps, 0.25 * free);
+
+        assertEquals(0, sent.kbps(new GlobalId(5, 6)));
+        now[0] += 4_000_000_000L;
+        assertEquals(0, sent.kbps(member));
     }
 }
