@@ -173,7 +173,7 @@ final class NodeWorld {
         Node(int id, Environment world) {
             this.id = id;
             this.world = world;
-            this.spreader = new Spreader(id, peers.now(), rule, SpreadLimits.DEFAULT, this, id);
+            this.spreader = new Spreader(id, peers.now(), nowMicros(), rule, SpreadLimits.DEFAULT, this, id);
         }
 
         boolean runs() {

@@ -39,6 +39,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,8 +64,8 @@ final class BadPeer implements AutoCloseable {
         this.target = target;
         NodeSettings settings =
                 NodeSettings.of(overlay, own, Path.of("target"), credentials, PeerRecipe.bestResponse(2));
-        NodeRecords verifier = new NodeRecords(credentials, overlay);
-        KnownNode self = verifier.own(keys.publicKey(), own, false, clock.startMicros());
+        NodeRecords verifier = new NodeRecords(credentials, overlay, null);
+        KnownNode self = verifier.own(keys.publicKey(), List.of(own), false, clock.startMicros());
         NodeCounters counters = new NodeCounters();
         NodeThreads threads = new NodeThreads("bad peer", counters, event -> {});
         this.context = new LinkContext(
@@ -89,7 +90,8 @@ final class BadPeer implements AutoCloseable {
         KnownNode self = context.directory().self();
         context.verifier().carries(streams);
         context.directory()
-                .renew(context.verifier().own(keys.publicKey(), self.endpoint(), false, self.issuedMicros() + 1));
+                .renew(context.verifier()
+                        .own(keys.publicKey(), List.of(self.endpoint()), false, self.issuedMicros() + 1));
         return this;
     }
 
@@ -112,7 +114,8 @@ final class BadPeer implements AutoCloseable {
         plain.setSoTimeout(Await.DEADLINE_MILLIS);
         Sockets.Secured secured = Sockets.secure(plain, context.tls(), true);
         socket = secured;
-        Handshake.Other other = new Handshake(context, secured.tls(), true).perform();
+        Handshake.Other other =
+                new Handshake(context, secured.tls(), true, false, expired -> Optional.empty()).perform(null);
         context.directory().accept(other.node());
         return this;
     }

@@ -110,7 +110,7 @@ public final class CallRig {
                             .toByteString())
                     .build();
             return new KnownNode(
-                    id, new byte[32], probeKey, "n" + id.high(), new Endpoint(host, 1), issued, false, signed);
+                    id, new byte[32], probeKey, "n" + id.high(), List.of(new Endpoint(host, 1)), issued, false, signed);
         }
 
         public KnownNode self() {

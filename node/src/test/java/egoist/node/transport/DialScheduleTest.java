@@ -76,7 +76,7 @@ class DialScheduleTest {
                 new byte[32],
                 new byte[] {(byte) incarnation},
                 "n" + number,
-                address(port),
+                List.of(address(port)),
                 incarnation,
                 roster,
                 SignedRecord.getDefaultInstance());

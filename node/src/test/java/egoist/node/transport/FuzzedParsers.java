@@ -79,7 +79,7 @@ public final class FuzzedParsers {
         try {
             Identity identity = Identity.selfSigned("fuzzed", OVERLAY);
             OverlayKeys key = OverlayKeys.of("a key for a fuzzer");
-            return new NodeRecords(Credentials.sharedKey(identity, key, DenyList.empty()), OVERLAY);
+            return new NodeRecords(Credentials.sharedKey(identity, key, DenyList.empty()), OVERLAY, null);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }

@@ -298,7 +298,7 @@ class HostileMembersTest {
             List<KnownNode> copies = LongStream.range(0, 10)
                     .mapToObj(i -> flooder.context
                             .verifier()
-                            .own(self.probeKey(), self.endpoint(), false, self.issuedMicros() + i))
+                            .own(self.probeKey(), List.of(self.endpoint()), false, self.issuedMicros() + i))
                     .toList();
             try {
                 for (int i = 0; i < 30; i++) {

@@ -92,13 +92,14 @@ class ForwardingRulesTest {
     @Test
     void theMeshIsSymmetricStableAndWithinTheBoundsOfGossipSub() {
         Overlay overlay = overlay(25, 1, 1);
-        FixedOverlay gossip = new FixedOverlay(rule("gossip"), overlay, 5);
+        FixedOverlay gossip = new FixedOverlay(rule("gossip"), Topology.of(overlay), 5);
         int[][] mesh = new int[PEERS][];
         Arrays.setAll(
                 mesh,
-                peer -> sorted(gossip.forward(peer, PEERS, NO_SENDER, 100, 1).push()));
+                peer -> sorted(gossip.forward(peer, gossip.partners(peer), PEERS, NO_SENDER, 100, 1, null)
+                        .push()));
         for (int peer = 0; peer < PEERS; peer++) {
-            Forwarding other = gossip.forward(peer, PEERS, NO_SENDER, 5_000, 2);
+            Forwarding other = gossip.forward(peer, gossip.partners(peer), PEERS, NO_SENDER, 5_000, 2, null);
             assertArrayEquals(mesh[peer], sorted(other.push()));
             assertEquals(overlay.degree(peer), other.push().length + other.notice().length);
             assertTrue(mesh[peer].length >= 6 && mesh[peer].length <= 12, "degree " + mesh[peer].length);
@@ -106,7 +107,11 @@ class ForwardingRulesTest {
                 assertTrue(Arrays.binarySearch(mesh[partner], peer) >= 0);
             }
         }
-        assertEquals(overlay.degree(3), gossip.forward(3, 3, NO_SENDER, 100, 1).push().length);
+        assertEquals(
+                overlay.degree(3),
+                gossip.forward(3, gossip.partners(3), 3, NO_SENDER, 100, 1, null)
+                        .push()
+                        .length);
     }
 
     private static int[] sorted(int[] ids) {

@@ -3,7 +3,6 @@ package egoist.sim.application;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * Selects the ordered pairs of peers to measure: all pairs of a small overlay, an evenly spaced sample of a large one.
@@ -21,14 +20,9 @@ final class Pairs {
     record Source(int from, int[] to) {}
 
     /**
-     * Selects the pairs of peers to measure, at most about {@value #MAX_PAIRS}. The number of source peers is about
-     * equal to the number of targets per source.
+     * Selects at most about {@value #MAX_PAIRS} pairs among the peers with the given ids, which must be ascending. The number
+     * of sources is about equal to the number of targets per source.
      */
-    static List<Source> of(int peers) {
-        return among(IntStream.range(0, peers).toArray());
-    }
-
-    /** Selects pairs among the peers with the given ids, which must be ascending. */
     static List<Source> among(int[] ids) {
         int peers = ids.length;
         int side = Math.min(peers, (int) Math.sqrt(MAX_PAIRS) + 1);

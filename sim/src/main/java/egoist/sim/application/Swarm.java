@@ -75,15 +75,7 @@ final class Swarm {
      *
      * @param links the overlay with bandwidths in kbit/s; a link with zero bandwidth carries nothing
      * @param chunks number of chunks per file, at least 1
-     * @param fileKbit size of each file in kbit
-     */
-    static double[][] finishedSeconds(Overlay links, int chunks, double fileKbit) {
-        return finishedSeconds(links, chunks, fileKbit, new BitSet());
-    }
-
-    /**
-     * Returns the time in seconds at which each peer has each other peer's whole file, if the peers in {@code silent}
-     * send only the chunks of their own file.
+     * @param silent the peers that send only the chunks of their own file
      */
     static double[][] finishedSeconds(Overlay links, int chunks, double fileKbit, BitSet silent) {
         Swarm swarm = new Swarm(links, chunks, fileKbit, silent);

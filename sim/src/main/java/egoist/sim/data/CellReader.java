@@ -401,11 +401,6 @@ final class CellReader implements Closeable {
         return new String(characters, from, to - from);
     }
 
-    /** Returns the position of the cell in its row, from 0. */
-    int index() {
-        return index;
-    }
-
     /** Returns the line on which the cell starts, from 1. */
     int line() {
         return cellLine;

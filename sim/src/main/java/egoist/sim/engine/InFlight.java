@@ -91,10 +91,6 @@ final class InFlight {
     private int firstIdle;
     private int idleCount;
 
-    InFlight(int peers) {
-        this(peers, false);
-    }
-
     /**
      * @param quick whether to allocate the per-flood arrays that the fast path needs
      */

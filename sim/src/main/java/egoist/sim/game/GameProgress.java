@@ -54,11 +54,6 @@ public record GameProgress(
         this(epochs, planned, mayRest, turns, players, before, games, false, 0, 0);
     }
 
-    /** Creates the progress of a run that consists of a single game. */
-    GameProgress(int epochs, int planned, boolean mayRest, int turns, int players) {
-        this(epochs, planned, mayRest, turns, players, 0, 1);
-    }
-
     /** Returns a copy that also says how many games the run has and how many of them are finished. */
     public GameProgress among(int gamesBefore, int gamesInAll) {
         return new GameProgress(

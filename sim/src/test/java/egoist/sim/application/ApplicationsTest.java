@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -155,7 +156,7 @@ class ApplicationsTest {
 
     @Test
     void largeOverlaysAreMeasuredOnASampleOfPairs() {
-        List<Pairs.Source> sources = Pairs.of(1_000);
+        List<Pairs.Source> sources = Pairs.among(IntStream.range(0, 1_000).toArray());
         int pairs = sources.stream().mapToInt(source -> source.to().length).sum();
         assertTrue(pairs > 2_000 && pairs <= 2_700, pairs + " pairs");
         assertTrue(sources.stream()
@@ -163,6 +164,8 @@ class ApplicationsTest {
                         == Arrays.stream(source.to()).distinct().count()));
         assertEquals(
                 50 * 49,
-                Pairs.of(50).stream().mapToInt(source -> source.to().length).sum());
+                Pairs.among(IntStream.range(0, 50).toArray()).stream()
+                        .mapToInt(source -> source.to().length)
+                        .sum());
     }
 }

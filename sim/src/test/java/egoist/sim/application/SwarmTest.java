@@ -7,6 +7,7 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.OverlayGraphView;
 import egoist.protocol.overlay.ShortestPaths;
+import java.util.BitSet;
 import java.util.SplittableRandom;
 import org.jgrapht.alg.flow.PushRelabelMFImpl;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ class SwarmTest {
         Overlay links = new Overlay(2, 1);
         links.add(0, 1, 8_000);
         links.add(1, 0, 4_000);
-        double[][] finished = Swarm.finishedSeconds(links, 10, FILE_KBIT);
+        double[][] finished = Swarm.finishedSeconds(links, 10, FILE_KBIT, new BitSet());
         assertEquals(1, finished[1][0], 1e-9);
         assertEquals(2, finished[0][1], 1e-9);
     }
@@ -39,7 +40,7 @@ class SwarmTest {
         Overlay links = new Overlay(3, 2);
         bothWays(links, 0, 1, 8_000);
         bothWays(links, 1, 2, 8_000);
-        double[][] finished = Swarm.finishedSeconds(links, 20, FILE_KBIT);
+        double[][] finished = Swarm.finishedSeconds(links, 20, FILE_KBIT, new BitSet());
         double last = Math.max(finished[2][0], finished[2][1]);
         assertTrue(last >= 2 && last <= 2 + 2.0 / 20, "two files over one link took " + last + " s");
     }
@@ -48,7 +49,7 @@ class SwarmTest {
     void anUnreachablePeerNeverGetsTheFile() {
         Overlay links = new Overlay(3, 2);
         bothWays(links, 0, 1, 8_000);
-        double[][] finished = Swarm.finishedSeconds(links, 4, FILE_KBIT);
+        double[][] finished = Swarm.finishedSeconds(links, 4, FILE_KBIT, new BitSet());
         assertEquals(1, finished[1][0], 1e-9);
         assertEquals(Double.POSITIVE_INFINITY, finished[2][0]);
         assertEquals(Double.POSITIVE_INFINITY, finished[0][2]);
@@ -70,7 +71,7 @@ class SwarmTest {
                 bothWays(links, peer, other, 500 + random.nextInt(20_000));
             }
         }
-        double[][] finished = Swarm.finishedSeconds(links, 8, FILE_KBIT);
+        double[][] finished = Swarm.finishedSeconds(links, 8, FILE_KBIT, new BitSet());
         PushRelabelMFImpl<Integer, Integer> flow =
                 new PushRelabelMFImpl<>(new OverlayGraphView(links, ShortestPaths.NOBODY));
         for (int peer = 0; peer < peers; peer++) {

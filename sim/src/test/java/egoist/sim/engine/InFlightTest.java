@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class InFlightTest {
-    private final InFlight inFlight = new InFlight(200);
+    private final InFlight inFlight = new InFlight(200, false);
     private long now;
 
     @Test

@@ -328,10 +328,6 @@ public final class CircuitEnd {
         return inUse;
     }
 
-    boolean isClosed() {
-        return closed;
-    }
-
     boolean hasSentLast() {
         return lastSent;
     }

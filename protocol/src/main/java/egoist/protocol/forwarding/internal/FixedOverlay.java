@@ -5,7 +5,6 @@ import egoist.protocol.forwarding.ForwardingProblem;
 import egoist.protocol.forwarding.ForwardingRule;
 import egoist.protocol.forwarding.Piece;
 import egoist.protocol.forwarding.Topology;
-import egoist.protocol.overlay.Overlay;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.function.IntUnaryOperator;
@@ -22,13 +21,9 @@ public final class FixedOverlay {
     public record Partners(int[] ids, int[] costs, boolean[] mesh) {}
 
     /**
-     * @param links the links that carry traffic, with their delays in microseconds
+     * @param topology the links that carry traffic, with their delays in microseconds
      * @param seed determines the mesh
      */
-    public FixedOverlay(ForwardingRule rule, Overlay links, long seed) {
-        this(rule, Topology.of(links), seed);
-    }
-
     public FixedOverlay(ForwardingRule rule, Topology topology, long seed) {
         this.rule = rule;
         this.seed = seed;
@@ -78,16 +73,11 @@ public final class FixedOverlay {
     }
 
     /**
-     * Returns what a peer does with a message.
+     * Returns what a peer with the given partners does with a message, or with a piece of it.
      *
      * @param sender the peer from which the message arrived, or {@link ForwardingProblem#NO_SENDER}
      * @param messageSeed a number that differs for each message
      */
-    public Forwarding forward(int self, int source, int sender, int bytes, long messageSeed) {
-        return forward(self, partners(self), source, sender, bytes, messageSeed, null);
-    }
-
-    /** Returns what a peer with the given partners does with a message, or with a piece of it. */
     public Forwarding forward(
             int self, Partners partners, int source, int sender, int bytes, long messageSeed, @Nullable Piece piece) {
         long index = piece == null ? 0 : piece.index();

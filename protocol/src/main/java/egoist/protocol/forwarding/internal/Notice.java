@@ -27,9 +27,4 @@ public record Notice(int source, long incarnation, long start, long next, long[]
             throw new IllegalArgumentException("invalid notice about source " + source);
         }
     }
-
-    /** Creates the notice of a peer that has skipped nothing as unwanted. */
-    public Notice(int source, long incarnation, long start, long next, long[] held) {
-        this(source, incarnation, start, next, held, 0);
-    }
 }

@@ -66,10 +66,6 @@ public sealed interface Packet {
             EXPIRED
         }
 
-        public Marker(Batch batch, long ageMicros) {
-            this(batch, ageMicros, Kind.REFUSAL);
-        }
-
         public Marker {
             require(Batch.inRange(ageMicros), "marker");
         }

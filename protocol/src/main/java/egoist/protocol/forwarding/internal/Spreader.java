@@ -30,17 +30,6 @@ public final class Spreader {
     /** The partners, until the first message makes it necessary to keep state for each. */
     private @Nullable PartnerSet dormant = PartnerSet.NONE;
 
-    /** Creates the spreader of a peer that starts now. */
-    public Spreader(
-            int self,
-            long incarnation,
-            ForwardingRule rule,
-            SpreadLimits limits,
-            SpreadEnvironment environment,
-            long seed) {
-        this(self, incarnation, environment.nowMicros(), rule, limits, environment, seed);
-    }
-
     /**
      * Creates a spreader.
      *

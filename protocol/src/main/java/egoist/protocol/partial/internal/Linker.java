@@ -97,8 +97,6 @@ final class Linker {
             }
         }
         if (added + dropped > 0) {
-            self.rewirings++;
-            self.linksChanged += added;
             settle();
         }
     }
@@ -118,8 +116,6 @@ final class Linker {
         if ((table.has(worst, DONATED) && !additional) || table.count(OPEN) >= self.config.degree()) {
             table.set(worst, REPLACED);
         }
-        self.rewirings++;
-        self.linksChanged++;
         donating = true;
         open(peer, true, height);
     }
@@ -201,7 +197,6 @@ final class Linker {
         view.remove(table.peer(row));
         nearest.remove(table.peer(row));
         if (table.has(row, OPEN)) {
-            self.linksLost++;
             report(OverlayEvent.Kind.CLOSE, row, Cause.TIMEOUT);
         }
         boolean needed = !self.talks && !table.has(row, REPLACED);
@@ -253,7 +248,6 @@ final class Linker {
         table.heard(row);
         table.setHeight(row, accept.digest());
         measured(row, self.costSince(askedMicros(row)));
-        self.linksOpened++;
 
         report(OverlayEvent.Kind.OPEN, row, table.has(row, DONATED) ? Cause.RING : Cause.CHOICE);
         settle();
@@ -263,7 +257,6 @@ final class Linker {
     void onNack(int from) {
         int row = table.find(from);
         if (table.has(row, OPENING)) {
-            self.refusals++;
             report(OverlayEvent.Kind.REFUSE, row, Cause.LIMIT);
             lose(row);
         }

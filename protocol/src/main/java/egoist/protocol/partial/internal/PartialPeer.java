@@ -3,7 +3,6 @@ package egoist.protocol.partial.internal;
 import egoist.protocol.Environment;
 import egoist.protocol.OverlayPeer;
 import egoist.protocol.PeerConfig;
-import egoist.protocol.PeerStatus;
 import egoist.protocol.Timer;
 import egoist.protocol.error.internal.RefusalException;
 import egoist.protocol.message.KeepAlive;
@@ -379,10 +378,6 @@ public final class PartialPeer implements OverlayPeer {
         return table.prefetch(withHeights) + (self.budget == null ? 0 : self.budget.probes() + self.now());
     }
 
-    public int id() {
-        return self.id;
-    }
-
     /** Returns the open out-links, with the donated one marked. */
     @Override
     public Wiring wiring() {
@@ -418,10 +413,5 @@ public final class PartialPeer implements OverlayPeer {
     public int linkCost(int to) {
         int row = table.find(to);
         return row < 0 ? -1 : table.cost(row);
-    }
-
-    /** Returns the event counts since the peer started. Surveys count as pings. */
-    public PeerStatus.Counts counts() {
-        return self.counts();
     }
 }

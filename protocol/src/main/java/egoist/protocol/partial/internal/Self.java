@@ -2,7 +2,6 @@ package egoist.protocol.partial.internal;
 
 import egoist.protocol.Environment;
 import egoist.protocol.PeerConfig;
-import egoist.protocol.PeerStatus;
 import egoist.protocol.message.Message;
 import egoist.protocol.metric.LinkSample;
 import egoist.protocol.policy.WiringPolicy;
@@ -38,11 +37,6 @@ final class Self {
 
     long surveysSent;
     long surveysLost;
-    long rewirings;
-    long linksChanged;
-    long linksOpened;
-    long linksLost;
-    long refusals;
     long joins;
 
     Self(int id, PeerConfig config, Environment environment, RandomGenerator random, PartnerTable table) {
@@ -98,23 +92,5 @@ final class Self {
         return cost < 0
                 ? sample
                 : cost + (int) Math.round((sample - cost) * config.probing().smoothing());
-    }
-
-    PeerStatus.Counts counts() {
-        return new PeerStatus.Counts(
-                0,
-                0,
-                0,
-                0,
-                0,
-                surveysSent,
-                surveysLost,
-                0,
-                rewirings,
-                linksChanged,
-                linksOpened,
-                linksLost,
-                refusals,
-                joins);
     }
 }

@@ -284,7 +284,7 @@ final class SpreadWorld {
 
         Member(int id) {
             this.id = id;
-            this.spreader = new Spreader(id, now, rule, limits, this, random.nextLong());
+            this.spreader = new Spreader(id, now, nowMicros(), rule, limits, this, random.nextLong());
         }
 
         /** Replaces its filters. The other peers learn of that when the world is next rewired. */

@@ -117,7 +117,7 @@ class SpreaderChaosTest {
         long claimed = random.nextBoolean() ? incarnation : incarnation + random.nextInt(-5, 5);
         long first = random.nextLong(1L << random.nextInt(12));
         long end = first + 1 + random.nextLong(1L << random.nextInt(59));
-        Notice notice = new Notice(source, claimed, 0, random.nextBoolean() ? end : first, new long[] {first, end});
+        Notice notice = new Notice(source, claimed, 0, random.nextBoolean() ? end : first, new long[] {first, end}, 0);
         return switch (random.nextInt(5)) {
             case 3 -> new Packet.Graft(source, claimed, random.nextBoolean());
             case 4 -> new Packet.Miss(source, claimed, first, random.nextInt(-1, 10), random.nextInt(40));

@@ -305,7 +305,7 @@ class SpreaderTest {
     }
 
     private static WeakReference<Object> receiveClaim(SpreadWorld world, long incarnation) {
-        Notice notice = new Notice(8, incarnation, 0, 1, new long[] {0, 1});
+        Notice notice = new Notice(8, incarnation, 0, 1, new long[] {0, 1}, 0);
         world.members[0].spreader.receive(1, new Packet.Notices(1, 0, 1, 0, 0, false, List.of(notice)));
         world.members[0].spreader.receive(1, new Packet.Offer(8, incarnation, 0, 1));
         return new WeakReference<>(notice);
@@ -321,13 +321,13 @@ class SpreaderTest {
         publish(world, 0, 2, 100, SECOND);
         Spreader victim = world.members[5].spreader;
         Batch second = new Batch(0, incarnation, 1, 1, 100, incarnation + SECOND, incarnation, null);
-        victim.receive(liar, new Packet.Marker(second, 1_000 * SECOND));
+        victim.receive(liar, new Packet.Marker(second, 1_000 * SECOND, Packet.Marker.Kind.REFUSAL));
         world.sides[5] = 0;
         for (int round = 1; round <= 30; round++) {
             long[] everything = {0, 1L << 50};
             List<Notice> lies = List.of(
-                    new Notice(0, incarnation, 0, 1L << 50, everything),
-                    new Notice(0, incarnation + round, 0, 9, everything));
+                    new Notice(0, incarnation, 0, 1L << 50, everything, 0),
+                    new Notice(0, incarnation + round, 0, 9, everything, 0));
             victim.receive(liar, new Packet.Notices(round, 0, 1, 0, 0, false, lies));
             victim.receive(liar, new Packet.Offer(0, incarnation, round + 1, 1L << 50));
             publish(world, 0, 1, 100, SECOND);

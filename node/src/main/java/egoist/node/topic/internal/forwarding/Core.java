@@ -178,10 +178,6 @@ public final class Core implements SpreadEnvironment {
         return spreader.waitsForPartners(cut.bytes());
     }
 
-    long signed() {
-        return signed;
-    }
-
     private void register(Batch batch) {
         GlobalId source = FrameEncoder.seal(batch).source();
         if (!source.equals(sources.getOrDefault(batch.source(), source))) {

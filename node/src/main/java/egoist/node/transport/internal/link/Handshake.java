@@ -58,10 +58,6 @@ public final class Handshake {
     private final HelloClocks clocks;
     private final Function<X509Certificate, Optional<X509Certificate>> successors;
 
-    public Handshake(LinkContext context, SSLSocket socket, boolean dialled) {
-        this(context, socket, dialled, false, expired -> Optional.empty());
-    }
-
     /**
      * Creates one end of a handshake.
      *
@@ -125,11 +121,6 @@ public final class Handshake {
             return id;
         }
 
-        /** Returns the other end's name, or an empty string if it sent none. */
-        String name() {
-            return name;
-        }
-
         /**
          * Describes the refusal in one sentence. For most reasons, such as different overlays, each end refuses the
          * other; the sentence then says that the other end refused this node.
@@ -158,18 +149,10 @@ public final class Handshake {
     }
 
     /**
-     * Performs the handshake with whichever node is at the other end. The caller enforces the timeout.
-     *
-     * @throws IOException if the handshake fails; the caller must close the socket
-     */
-    public Other perform() throws IOException {
-        return perform(null);
-    }
-
-    /**
-     * Performs the handshake.
+     * Performs the handshake. The caller enforces the timeout.
      *
      * @param only the expected node; null for any
+     * @throws IOException if the handshake fails; the caller must close the socket
      */
     public Other perform(@Nullable GlobalId only) throws IOException {
         socket.startHandshake();

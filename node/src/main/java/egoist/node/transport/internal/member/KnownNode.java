@@ -63,18 +63,6 @@ public record KnownNode(
                 linksIn(signed));
     }
 
-    public KnownNode(
-            GlobalId id,
-            byte[] publicKey,
-            byte[] probeKey,
-            String name,
-            Endpoint endpoint,
-            long issuedMicros,
-            boolean roster,
-            SignedRecord signed) {
-        this(id, publicKey, probeKey, name, List.of(endpoint), issuedMicros, roster, signed);
-    }
-
     /**
      * Returns the flags that say whether the node exposes services and relays streams (see {@code Legs}), or 0 if it
      * does neither.

@@ -65,11 +65,6 @@ public final class NodeRecords {
     private volatile @Nullable LinkSettings links;
     private volatile Reachability reach = Reachability.UNSTATED;
 
-    /** Creates a verifier that stores no revocation lists. */
-    public NodeRecords(Credentials credentials, String overlay) {
-        this(credentials, overlay, null);
-    }
-
     /** Creates a verifier, and loads the revocation lists in a data directory. */
     public NodeRecords(Credentials credentials, String overlay, @Nullable Path dataDirectory) {
         this.credentials = credentials;
@@ -146,11 +141,6 @@ public final class NodeRecords {
                 .addAllInterest(stated.interest().patterns())
                 .build();
         return !profile.equals(before);
-    }
-
-    /** Creates this node's own record. */
-    public KnownNode own(byte[] probeKey, Endpoint endpoint, boolean roster, long issuedMicros) {
-        return own(probeKey, List.of(endpoint), roster, issuedMicros);
     }
 
     /**

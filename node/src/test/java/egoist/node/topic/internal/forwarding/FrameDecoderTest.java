@@ -158,12 +158,14 @@ class FrameDecoderTest {
                 -1,
                 large - 1,
                 large,
-                LongStream.range(large, large + 2 * Notice.MAX_RANGES).toArray());
+                LongStream.range(large, large + 2 * Notice.MAX_RANGES).toArray(),
+                0);
         for (Packet packet : List.of(
                 new Packet.Marker(
                         assertInstanceOf(Packet.Piece.class, decode(frames.get(0)))
                                 .batch(),
-                        9),
+                        9,
+                        Packet.Marker.Kind.REFUSAL),
                 new Packet.Offer(Author.LOCAL, 2, 3, 4),
                 new Packet.Request(Author.LOCAL, 2, 3, 4, 5, new long[] {-1, 6}),
                 new Packet.Notices(-1, 2, 3, -4, 5, true, Collections.nCopies(Packet.Notices.MAX_NOTICES, notice)))) {

@@ -50,7 +50,7 @@ public final class FuzzedMessages {
     }
 
     public byte[] goodFrames() throws IOException {
-        Notice notice = new Notice(Author.LOCAL, author.incarnation, 0, 9, new long[] {3, 9});
+        Notice notice = new Notice(Author.LOCAL, author.incarnation, 0, 9, new long[] {3, 9}, 0);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         for (MessageFrame frame : List.of(
                 author.encode(new Packet.Notices(1, 0, 2, 0, 0, false, List.of(notice))),
@@ -76,7 +76,13 @@ public final class FuzzedMessages {
         FrameDecoder decoder = new FrameDecoder(OVERLAY, 60_000, new MessageCounters());
         World world = new World();
         Spreader spreader = new Spreader(
-                0, 1, ForwardingRules.registry().get("flood").create(Map.of()), SpreadLimits.DEFAULT, world, 1);
+                0,
+                1,
+                world.nowMicros(),
+                ForwardingRules.registry().get("flood").create(Map.of()),
+                SpreadLimits.DEFAULT,
+                world,
+                1);
         spreader.setPartners(PartnerSet.of(0, new int[] {PARTNER, PARTNER + 1}, new int[] {1, 1}));
         InputStream in = new ByteArrayInputStream(bytes);
         for (int count = 0; count < MAX_FRAMES && in.available() >= 2; count++) {

@@ -13,11 +13,11 @@ class ReceiptsTest {
     @Test
     void aPartnerThatStartedLaterConfirmsOnlyWhatItHas() throws InterruptedException {
         CompletableFuture<Boolean> skipped = receipts.confirmation(1, 2);
-        receipts.noticed(new Notice(0, 1, 2, 2, new long[0]), 2);
+        receipts.noticed(new Notice(0, 1, 2, 2, new long[0], 0), 2);
         assertFalse(skipped.getNow(true));
 
         CompletableFuture<Boolean> held = receipts.confirmation(2, 3);
-        receipts.noticed(new Notice(0, 1, 2, 3, new long[] {2, 3}), 3);
+        receipts.noticed(new Notice(0, 1, 2, 3, new long[] {2, 3}, 0), 3);
         assertTrue(held.getNow(false));
         assertFalse(receipts.flush(receipts.confirmation(2, 3), 3, 0), "the loss is reported once");
         assertTrue(receipts.flush(receipts.confirmation(2, 3), 3, 0));
@@ -27,7 +27,7 @@ class ReceiptsTest {
     void aLostMessageFailsOnlyTheConfirmationsThatCoverIt() {
         CompletableFuture<Boolean> both = receipts.confirmation(0, 2);
         CompletableFuture<Boolean> second = receipts.confirmation(1, 2);
-        receipts.noticed(new Notice(0, 1, 1, 2, new long[] {1, 2}), 2);
+        receipts.noticed(new Notice(0, 1, 1, 2, new long[] {1, 2}, 0), 2);
         assertFalse(both.getNow(true));
         assertTrue(second.getNow(false));
         assertFalse(receipts.confirmation(0, 2).getNow(true));
@@ -37,7 +37,7 @@ class ReceiptsTest {
     @Test
     void aPartnerThatGaveUpConfirmsNothing() {
         CompletableFuture<Boolean> lost = receipts.confirmation(0, 1);
-        receipts.noticed(new Notice(0, 1, 0, 1, new long[0]), 1);
+        receipts.noticed(new Notice(0, 1, 0, 1, new long[0], 0), 1);
         assertFalse(lost.isDone());
         receipts.abandon(1);
         assertFalse(lost.getNow(true));

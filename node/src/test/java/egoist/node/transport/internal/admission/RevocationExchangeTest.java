@@ -28,7 +28,7 @@ class RevocationExchangeTest {
     private long seconds;
 
     private static KnownNode record(NodeRecords of, long issued) {
-        return of.own(new byte[32], new Endpoint("192.0.2.1", 1), false, issued);
+        return of.own(new byte[32], List.of(new Endpoint("192.0.2.1", 1)), false, issued);
     }
 
     @Test
@@ -44,10 +44,10 @@ class RevocationExchangeTest {
         Credentials far = Credentials.certified(authority.issue("far", DAY), authority.certificate(), DenyList.empty());
         // Like the record of an older version, this one says nothing about revocation lists.
         KnownNode old = record(
-                new NodeRecords(Credentials.insecure(Identity.selfSigned("old", "o"), DenyList.empty()), "o"), 1);
+                new NodeRecords(Credentials.insecure(Identity.selfSigned("old", "o"), DenyList.empty()), "o", null), 1);
         Directory directory = new Directory(record(own, 1), 8);
         directory.accept(old);
-        directory.accept(record(new NodeRecords(far, "o"), 1));
+        directory.accept(record(new NodeRecords(far, "o", null), 1));
         FakeLinks links = new FakeLinks();
         FakeLinks.Link toOld = links.connect(1, old);
         List<String> sent = new ArrayList<>();

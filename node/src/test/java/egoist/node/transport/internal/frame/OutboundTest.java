@@ -42,7 +42,7 @@ public class OutboundTest {
                 new byte[32],
                 new byte[32],
                 "n" + number,
-                new Endpoint("n" + number + ".invalid", 1),
+                List.of(new Endpoint("n" + number + ".invalid", 1)),
                 1,
                 false,
                 SignedRecord.getDefaultInstance());

@@ -36,7 +36,7 @@ class DirectoryTest {
     private static KnownNode node(int number) {
         Endpoint endpoint = new Endpoint("127.0.0." + number, 61223);
         SignedRecord signed = SignedRecord.getDefaultInstance();
-        return new KnownNode(id(number), new byte[32], new byte[32], "n" + number, endpoint, 1, false, signed);
+        return new KnownNode(id(number), new byte[32], new byte[32], "n" + number, List.of(endpoint), 1, false, signed);
     }
 
     @Test

@@ -16,6 +16,7 @@ import egoist.node.wire.SignedRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,14 @@ class MemberVersionsTest {
 
     private static KnownNode node(SignedRecord signed, int run) {
         return new KnownNode(
-                GlobalId.ofKey(new byte[32]), new byte[32], new byte[] {(byte) run}, "n", ADDRESS, 0, false, signed);
+                GlobalId.ofKey(new byte[32]),
+                new byte[32],
+                new byte[] {(byte) run},
+                "n",
+                List.of(ADDRESS),
+                0,
+                false,
+                signed);
     }
 
     private static KnownNode node(NodeRecord.Builder record, int run) {
@@ -67,9 +75,9 @@ class MemberVersionsTest {
     @Test
     void aNodeStatesItsVersion() throws Exception {
         NodeRecords records =
-                new NodeRecords(Credentials.insecure(Identity.selfSigned("n", "o"), DenyList.empty()), "o");
+                new NodeRecords(Credentials.insecure(Identity.selfSigned("n", "o"), DenyList.empty()), "o", null);
         records.reach(Reachability.OPEN);
-        assertEquals(Version.text(), versions.of(records.own(new byte[32], ADDRESS, false, 0)));
+        assertEquals(Version.text(), versions.of(records.own(new byte[32], List.of(ADDRESS), false, 0)));
     }
 
     @Test

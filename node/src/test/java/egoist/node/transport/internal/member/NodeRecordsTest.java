@@ -38,11 +38,12 @@ class NodeRecordsTest {
     private static final long DAY_MICROS = 86_400_000_000L;
 
     private static NodeRecords verifier(String name) throws Exception {
-        return new NodeRecords(Credentials.insecure(Identity.selfSigned(name, OVERLAY), DenyList.empty()), OVERLAY);
+        return new NodeRecords(
+                Credentials.insecure(Identity.selfSigned(name, OVERLAY), DenyList.empty()), OVERLAY, null);
     }
 
     private static KnownNode made(NodeRecords verifier, long issuedMicros) {
-        return verifier.own(new byte[32], new Endpoint("127.0.0.1", 61223), false, issuedMicros);
+        return verifier.own(new byte[32], List.of(new Endpoint("127.0.0.1", 61223)), false, issuedMicros);
     }
 
     private static void refused(KnownNode record) throws Exception {
@@ -70,8 +71,8 @@ class NodeRecordsTest {
     }
 
     private static double bytes(Credentials credentials) {
-        return new NodeRecords(credentials, "egoist")
-                .own(new byte[32], new Endpoint("203.0.113.123", 61223), false, NOW_MICROS)
+        return new NodeRecords(credentials, "egoist", null)
+                .own(new byte[32], List.of(new Endpoint("203.0.113.123", 61223)), false, NOW_MICROS)
                 .signed()
                 .getSerializedSize();
     }
@@ -170,7 +171,7 @@ class NodeRecordsTest {
         NodeRecords verifier = verifier("n");
         MemberProfile profile = MemberProfile.of(12.3, false, Interest.of(List.of("abcdefghijkl".split(""))));
         assertTrue(verifier.profile(profile));
-        SignedRecord small = verifier.own(new byte[32], new Endpoint("a", 1), false, NOW_MICROS)
+        SignedRecord small = verifier.own(new byte[32], List.of(new Endpoint("a", 1)), false, NOW_MICROS)
                 .signed();
         assertEquals(profile, verifier("reader").check(small, NOW_MICROS).messageProfile());
 
