@@ -177,13 +177,8 @@ public class NodeTransport implements AutoCloseable {
             throw e;
         }
         long timeoutMicros = settings.peer().config().probing().timeoutMicros();
-        this.pinger = new Pinger(
-                context,
-                probes,
-                outbound,
-                delivery,
-                timeoutMicros,
-                settings.peer().config().probing().patience());
+        int patience = settings.peer().config().probing().patience();
+        this.pinger = new Pinger(context, probes, outbound, delivery, timeoutMicros, patience);
         this.healing = new Healing(context, links, reach, sightings, pinger, delivery::reached, this::askForMembers);
         this.lost = healing.lost();
         pinger.neverDial(healing::isAbsent);
