@@ -165,8 +165,9 @@ class TalkingExamplesTest {
 
     /** Cyclon reverses links and Brahms repeats peers, so among two or three peers one often has no in-link. */
     @ParameterizedTest
-    @CsvSource({"2, 1, 0.5", "3, 2, 0.3", "10, 6, 0.05"})
-    void smallOverlaysRecoverFromLossesRestartsAndWrongClocks(int peers, int k, double unreachable) throws IOException {
+    @CsvSource({"2, 1, 0.5, '0'", "3, 2, 0.3, '0,2'", "10, 6, 0.05, '0,2,6,9'"})
+    void smallOverlaysRecoverFromLossesRestartsAndWrongClocks(int peers, int k, double unreachable, String drifting)
+            throws IOException {
         List<String> policies = List.of("cyclon.py", "newscast.py", "t_man.py", "hyparview.py", "brahms.py");
         runs.write(
                 "restarts.csv",
@@ -178,12 +179,12 @@ class TalkingExamplesTest {
             mode: protocol
             protocol: {epoch: 10s}
             churn: {model: trace, file: restarts.csv}
-            faults: [{fault: loss, probability: 0.2, until: 100s}, {fault: drift, peers: 50%, ppm: 200000, until: 100s}]
+            faults: [{fault: loss, probability: 0.2, until: 100s}, {fault: drift, peers: "%s", ppm: 200000, until: 100s}]
             warmup: 180s
             duration: 240s
             sample: 7s
             path-check: 10ms
-            """ + "peers: " + peers + "\nk: " + k + "\npolicies: " + policies);
+            """.formatted(drifting) + "peers: " + peers + "\nk: " + k + "\npolicies: " + policies);
 
         for (String policy : policies) {
             double allowed = List.of("cyclon.py", "brahms.py").contains(policy) ? unreachable : 0;
