@@ -229,10 +229,10 @@ class FairComparisonsTest {
 
         result.assertSays("best-response has the shortest paths");
         String out = result.files.directory().toString();
-        assertTrue(Run.egoist("compare", out, "--against", "close-random").err().contains("includes a penalty"));
-        assertTrue(Run.egoist("compare", out, "--against", "close-random", "--figure", "path-cost")
-                .out()
-                .contains("better"));
+        assertTrue(Run.egoist("compare", out, "--against", "close-random", "--by", "cost")
+                .err()
+                .contains("includes a penalty"));
+        assertTrue(Run.egoist("compare", out, "--against", "close-random").out().contains("better"));
     }
 
     private static Set<String> links(Result result, String factor) {

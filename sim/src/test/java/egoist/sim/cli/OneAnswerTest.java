@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Every study has one answer, which all forms of output present. */
 @Tag("slow")
@@ -238,6 +239,18 @@ class OneAnswerTest {
                     .asInt());
         }
         assertTrue(seeds.get(0).equals(seeds.get(1)) && !seeds.get(0).equals(seeds.get(2)), seeds::toString);
+    }
+
+    @Test
+    void anOlderRunIsVerifiedWithTheSeedsThatItsCostNeeded() throws IOException {
+        String study = PROTOCOL + CHURN + ", k: 3, seeds: 5, policies: [best-response]";
+        Run.egoist(run(study, "--set=compare.by=cost", "--until-ci=25%", "--max-seeds=30"))
+                .expect(0);
+        Path file = folder.resolve("r/manifest.json");
+        ObjectNode manifest = (ObjectNode) JsonMapper.shared().readTree(file);
+        manifest.put("egoist", "0.12.0").put("build", "older").remove(List.of("set", Question.KEY));
+        Files.writeString(file, manifest.toString());
+        Run.egoist("verify", results()).expect(0);
     }
 
     @Test

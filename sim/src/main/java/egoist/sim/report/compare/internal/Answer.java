@@ -117,6 +117,11 @@ public record Answer(
             return doubts.contains(Doubt.AHEAD_BY_SHORTFALL);
         }
 
+        /** Returns whether its value in a further column is worth showing. */
+        boolean shows(Beside column) {
+            return column.appliesTo(candidate.mean(column));
+        }
+
         Trend trend() {
             return candidate.paths().trend();
         }
@@ -256,7 +261,9 @@ public record Answer(
 
     /** Returns a note that suggests a question, unless the run has one. */
     public static Optional<Note> hint(ResultFolder folder) {
-        return storedQuestion(folder).isPresent() ? Optional.empty() : ShownLimits.suggestedQuestion(folder);
+        return storedQuestion(folder).isPresent()
+                ? Optional.empty()
+                : ShownLimits.suggestedQuestion(folder, defaultQuestion(folder).by());
     }
 
     /** Ranks the policies by their cost, whatever the run's question is; empty if no cell has a cost. */

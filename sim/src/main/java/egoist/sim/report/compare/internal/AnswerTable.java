@@ -48,7 +48,7 @@ public final class AnswerTable {
         this.text = new AnswerText(answer);
         this.summary = new AnswerSummary(answer);
         this.beside = Stream.of(Beside.values())
-                .filter(column -> column.appliesTo(answer.entries()))
+                .filter(column -> answer.entries().anyMatch(entry -> entry.shows(column)))
                 .toList();
         if (answer.entries().anyMatch(entry -> !entry.candidate().values().isComplete())) {
             add(
@@ -66,14 +66,16 @@ public final class AnswerTable {
         Map<String, Function<Answer.Entry, String>> further = new LinkedHashMap<>();
         beside.stream()
                 .filter(column -> !column.comesLast())
-                .forEach(column -> further.put(column.heading, entry -> column.text(entry.candidate())));
+                .forEach(column ->
+                        further.put(column.heading, entry -> entry.candidate().text(column)));
         further.put(
                 "change %", ofTest(test -> (test.relative() > 0 ? "+" : "") + Numbers.fixed(100 * test.relative(), 1)));
         further.put("p", ofTest(test -> test.pValue() < 0.0005 ? "<0.001" : Numbers.fixed(test.pValue(), 3)));
         Stream.of(Beside.values())
-                .filter(column ->
-                        column == Beside.MAX_LINKS || (column.isOfFault() && column.appliesTo(entries.stream())))
-                .forEach(column -> further.put(column.heading, entry -> column.text(entry.candidate())));
+                .filter(column -> column == Beside.MAX_LINKS
+                        || (column.isOfFault() && entries.stream().anyMatch(entry -> entry.shows(column))))
+                .forEach(column ->
+                        further.put(column.heading, entry -> entry.candidate().text(column)));
         further.values().removeIf(cell -> isBlank(entries.stream().map(cell)));
         return further;
     }

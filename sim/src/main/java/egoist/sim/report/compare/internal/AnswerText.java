@@ -223,8 +223,8 @@ public record AnswerText(Answer answer) {
         Candidate own = entry.candidate();
         return Double.isNaN(own.mean(Beside.RECOVERY))
                 ? ""
-                : " With " + name(entry) + ", at worst " + Beside.WORST.text(own)
-                        + " % of all paths are missing, and recovery takes " + Beside.RECOVERY.text(own) + " s.";
+                : " With " + name(entry) + ", at worst " + own.text(Beside.WORST)
+                        + " % of all paths are missing, and recovery takes " + own.text(Beside.RECOVERY) + " s.";
     }
 
     private String splitSeeds(Answer.Entry entry) {

@@ -1,7 +1,6 @@
 package egoist.sim.report.compare.internal;
 
 import egoist.sim.report.Numbers;
-import java.util.stream.Stream;
 
 /** A column that stands beside the outcome of an answer, because the outcome alone would mislead. */
 public enum Beside {
@@ -46,11 +45,6 @@ public enum Beside {
         return mean > 0 || (mean == 0 && (this == DELIVERED || this == WORST || this == RECOVERY));
     }
 
-    /** Returns whether any of some entries has a value worth showing. */
-    boolean appliesTo(Stream<Answer.Entry> entries) {
-        return entries.anyMatch(entry -> appliesTo(entry.candidate().mean(this)));
-    }
-
     /** Returns whether only a study with a timed fault has this column. */
     boolean isOfFault() {
         return compareTo(WORST) >= 0;
@@ -61,8 +55,7 @@ public enum Beside {
         return this == MAX_LINKS || isOfFault();
     }
 
-    String text(Candidate candidate) {
-        return (this == RECOVERY && candidate.staysSplit() ? "over " : "")
-                + Numbers.fixed(candidate.mean(this), decimals);
+    String text(double mean) {
+        return Numbers.fixed(mean, decimals);
     }
 }

@@ -69,6 +69,11 @@ public record Candidate(
         return mean(Beside.UNRECOVERED) > 0;
     }
 
+    /** Formats the mean of a further column, and marks it if it is only a lower bound. */
+    String text(Beside column) {
+        return (column == Beside.RECOVERY && staysSplit() ? "over " : "") + column.text(mean(column));
+    }
+
     Candidate at(Treatment other) {
         return new Candidate(other, values, planned, beside, missing, cutOff, noEffect, curve, paths, advice);
     }

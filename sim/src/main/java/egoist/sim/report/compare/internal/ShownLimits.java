@@ -71,7 +71,7 @@ final class ShownLimits {
     }
 
     /** Returns a note that points to the key {@code compare}, if a run has messages or applications. */
-    static Optional<Note> suggestedQuestion(ResultFolder folder) {
+    static Optional<Note> suggestedQuestion(ResultFolder folder, String figure) {
         Set<String> sources = new HashSet<>(Applications.registry().names());
         sources.add(MessageLoad.KEY);
         return folder.measureMeans().stream()
@@ -83,9 +83,7 @@ final class ShownLimits {
                 .min(Comparator.comparing(name -> !name.endsWith("-p90-ms")))
                 .map(name -> NoteKind.NO_QUESTION
                         .note("the verdict is on the "
-                                + Outcomes.describe(
-                                                Answer.defaultQuestion(folder).by())
-                                        .title())
+                                + Outcomes.describe(figure).title())
                         .advising(new Remedy(
                                 "for another, add 'compare: {by: " + name + "}'", Map.of("compare.by", name)))
                         .withDetail("That compares the "

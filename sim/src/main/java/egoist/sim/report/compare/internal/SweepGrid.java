@@ -73,7 +73,7 @@ record SweepGrid(Answer answer, String axis, Function<Answer.Entry, String> mean
             row.add(last.apply(Beside.DELIVERED));
         }
         Stream.of(Beside.MAX_LINKS, Beside.WORST, Beside.RECOVERY)
-                .filter(column -> column.appliesTo(answer.entries()))
+                .filter(column -> answer.entries().anyMatch(entry -> entry.shows(column)))
                 .map(last)
                 .forEach(row::add);
         return row.toArray(String[]::new);
@@ -82,13 +82,12 @@ record SweepGrid(Answer answer, String axis, Function<Answer.Entry, String> mean
     /** Returns the range of a value's further column over all settings. */
     private String range(String name, Beside column) {
         List<String> values = answer.entries()
-                .filter(entry -> entry.name().equals(name)
-                        && column.appliesTo(entry.candidate().mean(column)))
+                .filter(entry -> entry.name().equals(name) && entry.shows(column))
                 // A lower bound ends the range, because its true value may exceed all others.
                 .sorted(Comparator.comparing((Answer.Entry entry) ->
                                 column == Beside.RECOVERY && entry.candidate().staysSplit())
                         .thenComparingDouble(entry -> entry.candidate().mean(column)))
-                .map(entry -> column.text(entry.candidate()))
+                .map(entry -> entry.candidate().text(column))
                 .distinct()
                 .toList();
         String separator = column == Beside.RECOVERY ? " to " : "-";

@@ -43,7 +43,8 @@ class ShortfallTest {
     }
 
     private double noise() {
-        return 5 * (random.nextDouble() - random.nextDouble());
+        double rise = random.nextDouble();
+        return 5 * (rise - random.nextDouble());
     }
 
     private Candidate anyCandidate(String name, int seeds) {
