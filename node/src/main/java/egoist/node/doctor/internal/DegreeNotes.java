@@ -5,6 +5,7 @@ import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.ForwardingPolicy;
+import egoist.protocol.policy.internal.InLinkLimit;
 import egoist.protocol.policy.internal.RingSetting;
 import egoist.protocol.policy.rival.ShortAndRandomRings;
 import java.util.ArrayList;
@@ -38,9 +39,19 @@ public final class DegreeNotes {
         if ((others == 0 && !self) || ReachNotes.isCutOff(status)) {
             return List.of();
         }
-        return List.of("no links lead to "
-                + (others == 0 ? "this node" : others == 1 ? "1 member" : others + " members")
-                + ", so messages arrive late there. If that lasts, set 'policy: " + RECOMMENDED_POLICY + "' and 'k: "
+        String missing =
+                "no links lead to " + (others == 0 ? "this node" : others == 1 ? "1 member" : others + " members");
+        PeerConfig config = recipe.config();
+        int byPolicy = InLinkLimit.withFullView(config.policy(), config.degree());
+        int limit = Math.min(byPolicy, config.partnership().maxInLinks());
+        if (others > 0 && status.path("inLinks").asInt(0) >= limit) {
+            String setting =
+                    limit == byPolicy ? "policy: " + PolicyEntry.of(recipe).yaml() : "protocol.max-in-links: " + limit;
+            return List.of(missing + ", and this node is full under '" + setting
+                    + "'. Raise or remove that limit and restart the node, or add an open member");
+        }
+        return List.of(missing + ", so messages arrive late there. If that lasts, set 'policy: " + RECOMMENDED_POLICY
+                + "' and 'k: "
                 + BOTH_WAYS_DEGREE + "' on " + (isBothWays(recipe) ? "the other members" : "all members")
                 + ", and restart them one at a time, the open ones last");
     }

@@ -35,6 +35,19 @@ class DegreeNotesTest {
     }
 
     @Test
+    void aFullNodeIsToldItsLimit() {
+        JsonNode status =
+                JsonMapper.shared().readTree("{\"inLinks\": 2, \"cost\": {\"reachable\": 3, \"unreachable\": 1}}");
+        PeerRecipe soft = new PeerRecipe(2, "bounded-best-response", Map.of(), "delay", Map.of());
+        PeerRecipe firm = new PeerRecipe(2, soft.policy(), Map.of("most-links", "3"), "delay", Map.of());
+        assertTrue(DegreeNotes.unreached(firm, status).get(0).matches(".*is full under .*most-links: 3.*"));
+        assertTrue(DegreeNotes.unreached(soft.with("max-in-links", "2"), status)
+                .get(0)
+                .contains("'protocol.max-in-links: 2'"));
+        assertTrue(DegreeNotes.unreached(soft, status).get(0).contains("on the other members"));
+    }
+
+    @Test
     void onlyAnOddKWithTwoWayLinksIsReported() {
         assertTrue(notes(5, "bounded-best-response").get(0).contains("opens 2, as with k 4"));
         assertTrue(notes(1, "close-random").get(0).contains("opens 1, as with k 2"));
