@@ -3,6 +3,7 @@ package egoist.sim.experiment;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.SoftLimit;
 import egoist.sim.group.internal.Group;
 import egoist.sim.group.internal.Membership;
 import egoist.sim.result.internal.Note;
@@ -29,7 +30,9 @@ final class ExceededLimits {
             Group group = groups.isEmpty() ? others : groups.groups().get(groups.of(peer));
             WiringPolicy policy =
                     group.policy() == null ? common : group.policy().made();
-            int limit = policy.mostLinks(policy.degree(group.degree(run.cell().degree()), wirings.length, peer));
+            // Among groups, a soft limit is either enforced or dropped on purpose.
+            WiringPolicy limited = groups.isEmpty() ? policy : SoftLimit.without(policy);
+            int limit = limited.mostLinks(policy.degree(group.degree(run.cell().degree()), wirings.length, peer));
             if (limit != TwoWayLinks.ANY_LINKS && run.overlay().degree(peer) > limit) {
                 return List.of(NoteKind.EXCEEDED_LIMIT
                         .note("some peers of " + Note.POLICY

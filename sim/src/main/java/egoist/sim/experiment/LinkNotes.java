@@ -51,7 +51,9 @@ final class LinkNotes {
         }
         Wiring[] wirings = run.wirings();
         long chosen = count(wirings, (from, to) -> true);
-        long lost = count(wirings, (from, to) -> from < to && wirings[to].contains(from));
+        long lost = count(
+                wirings,
+                (from, to) -> from < to && wirings[to].contains(from) && hasOthers(run, from) && hasOthers(run, to));
         if (lost <= MIN_LOST_SHARE * chosen || 2 * chosen > wirings.length * (wirings.length - 1L)) {
             return Optional.empty();
         }
@@ -65,6 +67,11 @@ final class LinkNotes {
                         policy.selection().program() == null
                                 ? "no setting prevents that"
                                 : "add \"in_links\" to its reads, and skip the peers in problem.in_links"));
+    }
+
+    /** A peer that has a link with all others, such as the only open one, loses nothing by a second link. */
+    private static boolean hasOthers(Replication run, int peer) {
+        return run.overlay().degree(peer) < run.wirings().length - 1;
     }
 
     /** Returns a note if most links lead to peers that joined before their opener. */

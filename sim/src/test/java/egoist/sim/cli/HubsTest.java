@@ -1,6 +1,7 @@
 package egoist.sim.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.sim.cli.PolicyRuns.Kind;
@@ -55,10 +56,12 @@ class HubsTest {
                 "GAME | groups.home={share: 90%, accepts-links: false}",
                 "LARGE_GAME | groups.home={share: 90%, accepts-links: false}",
                 "FULL_VIEWS | groups.home={share: 90%, accepts-links: false}",
-                "FULL_VIEWS | faults={fault: hidden, peers: 2-23}"
+                "FULL_VIEWS | faults={fault: hidden, peers: 1-23}"
             })
-    void twoOpenPeersServeAllOthers(Kind kind, String closed) throws IOException {
-        runs.run(kind, BALANCED + ", " + BOUNDED, closed).expect(0);
+    void fewOpenPeersServeAllOthers(Kind kind, String closed) throws IOException {
+        String said = PolicyRuns.text(
+                runs.run(kind, BALANCED + ", " + BOUNDED, closed).expect(0));
+        assertFalse(said.contains("than their limit") || said.contains("choose each other"), said);
         assertEquals(0, runs.summary(BALANCED, "unreachable_share"));
         assertEquals(0, runs.summary(BOUNDED, "unreachable_share"));
     }
