@@ -78,14 +78,12 @@ class LibraryDecisionsTest {
             builders.add(builder(opened).bothWays());
             builders.add(builder(new AsUndirectedGraph<>(opened)));
         }
-        for (WiringProblemBuilder builder : builders) {
+        for (int i = 0; i < builders.size(); i++) {
+            WiringProblemBuilder builder = builders.get(i);
             for (int peer : game.members()) {
                 WiringProblem built = builder.self(peer).degree(degrees[peer]).build();
                 WiringProblem posed = game.posed(peer, links.wirings()[peer], game.members(), built.seed(), 0);
-                assertEquals(
-                        twoChoices(policy, posed),
-                        twoChoices(policy, built),
-                        "peer " + peer + ", builder " + builders.indexOf(builder));
+                assertEquals(twoChoices(policy, posed), twoChoices(policy, built), "peer " + peer + ", builder " + i);
             }
         }
     }
