@@ -138,13 +138,14 @@ class RecoveryAnswerTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
-            value = {"10m|''", "4h|, {fault: pause, peers: 0-0, from: 230m, until: 231m}"})
+            value = {"10m|''", "5h|, {fault: pause, peers: 0-0, from: 290m, until: 291m}"})
     @Tag("slow")
     void anOutageBetweenTwoSamplesIsDrawnAtItsFullHeight(String duration, String more) throws IOException {
         Run.egoist(run("duration: " + duration + ", faults: [" + HALVES + ", until: 205s}" + more + "]"))
                 .expect(0);
         Figure.Series curve = chart(Figure.OUTAGE_ID).series().get(0);
         assertEquals(100.0 * 50 / 90, Arrays.stream(curve.y()).max().orElseThrow(), 1e-3);
+        assertEquals(more.isEmpty(), Arrays.stream(curve.x()).anyMatch(time -> time >= 190 && time <= 210));
         assertEquals(0, curve.y()[0]);
         assertEquals(0, curve.y()[curve.y().length - 1]);
         assertSays(Files.readString(folder.resolve("r/report.html")), "[\"partition\",[190,205]]");
