@@ -106,7 +106,7 @@ public final class MembersCommand extends Reading {
                     member.path("address").asString(),
                     Texts.micros(member.path("rttMicros")),
                     member.path("probedBy").asString(""),
-                    Texts.cost(member.path("cost"), unit),
+                    member.path("self").asBoolean() ? "-" : Texts.cost(member.path("cost"), unit),
                     member.path("rule").asString(""),
                     member.path("id").asString(),
                     member.path("reach").asString(member.path("hidden").asBoolean() ? "hidden" : ""),

@@ -243,7 +243,7 @@ public final class NodeFormat {
                 Parameter.text(
                         "bias",
                         "",
-                        "adjustments to the measured cost of links to particular nodes, such as n3=+20ms, n5=x1.5")));
+                        "cost adjustments for choosing links, not paths or routes, such as n3=+20ms, n5=x1.5")));
     }
 
     private static Shape.Block security() {

@@ -11,8 +11,9 @@ import java.util.OptionalLong;
  * @param reachable the number of live members with a path
  * @param unreachable the number of live members without a path
  * @param mean the mean cost of the paths, in the unit of the metric
- * @param meanDirect the mean cost of the direct connections to all measured live members; only for the metric delay
- * @param shorter the number of members whose path beats the direct connection by at least 10% and 5 ms
+ * @param meanDirect the mean cost of the direct connections to all measured live members
+ * @param shorter the number of members whose path beats the direct connection by at least 10% and 5 ms; 0 unless
+ *     the metric is delay
  * @hidden
  */
 @Internal
@@ -49,7 +50,7 @@ public record PathCosts(int reachable, int unreachable, OptionalLong mean, Optio
             if (direct.isPresent()) {
                 measured++;
                 directSum += direct.getAsLong();
-                shorter += found && worthwhile(paths[to].cost(), direct.getAsLong()) ? 1 : 0;
+                shorter += found && metric.equals("delay") && worthwhile(paths[to].cost(), direct.getAsLong()) ? 1 : 0;
             }
         }
         return new PathCosts(reachable, unreachable, mean(sum, reachable), mean(directSum, measured), shorter);
@@ -65,11 +66,13 @@ public record PathCosts(int reachable, int unreachable, OptionalLong mean, Optio
 
     /**
      * Returns the smoothed cost of the direct connection. The cost is known only for connections from the node that
-     * took the snapshot, and only for the metric delay.
+     * took the snapshot.
+     *
+     * @param metric unused, because a direct connection has a cost under every metric
      */
     public static OptionalLong direct(OverlayPicture snapshot, int from, int to, String metric) {
         boolean ours = snapshot.vertices().get(from).self() && from != to;
         long cost = snapshot.vertices().get(to).cost();
-        return ours && metric.equals("delay") && cost >= 0 ? OptionalLong.of(cost) : OptionalLong.empty();
+        return ours && cost >= 0 ? OptionalLong.of(cost) : OptionalLong.empty();
     }
 }

@@ -77,6 +77,15 @@ class RunningDoctorTest {
     }
 
     @Test
+    void anUnknownGainIsANote() throws IOException {
+        FakeNode node = new FakeNode(3);
+        node.metric("load");
+        node.measured(new Measurements(0, Map.of()));
+        String found = examined(node, "n0");
+        assertTrue(found.lines().anyMatch(line -> line.matches("note +relaying +not known: .*not load")), found);
+    }
+
+    @Test
     void reportsWhenRelayingGainsNothing() throws IOException {
         String found = examined(22_000, 10_000, 10_000); // a gain of 3.5 ms is too small for a relay to be used
         assertTrue(found.contains("nothing: the direct route is best to all 2 members"), found);

@@ -31,6 +31,7 @@ public final class FakeNode implements NodeView {
     private final List<NodeListener> listeners = new CopyOnWriteArrayList<>();
     private final Map<Integer, List<Announced.Target>> wirings = new TreeMap<>();
     private final Map<Integer, String> names = new ConcurrentHashMap<>();
+    private volatile String metric = "delay";
     private volatile String notReady = "";
     private volatile List<String> missing = List.of();
     private volatile long tickedMillis = 20;
@@ -100,6 +101,11 @@ public final class FakeNode implements NodeView {
     @Override
     public Topics topics() {
         return topics;
+    }
+
+    /** Sets the metric. Costs keep their numbers, which are then in its unit. */
+    public void metric(String name) {
+        metric = name;
     }
 
     /** Sets the name of a node. */
@@ -304,7 +310,7 @@ public final class FakeNode implements NodeView {
                 "127.0.0.1:61223",
                 "127.0.0.1:61223",
                 "best-response",
-                "delay",
+                metric,
                 2,
                 60_000_000,
                 startedMillis,

@@ -93,8 +93,10 @@ public final class RunningNode {
     }
 
     /**
-     * Describes in a sentence what relays would save the node's streams, or why that is not known. Returns an empty
-     * string if the node is not a member.
+     * Describes in a sentence what relays would save the node's streams. Returns an empty string if the node is not a
+     * member.
+     *
+     * @throws UserError if the members' round-trip times are not available
      */
     public String relayGain() {
         try {
@@ -104,8 +106,6 @@ public final class RunningNode {
                     return RelayGain.of(RoundTrips.of(members), row).text();
                 }
             }
-        } catch (UserError e) {
-            return "not known: " + e.getMessage();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -1,6 +1,7 @@
 package egoist.node.doctor.internal;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import egoist.cli.UserError;
 import egoist.node.Endpoint;
 import egoist.node.FileTrouble;
 import egoist.node.HttpProxy;
@@ -340,9 +341,13 @@ public final class Examination {
     }
 
     private void relaying(RunningNode node) {
-        String gain = node.relayGain();
-        if (!gain.isEmpty()) {
-            found(Verdict.OK, "relaying", gain);
+        try {
+            String gain = node.relayGain();
+            if (!gain.isEmpty()) {
+                found(Verdict.OK, "relaying", gain);
+            }
+        } catch (UserError e) {
+            found(Verdict.NOTE, "relaying", "not known: " + e.getMessage());
         }
     }
 
