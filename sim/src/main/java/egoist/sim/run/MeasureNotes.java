@@ -38,6 +38,24 @@ final class MeasureNotes {
                 .toList();
     }
 
+    /** Returns a note on each metric by which a study of a real overlay ranks, although it was not measured there. */
+    static List<Note> generatedCosts(Sweep sweep) {
+        return Stream.of("load", "bandwidth")
+                .filter(metric ->
+                        sweep.scenarios().values().stream().anyMatch(scenario -> ranksByGenerated(metric, scenario)))
+                .map(metric -> NoteKind.UNMEASURED
+                        .note("the metric " + metric + " ranks by generated " + metric
+                                + "s, which say nothing about your overlay")
+                        .advising(new Remedy("set 'network." + metric + "' to measured ones", Map.of())))
+                .toList();
+    }
+
+    private static boolean ranksByGenerated(String metric, Scenario scenario) {
+        return scenario.setting("today").equals("true")
+                && scenario.metrics().stream().anyMatch(chosen -> chosen.name().equals(metric))
+                && scenario.setting("network." + metric + ".model").equals("synthetic");
+    }
+
     /** Returns the notes on single measures. An answer about such a measure has a note of its own. */
     static List<String> of(List<MeasureSummary.Row> rows) {
         List<String> notes = new ArrayList<>();

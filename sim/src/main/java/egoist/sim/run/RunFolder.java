@@ -472,6 +472,7 @@ public final class RunFolder implements AutoCloseable {
         cellNotes.limits().forEach(manifest::limitAndNote);
         MeasureNotes.limits(measures).forEach(this::note);
         ResultNotes.unequalTerms(rows, policy -> false).forEach(manifest::limit);
+        MeasureNotes.generatedCosts(sweep).forEach(this::note);
         manifest.note(MeasureNotes.of(measures));
         MeasureNotes.overload(measures, sweep).ifPresent(manifest::limit);
         LiveNotes.of(finished, grid).forEach(manifest::note);

@@ -68,22 +68,6 @@ final class TodaysLinks {
     }
 
     static List<String> notes(Scenario scenario) {
-        return Stream.concat(generatedCosts(scenario), rowNotes(scenario).stream())
-                .toList();
-    }
-
-    /** Warns if a scenario about a real overlay ranks by costs that were not measured there. */
-    private static Stream<String> generatedCosts(Scenario scenario) {
-        return Stream.of("load", "bandwidth")
-                .filter(metric -> scenario.setting(KEY).equals("true")
-                        && scenario.metrics().stream()
-                                .anyMatch(chosen -> chosen.name().equals(metric))
-                        && scenario.setting("network." + metric + ".model").equals("synthetic"))
-                .map(metric -> "the metric " + metric + " ranks by generated " + metric
-                        + "s, which say nothing about your overlay; set 'network." + metric + "' to measured ones");
-    }
-
-    private static List<String> rowNotes(Scenario scenario) {
         FileSummary delays = delays(scenario).orElse(null);
         if (delays == null) {
             return List.of();

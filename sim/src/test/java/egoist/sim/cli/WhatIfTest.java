@@ -118,9 +118,12 @@ class WhatIfTest {
     @ParameterizedTest
     @CsvSource({"load, true", "bandwidth, true", "delay, false"})
     void aRankingByGeneratedCostsSaysSo(String metric, boolean generated) throws IOException {
-        String said =
-                whatIf(overlay(6, 2, false), "--set=metric=" + metric).err().replaceAll("\\s+", " ");
+        String said = whatIf(overlay(6, 2, false), "--set=metric=" + metric, "--quiet")
+                .out()
+                .replaceAll("\\s+", " ");
         assertEquals(generated, said.contains("ranks by generated"), said);
+        assertEquals(
+                generated, Files.readString(folder.resolve("out/report.html")).contains("ranks by generated"));
     }
 
     @Test
@@ -131,7 +134,7 @@ class WhatIfTest {
                 "--set=metric=load",
                 "--set=network.load.model=file",
                 "--set=network.load.file=" + loads);
-        assertFalse(run.err().contains("generated"), run.err());
+        assertFalse(run.out().contains("generated"), run.out());
     }
 
     @Test
