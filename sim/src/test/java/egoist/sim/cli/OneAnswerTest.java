@@ -130,6 +130,8 @@ class OneAnswerTest {
                     assertTrue(Run.egoist(command).out().contains(Numbers.fixed(delivered, 2) + " against "), where);
                 }
                 loses |= verdict.equals("worse") || verdict.equals("delivers less");
+                loses |= own.path("seeds").asInt() == 1
+                        && other.path("delivered_percent").asDouble(0) - delivered > 1;
             }
             Run.egoist(command).expect(loses ? 3 : 0);
         }

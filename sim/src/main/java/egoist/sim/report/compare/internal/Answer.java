@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -411,6 +412,7 @@ public record Answer(
     /** Returns whether a value is significantly worse than the reference, or cannot win although the reference can. */
     public boolean hasWorse() {
         return changes.rows().stream().anyMatch(row -> row.verdict().isRegression())
+                || anyWithOneSeed((reference, rival) -> Judge.hasLargeShortfall(rival, reference))
                 || rivalsOf(Entry::competes).anyMatch(entry -> !entry.competes() && !entry.verdict.isOfMesh())
                 || rivalsOf(reference -> reference.competes() && !reference.candidate.cutOff())
                         .anyMatch(entry -> entry.verdict == Verdict.CUT_OFF);
@@ -423,7 +425,18 @@ public record Answer(
                                 && entry.change != null
                                 && entry.change.verdict() == Difference.Verdict.BETTER)
                 || rivalsOf(reference -> !reference.competes() && !reference.verdict.isOfMesh())
-                        .anyMatch(Entry::competes);
+                        .anyMatch(Entry::competes)
+                || anyWithOneSeed(Judge::hasLargeShortfall);
+    }
+
+    /** Tests the reference with each rival that has one seed. No shortfall is significant then, but a large one must still fail CI. */
+    private boolean anyWithOneSeed(BiPredicate<Candidate, Candidate> test) {
+        return settings.stream()
+                .anyMatch(setting -> setting.entries.stream()
+                        .filter(entry -> entry.name.equals(question.against()))
+                        .anyMatch(reference -> setting.entries.stream()
+                                .filter(rival -> rival.competes() && rival.mean.count() == 1)
+                                .anyMatch(rival -> test.test(reference.candidate, rival.candidate))));
     }
 
     /** Returns the entries of the settings whose reference passes a test. */

@@ -97,7 +97,7 @@ class ShortfallTest {
                             .map(entry -> entry.name() + " " + entry.verdict())
                             .toList(),
                     where);
-            boolean loses = verdict == Verdict.WORSE || verdict == Verdict.DELIVERS_LESS;
+            boolean loses = verdict != Verdict.UNCLEAR;
             Answer againstMore = answer(both, outcome, "more");
             Answer againstLess = answer(both, outcome, "less");
             assertEquals(loses, againstMore.hasWorse(), where);
