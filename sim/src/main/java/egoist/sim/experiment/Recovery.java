@@ -73,7 +73,7 @@ final class Recovery {
             longest = Math.max(longest, time.orElse(faults.endMicros() - start));
         }
         List<Measured> measures = new ArrayList<>(List.of(
-                new Measured(RecoveryMeasures.WORST, OutageSeries.max(stepsAfter(faults.firstMicros()))),
+                new Measured(RecoveryMeasures.WORST, OutageSeries.max(stepsAfter(faults.outageStartMicros()))),
                 new Measured(RecoveryMeasures.RECOVERY, longest / 1e6),
                 new Measured(RecoveryMeasures.UNRECOVERED, unrecovered ? 1 : 0),
                 new Measured(RecoveryMeasures.BEFORE, meanBefore)));

@@ -104,12 +104,26 @@ class RecoveryTest {
             beyond the tolerance  | crash                  | 100=0 180=.1 200=.5 220=0 240=.11      | .5 | 200 | 1
             """)
     void aRecoveryMustLast(String name, String fault, String shares, double worst, int seconds, int unrecovered) {
-        OneCell study = OneCell.of(folder, MESH, "faults=[{from: 200s, fault: " + fault + "}]");
+        assertMeasures(worst, seconds, unrecovered, measures("from: 200s, fault: " + fault, shares));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            crash                           | 0=1 3=0 200=.2 207=0           | .2 |  7
+            cut                             | 0=1 3=.5 210=0                 | .5 | 10
+            crash}, {fault: crash, from: 50s | 0=1 3=0 50=.4 70=0 200=.2 207=0 | .4 | 20
+            """)
+    void theStartOfTheOverlayIsNoOutage(String fault, String shares, double worst, int seconds) {
+        assertMeasures(worst, seconds, 0, measures("until: 200s, fault: " + fault, shares));
+    }
+
+    private List<Measured> measures(String fault, String shares) {
+        OneCell study = OneCell.of(folder, MESH, "faults=[{" + fault + "}]");
         OutageSeries series = new OutageSeries();
         for (String check : shares.split(" ", -1)) {
             String[] parts = check.split("=", -1);
             series.add(Long.parseLong(parts[0]) * 1_000_000 + 1, Double.parseDouble(parts[1]));
         }
-        assertMeasures(worst, seconds, unrecovered, Recovery.of(study.grid().scenario(study.cell()), series, false));
+        return Recovery.of(study.grid().scenario(study.cell()), series, false);
     }
 }

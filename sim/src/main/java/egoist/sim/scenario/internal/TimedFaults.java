@@ -31,11 +31,23 @@ public record TimedFaults(List<Fault> faults, long endMicros) {
         return nextDisturbance(-1);
     }
 
-    /** Returns for each fault the time from which its recovery counts: its end, unless it is a crash or outlasts the run. */
+    /**
+     * Returns the time from which missing paths count as an outage. A new overlay has no paths yet, so a fault that starts with the
+     * run counts only from halfway to the next start or end of a fault.
+     */
+    public long outageStartMicros() {
+        long first = firstMicros();
+        return first > 0
+                ? first
+                : faults.stream().mapToLong(Fault::untilMicros).reduce(nextDisturbance(0), Math::min) / 2;
+    }
+
+    /** Returns for each fault the time from which its recovery counts: its end, unless it crashes running peers or outlasts the run. */
     public LongStream recoveryStarts() {
         return faults.stream()
-                .mapToLong(fault ->
-                        fault.isCrash() || fault.untilMicros() >= endMicros ? fault.fromMicros() : fault.untilMicros());
+                .mapToLong(fault -> (fault.isCrash() && fault.fromMicros() > 0) || fault.untilMicros() >= endMicros
+                        ? fault.fromMicros()
+                        : fault.untilMicros());
     }
 
     /** Returns the first time after the given one at which a fault starts, crashed peers return, or the run ends. */
