@@ -184,7 +184,7 @@ final class CompareCommand implements Callable<Integer> {
         if (answer.question().against().isEmpty() || answer.entries().allMatch(entry -> entry.change() == null)) {
             throw new UserError(
                     "nothing was tested: that needs a reference (--against, or run A) and another value that both have "
-                            + answer.outcome() + " in every seed, not cut off by a deadline");
+                            + answer.outcome() + " in every seed, not cut off by a deadline or the end of the run");
         }
         return ExitCodes.OK;
     }

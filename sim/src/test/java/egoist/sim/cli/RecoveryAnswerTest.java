@@ -55,8 +55,8 @@ class RecoveryAnswerTest {
                 .orElseThrow();
     }
 
-    /** Writes four seeds of two policies. The last seed of {@code split} has not recovered, and {@code sound} needs 53 s on average. */
-    private void writeResults(int secondsOfSplit) throws IOException {
+    /** Writes four seeds of two policies. The arguments describe {@code split}, whereas {@code sound} needs 53 s on average. */
+    private void writeResults(int secondsOfSplit, int unrecoveredSeeds, double missingBefore) throws IOException {
         StringBuilder runs = new StringBuilder("policy,k,n,metric,seed,cost_mean,trace_hash\n");
         StringBuilder measures = new StringBuilder("policy,k,n,metric,seed,measure,at,value\n");
         for (int seed = 0; seed < 4; seed++) {
@@ -64,9 +64,9 @@ class RecoveryAnswerTest {
                 String cell = (split ? "split" : "sound") + ",4,20,delay," + seed + ",";
                 runs.append(cell + (split ? 70 : 90) + ",\n");
                 measures.append(cell + "recovery-s,," + (split ? secondsOfSplit + 4 * seed : 50 + 2 * seed) + "\n")
-                        .append(cell + "unrecovered-share,," + (split && seed == 3 ? 1 : 0) + "\n")
+                        .append(cell + "unrecovered-share,," + (split && seed >= 4 - unrecoveredSeeds ? 1 : 0) + "\n")
                         .append(cell + "worst-unreachable-share,," + (split ? 0.5 : 0.25) + "\n")
-                        .append(cell + "pre-fault-unreachable-share,," + (split ? 0.1 : 0) + "\n");
+                        .append(cell + "pre-fault-unreachable-share,," + (split ? missingBefore : 0) + "\n");
             }
         }
         Path results = Files.createDirectories(Path.of(results()));
@@ -77,7 +77,7 @@ class RecoveryAnswerTest {
     @ParameterizedTest
     @CsvSource({"4, cut off, There is no winner", "204, worse, sound has the shortest time to recover"})
     void anUnrecoveredSeedCountsInTheMeanAndCanOnlyLose(int seconds, String verdict, String answer) throws IOException {
-        writeResults(seconds);
+        writeResults(seconds, 1, 0);
         assertSays(
                 Run.egoist("compare", results(), "--by=recovery-s").expect(0).out(),
                 "| split | over " + (seconds + 6) + ".0 | " + verdict,
@@ -85,9 +85,45 @@ class RecoveryAnswerTest {
                 answer);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+              4 | 0.7   | delivers less | 0 | but only 30.00 % is delivered before the fault.
+              4 | 0.02  | delivers less | 0 | but only 98.00 % is delivered before the fault.
+              4 | 0.005 | best          | 3 | split has the shortest time to recover
+            204 | 0.7   | worse         | 0 | sound has the shortest time to recover
+            """)
+    void aQuickReturnToASplitOverlayDoesNotWin(int seconds, double before, String verdict, int exitCode, String answer)
+            throws IOException {
+        writeResults(seconds, 0, before);
+        assertSays(Run.egoist("compare", results(), "--by=recovery-s").out(), "+-8.2 | " + verdict, answer);
+        Run.egoist("compare", results(), "--by=recovery-s", "--against=sound", "--fail-on=better")
+                .expect(exitCode);
+    }
+
+    @Test
+    void moreSeedsAreNotAdvisedIfTheLeadersTimeIsALowerBound() throws IOException {
+        writeResults(4, 1, 0);
+        String out =
+                Run.egoist("compare", results(), "--by=recovery-s").expect(0).out();
+        assertFalse(out.contains("'seeds:"), out);
+    }
+
+    @Test
+    void aRankingByRecoveryDoesNotRepeatTheTime() throws IOException {
+        writeResults(204, 0, 0);
+        String out =
+                Run.egoist("compare", results(), "--by=recovery-s").expect(0).out();
+        assertSays(out, "at worst 25.00 % of all paths are missing.");
+        assertFalse(out.contains("recovery (s)") || out.contains("delivered"), out);
+        assertSays(
+                Run.egoist("compare", results(), "--by=recovery-s", "--ranking", "--format=csv")
+                        .out(),
+                "recovery_s");
+    }
+
     @Test
     void everyFormGivesBothFiguresUnasked() throws IOException {
-        writeResults(4);
+        writeResults(4, 1, 0.1);
         for (Run form : List.of(
                 Run.egoist("compare", results()),
                 Run.inTerminal(100, "compare", results()),

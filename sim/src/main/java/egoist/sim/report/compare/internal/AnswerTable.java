@@ -47,7 +47,10 @@ public final class AnswerTable {
         this.answer = answer;
         this.text = new AnswerText(answer);
         this.summary = new AnswerSummary(answer);
+        // These would repeat the mean, and the share without a path before the fault.
+        List<Beside> repeated = text.ranksByRecovery() ? List.of(Beside.RECOVERY, Beside.DELIVERED) : List.of();
         this.beside = Stream.of(Beside.values())
+                .filter(column -> !repeated.contains(column))
                 .filter(column -> answer.entries().anyMatch(entry -> entry.shows(column)))
                 .toList();
         if (answer.entries().anyMatch(entry -> !entry.candidate().values().isComplete())) {
@@ -58,6 +61,7 @@ public final class AnswerTable {
         columns.put(commonUnit().isEmpty() ? "mean" : "mean (" + commonUnit() + ")", means());
         add("verdict", entry -> entry.verdict().word());
         columns.putAll(furtherColumns(beside, answer.entries().toList()));
+        repeated.forEach(column -> columns.remove(column.heading));
     }
 
     /** Returns the columns that follow the verdict, as far as any entry has a value. Scripts rely on their order. */
@@ -198,8 +202,7 @@ public final class AnswerTable {
                         .keySet(),
                 entry -> entry.treatment().point());
         Stream.of(Beside.values())
-                .filter(column ->
-                        column == Beside.MAX_LINKS || (column.isOfFault() && beside.contains(Beside.RECOVERY)))
+                .filter(column -> column == Beside.MAX_LINKS || (column.isOfFault() && beside.contains(Beside.WORST)))
                 .forEach(column ->
                         table.add(column.field, entry -> entry.candidate().mean(column)));
         return table;

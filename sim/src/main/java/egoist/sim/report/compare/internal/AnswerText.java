@@ -223,8 +223,12 @@ public record AnswerText(Answer answer) {
         Candidate own = entry.candidate();
         return Double.isNaN(own.mean(Beside.RECOVERY))
                 ? ""
-                : " With " + name(entry) + ", at worst " + own.text(Beside.WORST)
-                        + " % of all paths are missing, and recovery takes " + own.text(Beside.RECOVERY) + " s.";
+                : " With " + name(entry) + ", at worst " + own.text(Beside.WORST) + " % of all paths are missing"
+                        + (ranksByRecovery() ? "." : ", and recovery takes " + own.text(Beside.RECOVERY) + " s.");
+    }
+
+    boolean ranksByRecovery() {
+        return answer.outcome().name().equals(RecoveryMeasures.RECOVERY);
     }
 
     private String splitSeeds(Answer.Entry entry) {
@@ -302,8 +306,9 @@ public record AnswerText(Answer answer) {
         return (NumberStyle.rounded(entry.candidate().paths().cost(), 3) + " " + unit(entry)).strip();
     }
 
-    private static String delivered(Answer.Entry entry) {
-        return Numbers.fixed(entry.candidate().mean(Beside.DELIVERED), 2) + " % is delivered";
+    private String delivered(Answer.Entry entry) {
+        return Numbers.fixed(entry.candidate().mean(Beside.DELIVERED), 2) + " % is delivered"
+                + (ranksByRecovery() ? " before the fault" : "");
     }
 
     private static String undelivered(Answer.Entry entry) {

@@ -137,6 +137,10 @@ final class OutcomeValues {
     }
 
     private Missing missing() {
+        if (isRecoveryTime()) {
+            // Like traffic, the time is taken to grow with the paths to restore.
+            return Missing.TRAFFIC;
+        }
         String worst = observations
                 .outcome(Outcomes.find(plain).isPresent() ? plain : ofAllPeers())
                 .worst();
@@ -195,6 +199,14 @@ final class OutcomeValues {
                         RecoveryMeasures.BEFORE)
                 .forEach((column, name) ->
                         beside.put(column, observations.values(treatment, name).map(share -> 100 * share)));
+        if (isRecoveryTime()) {
+            // A recovery restores only the paths that existed, which is quick if there were few.
+            beside.put(Beside.DELIVERED, percent(RecoveryMeasures.BEFORE).map(missing -> 100 - missing));
+        }
+    }
+
+    private boolean isRecoveryTime() {
+        return plain.equals(RecoveryMeasures.RECOVERY) && beside.containsKey(Beside.RECOVERY);
     }
 
     private void addPropagation() {

@@ -35,6 +35,8 @@ final class SeedsNeeded {
         String reference = answer.question().against();
         return gaps.stream()
                 .filter(gap -> reference.isEmpty() || gap.involves(reference))
+                // No number of seeds lets a lower bound win.
+                .filter(gap -> !gap.other.candidate().cutOff())
                 .filter(gap -> Double.isFinite(gap.margin.halfWidth() + gap.margin.percent())
                         && gap.entry.mean().count() > 1
                         && gap.other.mean().count() > 1)
