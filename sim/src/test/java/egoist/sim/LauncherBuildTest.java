@@ -255,6 +255,16 @@ class LauncherBuildTest extends LauncherFixture {
 
     @Test
     @Timeout(300)
+    void aFileSystemWithoutLocksIsNotMistakenForAnotherBuild() throws Exception {
+        script(Files.createDirectory(project.resolve("mocks")).resolve("flock"), "exit 71\n");
+        String output = shell("PATH=\"$PWD/project/mocks:$PATH\" project/egoist sim list")
+                .output();
+        assertTrue(output.endsWith("about a minute) ...\nprogram\n"), output);
+        assertFalse(output.contains("waiting"), output);
+    }
+
+    @Test
+    @Timeout(300)
     void anInterruptedBuildDoesNotBlockTheNext() throws Exception {
         Path lock = Files.createDirectory(project.resolve("target")).resolve("egoist-build.lock");
         Files.writeString(lock, shell("echo $$").output());
