@@ -94,7 +94,10 @@ final class SessionFormat {
             sessions.sort(BY_TIME);
             node(node, sessions, begin, read);
         });
-        warnOfSpellings();
+        if (begin > 0 && up.isShortened()) {
+            table.warn("the Unix times have at most six digits, so rounding may have moved or removed sessions;"
+                    + " export them without an exponent");
+        }
         if (nodes.containsKey("")) {
             table.warn("the sessions without a name are read as those of one node");
         }
@@ -113,15 +116,21 @@ final class SessionFormat {
      * file has ids in which case matters, so none are joined.
      */
     private void mergeSpellings() {
-        Map<String, List<String>> spellings = nodes.keySet().stream().collect(Collectors.groupingBy(PeerResolver::key));
+        Map<String, List<String>> spellings = nodes.keySet().stream()
+                .collect(Collectors.groupingBy(PeerResolver::key, LinkedHashMap::new, Collectors.toList()));
         spellings.values().removeIf(names -> names.size() == 1);
-        if (spellings.values().stream().anyMatch(this::overlap)) {
-            return;
+        for (List<String> names : spellings.values()) {
+            if (overlap(names)) {
+                table.warn("the sessions of '" + String.join("' and '", names)
+                        + "' overlap, so each spelling of any name is read as a separate node");
+                return;
+            }
         }
         for (List<String> names : spellings.values()) {
             nodes.put(names.get(0), sessionsOf(names));
             names.subList(1, names.size()).forEach(nodes::remove);
         }
+        warnOfSpellings();
     }
 
     private List<Session> sessionsOf(List<String> names) {

@@ -22,8 +22,14 @@ final class TimeColumn {
     private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d.*");
 
     /** The format of a date and time. Its offset from UTC may be written +01, +0100 or +01:00. */
-    private static final Pattern DATE_AND_OFFSET =
-            Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[T ]([\\d:.,]+) ?(?:Z|([+-]\\d\\d(?::?\\d\\d)?))?(?: ?UTC)?)?");
+    private static final Pattern DATE_AND_OFFSET = Pattern.compile(
+            "(\\d{4}-\\d\\d-\\d\\d)(?:[T ]([\\d:.,]+(?:\\h?(?i:[AP]M))?) ?(?:Z|([+-]\\d\\d(?::?\\d\\d)?))?(?: ?UTC)?)?");
+
+    /** A time of day. Spreadsheets may drop the hour's leading zero, and use a 12-hour clock. */
+    private static final Pattern CLOCK = Pattern.compile("(\\d\\d?)(:[\\d:.]+)\\h?([AP]M)?", Pattern.CASE_INSENSITIVE);
+
+    /** A number that a spreadsheet has shortened to six digits or fewer, such as 1.34681E+12. */
+    private static final Pattern SHORTENED = Pattern.compile("\\d(?:[.,]\\d{1,5})?[eE]\\+?\\d+");
 
     /** Other formats are refused, because 3/1/2026 may be in January or in March. */
     private static final String ISO_DATE = "a date in ISO 8601, such as 2026-01-05T10:00:00+01:00";
@@ -55,6 +61,7 @@ final class TimeColumn {
     private final double micros;
     private final boolean unitInHeading;
     private boolean onlySerials = true;
+    private boolean onlyShortened = true;
 
     /** Creates the parser for one column, whose heading may have a unit, as in {@code up_s} or {@code Start (ms)}. */
     TimeColumn(List<String> header, int column) {
@@ -78,6 +85,11 @@ final class TimeColumn {
         return onlySerials && !unitInHeading;
     }
 
+    /** Returns whether all times so far have an exponent and at most six digits. */
+    boolean isShortened() {
+        return onlyShortened;
+    }
+
     /** Returns whether a row's cell looks like a time. */
     boolean isIn(Table.Row row) {
         return row.amount(column).isNumber() || DATE.matcher(row.text(column)).matches();
@@ -88,6 +100,7 @@ final class TimeColumn {
         String text = row.text(column);
         Amount amount = row.amount(column);
         onlySerials &= amount.unit() == null && amount.number() >= FIRST_SERIAL && amount.number() <= LAST_SERIAL;
+        onlyShortened = onlyShortened && SHORTENED.matcher(text).matches();
         if (DATE.matcher(text).matches()) {
             return date(row, text);
         }
@@ -118,13 +131,26 @@ final class TimeColumn {
         try {
             LocalTime time = parts.group(2) == null
                     ? LocalTime.MIDNIGHT
-                    : LocalTime.parse(parts.group(2).replace(',', '.'));
+                    : timeOfDay(parts.group(2).replace(',', '.'));
             ZoneOffset offset = parts.group(3) == null ? ZoneOffset.UTC : ZoneOffset.of(parts.group(3));
             return LocalDate.parse(parts.group(1)).toEpochSecond(time, offset) * 1_000_000
                     + time.get(ChronoField.MICRO_OF_SECOND);
         } catch (DateTimeException e) {
             throw row.wrong("'" + text + "' is not a valid time; write " + ISO_DATE);
         }
+    }
+
+    private static LocalTime timeOfDay(String text) {
+        Matcher parts = CLOCK.matcher(text);
+        if (!parts.matches()) {
+            throw new DateTimeException(text);
+        }
+        int hour = Integer.parseInt(parts.group(1));
+        if (parts.group(3) != null) {
+            ChronoField.CLOCK_HOUR_OF_AMPM.checkValidValue(hour);
+            hour = hour % 12 + (parts.group(3).equalsIgnoreCase("PM") ? 12 : 0);
+        }
+        return LocalTime.parse("00" + parts.group(2)).withHour(hour);
     }
 
     /** Converts a duration or a relative time to microseconds and checks its range. */

@@ -2,9 +2,11 @@ package egoist.sim.churn;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.sim.PublicData;
+import egoist.sim.data.DataException;
 import egoist.sim.data.Selection;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -105,6 +107,28 @@ class TraceFormatsTest {
         assertEquals(30_000_000, node.spanMicros());
     }
 
+    @ParameterizedTest
+    @CsvSource({"8:30, 510", "12:30:00 AM, 30", "12:30 PM, 750", "1:30pm, 810", "01:30:00.0 PM +01:00, 750"})
+    void aSpreadsheetsTimeOfDayIsRead(String time, long minutes) throws IOException {
+        SessionTrace trace = read("node,start,end\na,2026-03-01,2026-03-01 " + time + "\n");
+        assertEquals(minutes * 60_000_000, trace.nodes().get(0).spanMicros());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"13:30 AM", "0:30 PM", "24:30", "8:3", "830"})
+    void anInvalidTimeOfDayIsRefused(String time) {
+        DataException error =
+                assertThrows(DataException.class, () -> read("node,start,end\na,2026-03-01,2026-03-01 " + time + "\n"));
+        assertTrue(error.getMessage().contains("ISO 8601"), error.getMessage());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1.34681E+12, 1.34682E+12, true", "1.346810001e+09, 1.346810009e+09, false", "1e3, 2e3, false"})
+    void roundedUnixTimesAreReported(String start, String end, boolean rounded) throws IOException {
+        SessionTrace trace = read("node,start,end\na," + start + "," + end + "\n");
+        assertEquals(rounded, trace.summary().understood().warnings().toString().contains("rounding"));
+    }
+
     @Test
     void columnsAndRowsCanBeSelected() throws IOException {
         Path file = Files.writeString(folder.resolve("own.csv"), "net,relay,seen,gone\ntor,a,5,9\ni2p,b,1,2\n");
@@ -164,8 +188,9 @@ class TraceFormatsTest {
     @Test
     void twoSpellingsThatAreOnlineAtOnceAreTwoNodes() throws IOException {
         assertEquals(
-                List.of("'Paris' and 'PARIS' are read as two nodes; spell them alike if they are one"),
-                read("node,up_s,down_s\nParis,0,5\nPARIS,4,9\n")
+                List.of(
+                        "the sessions of 'Paris' and 'PARIS' overlap, so each spelling of any name is read as a separate node"),
+                read("node,up_s,down_s\nRome,0,5\nROME,5,9\nParis,0,5\nPARIS,4,9\n")
                         .summary()
                         .understood()
                         .warnings());
