@@ -171,7 +171,7 @@ final class Violations {
         if (inner instanceof Shape.Block block) {
             block.keys().forEach(known -> allowed.add(known.name()));
             if (Nearest.meanings(key).stream().noneMatch(allowed::contains)) {
-                format.keysFor(key).forEach(other -> homes.add(home(other)));
+                format.keysFor(key).forEach(other -> homes.add(home(key, other)));
             }
         } else if (inner instanceof Shape.Selected selected) {
             Optional<? extends Registry.Entry<?>> entry = selected.entry(value);
@@ -189,9 +189,10 @@ final class Violations {
         return new Problem(ConfigCodes.UNKNOWN_KEY, root.keyOrigin(place), shortened(place.toString()), message, help);
     }
 
-    private static String home(KeyPath key) {
+    private static String home(String written, KeyPath key) {
         KeyPath block = key.parent();
-        return "'" + key.parts().get(block.parts().size()) + "' belongs "
+        String name = String.valueOf(key.parts().get(block.parts().size()));
+        return (name.equals(written) ? "'" + name + "'" : "you may mean '" + name + "', which") + " belongs "
                 + (block.isRoot() ? "at the top level" : "under '" + block + "'");
     }
 
