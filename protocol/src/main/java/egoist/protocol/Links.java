@@ -210,6 +210,7 @@ final class Links {
         int[] donated = new int[links.size()];
         int chosenCount = 0;
         int donatedCount = 0;
+        int room = incoming ? Limits.LINKS - count(Own.OPEN) : 0;
         for (Link link : links) {
             if (link.own == Own.OPEN) {
                 if (link.ownDonated) {
@@ -217,10 +218,8 @@ final class Links {
                 } else {
                     chosen[chosenCount++] = link.partner;
                 }
-            } else if (incoming
-                    && link.incoming
-                    && environment.carriesBack(link.partner, usedBothWays)
-                    && chosenCount + donatedCount < Limits.LINKS) {
+            } else if (room > 0 && link.incoming && environment.carriesBack(link.partner, usedBothWays)) {
+                room--;
                 chosen[chosenCount++] = link.partner;
             }
         }

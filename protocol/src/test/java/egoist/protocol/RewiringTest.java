@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.protocol.message.Announcement;
 import egoist.protocol.message.JoinReply;
+import egoist.protocol.message.Limits;
 import egoist.protocol.message.LinkAccept;
 import egoist.protocol.message.LinkClose;
 import egoist.protocol.message.LinkOpen;
@@ -327,8 +328,8 @@ class RewiringTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"-1, 5", "6, 4", "4, 3", "0, 8"})
-    void boundedBestResponseRefusesInLinksBeyondItsLimitButLeavesRoomForNewcomers(int mostLinks, int accepted) {
+    @CsvSource({"-1, 8", "7, 5", "6, 4", "4, 3", "0, 8"})
+    void boundedBestResponseRefusesInLinksBeyondAWrittenLimitButLeavesRoomForNewcomers(int mostLinks, int accepted) {
         WiringPolicy policy =
                 WiringPolicies.registry().get("bounded-best-response").create(Map.of("most-links", mostLinks));
         RecordingEnvironment world = RecordingEnvironment.of(0, Configs.of(2, policy));
@@ -339,5 +340,18 @@ class RewiringTest {
         assertEquals(8 - accepted, world.receivers(Nack.class).size());
         world.peer().receive(9, new LinkOpen(true, 0));
         assertEquals(accepted + 1, world.peer().status().inLinks().length, "links of the ring ignore the limit");
+    }
+
+    @Test
+    void theLinksOfAFullHubFitIntoOneAnnouncement() {
+        PeerConfig config = Configs.of(1, new BestResponse().bothWays());
+        Links links = new Links(config, RecordingEnvironment.of(0, config));
+        for (int from = 1; from <= Limits.LINKS; from++) {
+            links.findOrAdd(from).incoming = true;
+        }
+        int chosen = Limits.LINKS + 1;
+        links.findOrAdd(chosen).own = Links.Own.OPEN;
+        assertEquals(Limits.LINKS, links.carrying().size());
+        assertTrue(links.carrying().contains(chosen));
     }
 }
