@@ -20,14 +20,14 @@ class PolicyProfileTest {
     private static final Set<String> NAMES =
             ScenarioRegistries.standard().policies().names();
 
-    /** The files that may contain one policy's name without testing for it. */
+    /** The files that may contain the names of some policies without testing for them, each with a pattern. */
     private static final Map<String, String> OTHER_USES = Map.of(
             "PeerRecipe.java", "best-response", // the default of a peer
             "NodeFormat.java", "best-response", // the default of a node
             "DegreeNotes.java", "balanced-best-response", // the default of a new overlay
             "DataCommand.java", "wirings", // the policy whose reader shows a file of links
             "EngineAnswers.java", "best-response", // a query that scripts can send
-            "Nearest.java", "k-closest", // the suggestion for 'nearest'
+            "Nearest.java", "k-closest|k-random|best-response-one-swap", // suggestions
             "GameConfig.java", "sampled-best-response"); // the policy that 'start: sampled' selects
 
     private static final Pattern LITERAL = Pattern.compile("(\\.add\\(\\s*|profile\\(\\s*)?[\"']([a-z-]+)[\"']");
@@ -73,7 +73,7 @@ class PolicyProfileTest {
         Matcher literal = LITERAL.matcher(source);
         while (literal.find()) {
             String name = literal.group(2);
-            if (literal.group(1) == null && NAMES.contains(name) && !name.equals(OTHER_USES.get(file))) {
+            if (literal.group(1) == null && NAMES.contains(name) && !name.matches(OTHER_USES.getOrDefault(file, ""))) {
                 String line = source.substring(
                         source.lastIndexOf('\n', literal.start()) + 1, source.indexOf('\n', literal.end()));
                 boolean inMessage = line.matches(".*\"[^\"]*'" + name + "'.*")

@@ -95,17 +95,19 @@ class NodeInputsTest {
     }
 
     @Test
-    void aCutBlocksAPathButRandomLossDoesNot() {
+    void aCutOrATotalLossBlocksAPathButRandomLossDoesNot() {
         RunConditions conditions = setting(SimulatorOptions.DEFAULT.withFaults(List.of(
                         fault("cut", Map.of("peers", "1", "to", "2", "until", "1s")),
                         fault("hidden", Map.of("peers", "3-4")),
-                        fault("loss", Map.of("peers", "5", "probability", "1")))))
+                        fault("loss", Map.of("peers", "0", "probability", "1")),
+                        fault("loss", Map.of("peers", "5", "probability", "0.999")))))
                 .conditions();
         assertTrue(conditions.isBlocked(1, 2, 0));
         assertFalse(conditions.isBlocked(2, 1, 0));
         assertEquals(cost(1, 2), conditions.delayMicros(1, 2, 1_000_000));
         assertTrue(conditions.isBlocked(3, 4, 0) && conditions.isHidden(3, 0));
         assertFalse(conditions.isBlocked(2, 4, 0) || conditions.isHidden(2, 0));
+        assertTrue(conditions.isBlocked(0, 6, 0));
         assertFalse(conditions.isBlocked(5, 6, 0));
         assertEquals(RunConditions.LOST, conditions.delayMicros(5, 6, 0));
     }
