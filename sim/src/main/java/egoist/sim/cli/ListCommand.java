@@ -105,8 +105,9 @@ final class ListCommand implements Callable<Integer> {
 
     /** Returns the policies with which the table and the manual's page begin. */
     static List<String> firstPolicies() {
-        return ScenarioRegistries.standard().policies().names().stream()
-                .filter(name -> PolicyProfile.orOwn(name).has(PolicyProfile.Trait.LISTED_FIRST))
+        return Stream.of(PolicyProfile.Trait.RECOMMENDED, PolicyProfile.Trait.LISTED_FIRST)
+                .flatMap(trait -> ScenarioRegistries.standard().policies().names().stream()
+                        .filter(name -> PolicyProfile.orOwn(name).has(trait)))
                 .toList();
     }
 

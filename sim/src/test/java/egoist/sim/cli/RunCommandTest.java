@@ -157,7 +157,7 @@ class RunCommandTest {
     void longListsBeginWithEightEntriesAndLoseNone() {
         String home = System.setProperty("egoist.home", "..");
         try {
-            assertBeginsWithEight("policies", "k-random");
+            assertBeginsWithEight("policies", "balanced-best-response");
             assertBeginsWithEight("scenarios", "scenarios/quickstart.yaml");
         } finally {
             if (home == null) {

@@ -33,8 +33,7 @@ final class EgoistProfiles {
                                 EGOIST,
                                 Knowledge.OWN_COSTS,
                                 "The paper leaves open which link the ring takes; here, the costliest.")
-                        .style(2)
-                        .has(Trait.LISTED_FIRST),
+                        .style(2),
                 profile("k-regular", EGOIST, Knowledge.MEMBERS, "None known.").style(3),
                 profile(
                                 "best-response",
@@ -59,7 +58,7 @@ final class EgoistProfiles {
                                 "this project",
                                 Knowledge.LINK_STATE,
                                 "A busy peer refuses no link, so peers that choose at the same moment can take it past 'busy-at'.")
-                        .has(Trait.LISTED_FIRST)
+                        .has(Trait.RECOMMENDED)
                         .decision(Decision.EXACT),
                 profile("best-response-one-swap", "the EGOIST client of 2009", Knowledge.LINK_STATE, "None known.")
                         .style(20)
@@ -132,7 +131,7 @@ final class EgoistProfiles {
                                         + "peer computes the distances from its link state, so it sends as much as under best-response. All targets have "
                                         + "the same weight. Under the metric bandwidth, it minimises sums of inverse bandwidths.")
                         .style(37)
-                        .has(Trait.LISTED_FIRST)
+                        .has(Trait.RECOMMENDED)
                         .has(Trait.FASTEST_SUBSTITUTE)
                         .decision(Decision.SAMPLED)
                         .has(Trait.IGNORES_PREFERENCES),

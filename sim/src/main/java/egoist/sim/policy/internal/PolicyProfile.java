@@ -80,6 +80,8 @@ public record PolicyProfile(
         FASTEST_SUBSTITUTE,
         /** Lists of policies show it first, because new users are likely to look for it. */
         LISTED_FIRST,
+        /** The manual recommends it, so lists of policies show it even before those. */
+        RECOMMENDED,
         /** Its links are those of the flood workload. */
         FLOOD_WORKLOAD
     }
