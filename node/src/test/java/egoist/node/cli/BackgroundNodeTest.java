@@ -60,7 +60,7 @@ class BackgroundNodeTest {
         } finally {
             node.destroyForcibly();
         }
-        assertTrue(Files.size(folder.resolve("node.log.1")) >= NodeLog.MAX_BYTES);
+        assertTrue(Files.size(folder.resolve("node.log.old-1")) >= NodeLog.MAX_BYTES);
         assertTrue(Files.size(log) > 0 && Files.size(log) < 10_000);
     }
 
@@ -142,9 +142,9 @@ class BackgroundNodeTest {
             fill(file);
             Files.write(file, new byte[round], StandardOpenOption.APPEND);
         }
-        assertEquals(NodeLog.MAX_BYTES + 4, Files.size(folder.resolve("node.log.1")));
-        assertEquals(NodeLog.MAX_BYTES + 2, Files.size(folder.resolve("node.log.3")));
-        assertFalse(Files.exists(folder.resolve("node.log.4")));
+        assertEquals(NodeLog.MAX_BYTES + 4, Files.size(folder.resolve("node.log.old-1")));
+        assertEquals(NodeLog.MAX_BYTES + 2, Files.size(folder.resolve("node.log.old-3")));
+        assertFalse(Files.exists(folder.resolve("node.log.old-4")));
     }
 
     private static void fill(Path log) throws IOException {

@@ -102,7 +102,7 @@ public final class NodeLog {
     }
 
     /**
-     * Moves the contents to {@code FILE.1} if the file has reached its size limit. The file is copied and truncated, and
+     * Moves the contents to {@code FILE.old-1} if the file has reached its size limit. The file is copied and truncated, and
      * not renamed, because a Java process cannot reopen its standard output, to which the virtual machine writes too.
      *
      * @throws IOException if the contents could not be kept; the file is emptied nevertheless, as the disk may be full
@@ -113,8 +113,10 @@ public final class NodeLog {
         }
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             try {
-                for (int age = lastAge(); age > 1; age--) {
-                    Files.move(old(age - 1), old(age), StandardCopyOption.REPLACE_EXISTING);
+                for (int age = OLD_FILES; age > 1; age--) {
+                    if (Files.exists(old(age - 1))) {
+                        Files.move(old(age - 1), old(age), StandardCopyOption.REPLACE_EXISTING);
+                    }
                 }
                 Files.copy(file, old(1), StandardCopyOption.COPY_ATTRIBUTES);
             } finally {
@@ -123,21 +125,8 @@ public final class NodeLog {
         }
     }
 
-    /**
-     * Returns the number up to which the old files move: the first unused one, or that of the third full file,
-     * which is overwritten. A smaller file is never overwritten, because another program, such as logrotate, has made it.
-     */
-    private int lastAge() {
-        int age = 1;
-        for (int full = 0; Files.exists(old(age)); age++) {
-            if (old(age).toFile().length() >= MAX_BYTES && ++full == OLD_FILES) {
-                break;
-            }
-        }
-        return age;
-    }
-
+    /** Logrotate uses {@code FILE.1}, and may overwrite a file of that name that it has not made. */
     private Path old(int age) {
-        return file.resolveSibling(file.getFileName() + "." + age);
+        return file.resolveSibling(file.getFileName() + ".old-" + age);
     }
 }

@@ -1,6 +1,7 @@
 package egoist.node.log.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.FileOutputStream;
@@ -51,12 +52,12 @@ class RotatingOutputTest {
             output.prepare(standard).write("next".getBytes(StandardCharsets.UTF_8));
         }
         assertEquals("next", Files.readString(file));
-        assertEquals(NodeLog.MAX_BYTES + 3, Files.size(folder.resolve("node.log.1")));
+        assertEquals(NodeLog.MAX_BYTES + 3, Files.size(folder.resolve("node.log.old-1")));
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 7})
-    void theFilesOfLogrotateSurviveInOrderBehindThreeOfTheNode(int days) throws IOException {
+    @ValueSource(ints = {0, 1, 3, 7})
+    void theNodeNeitherTouchesNorTakesTheNamesOfLogrotate(int days) throws IOException {
         for (int day = 1; day <= days; day++) {
             Files.writeString(folder.resolve("node.log." + day), "day " + day);
         }
@@ -68,8 +69,9 @@ class RotatingOutputTest {
             new NodeLog(file).rotateIfFull();
         }
         for (int day = 1; day <= days; day++) {
-            assertEquals("day " + day, Files.readString(folder.resolve("node.log." + (3 + day))));
+            assertEquals("day " + day, Files.readString(folder.resolve("node.log." + day)));
         }
+        assertFalse(Files.exists(folder.resolve("node.log." + (days + 1))));
     }
 
     @Test
