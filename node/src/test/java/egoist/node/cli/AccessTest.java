@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.config.Checked;
+import egoist.config.GivenSetting;
 import egoist.node.Loopback;
 import egoist.node.Node;
 import egoist.node.NodeSettings;
@@ -92,6 +93,19 @@ class AccessTest implements NodeListener {
         if (node != null) {
             node.close();
         }
+    }
+
+    @Test
+    void aReloadSaysSoIfTheNodeReadsNoFile() throws IOException {
+        assertEquals(
+                List.of("the configuration was reloaded and is unchanged"),
+                start("").lines());
+        Checked<NodeConfig> flags =
+                new NodeConfigReader(Map.of()).read(null, GivenSetting.sets(List.of("security.insecure=true")));
+        List<String> lines = new Reload(() -> flags, flags.orThrow(), node, NOPLogger.NOP_LOGGER)
+                .reload()
+                .lines();
+        assertTrue(lines.get(0).contains("'-c FILE'"), lines.toString());
     }
 
     @Test

@@ -5,6 +5,7 @@ import egoist.config.InvalidConfigException;
 import egoist.config.Nearest;
 import egoist.config.Problem;
 import egoist.config.Setting;
+import egoist.config.Source;
 import egoist.node.FileTrouble;
 import egoist.node.Node;
 import egoist.node.config.NodeConfig;
@@ -257,7 +258,12 @@ public final class Reload implements Orders {
         }
         boolean secretsRead = secrets(lines);
         if (lines.isEmpty()) {
-            lines.add("the configuration was reloaded and is unchanged");
+            boolean fromFile = next.settings().stream()
+                    .anyMatch(setting -> setting.origin().source().kind() == Source.Kind.FILE);
+            lines.add("the configuration was reloaded and is unchanged"
+                    + (fromFile
+                            ? ""
+                            : "; none of it comes from a file, so restart the node with '-c FILE' to use one"));
             log.info(lines.get(0));
         }
         lines.addAll(node.checkRules()); // not logged here, because checkRules logs the warnings
