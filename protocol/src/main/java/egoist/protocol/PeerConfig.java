@@ -536,8 +536,8 @@ public record PeerConfig(
         Coordinates coordinates =
                 new Coordinates(protocol.choice("source").equals("coordinates"), protocol.integer("filter"));
         if ((coordinates.decides || coordinates.filter > 0) && !metric.name().equals("delay")) {
-            throw new RefusalException("'" + (coordinates.decides ? "source" : "filter")
-                    + "' needs the metric delay: coordinates predict only delays");
+            String key = coordinates.decides ? "source" : "filter";
+            throw new ConflictException("'" + key + "' needs the metric delay: coordinates predict only delays", key);
         }
         return coordinates;
     }

@@ -3,6 +3,7 @@ package egoist.node.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import egoist.config.GivenSetting;
+import egoist.config.Problem;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
 import egoist.node.config.internal.ConfigSource;
@@ -27,5 +28,16 @@ class IgnoredSettingsTest {
         assertEquals(apply, config.recipe().config().triesPaths());
         List<String> warnings = IgnoredSettings.underMetric(config);
         assertEquals(apply ? 0 : 3, warnings.size(), warnings.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"protocol.filter, 4", "protocol.source, coordinates"})
+    void aSettingThatIsRefusedUnderAnotherMetricIsTheOneThatIsMarked(String key, String value) {
+        List<String> settings =
+                List.of("security.insecure=true", "metric=load", "protocol.refresh=100s", key + "=" + value);
+        List<Problem> problems = new NodeConfigReader(Map.of())
+                .read(null, GivenSetting.sets(settings))
+                .problems();
+        assertEquals(List.of(key), problems.stream().map(Problem::path).toList());
     }
 }
