@@ -56,6 +56,8 @@ public final class Nearest {
             Map.entry("select-random-neighbors", List.of("k-random")),
             Map.entry("rewiring-period", List.of("epoch")),
             Map.entry("ping-period", List.of("ping")),
+            Map.entry("ping-results", List.of("smoothing")),
+            Map.entry("propagate-updates", List.of("flooding")),
             Map.entry("remove-period", List.of("remove")),
             Map.entry("erase-hash", List.of("refresh")),
             Map.entry("huge-delay", List.of("penalty")),

@@ -88,7 +88,8 @@ final class Violations {
             } else if (kind == Parameter.Kind.TEXT && written.value() != null) {
                 help.add("put it in quotes: \"" + text + "\"");
             } else if (kind == Parameter.Kind.DURATION && written.value() instanceof Number) {
-                help.add("add a unit: us, ms, s, m, h or d, as in " + text + "s");
+                String unit = String.valueOf(scalar.parameter().defaultValue()).endsWith("ms") ? "ms" : "s";
+                help.add("add a unit: us, ms, s, m, h or d, as in " + text + unit);
             }
         }
         Code code = shape instanceof Shape.Scalar scalar

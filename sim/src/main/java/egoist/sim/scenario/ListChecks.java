@@ -117,7 +117,9 @@ final class ListChecks {
             if (!wrong.isEmpty()) {
                 List<String> help = new ArrayList<>(help(wrong.get(0), peers, true, true));
                 List<String> groups = scenario.groups().names();
-                if (!groups.isEmpty()) {
+                if (wrong.get(0).matches("0?\\.\\d+")) {
+                    help.add(0, "write a share as a percentage, such as 30%");
+                } else if (!groups.isEmpty()) {
                     help.add(
                             0,
                             Nearest.of(wrong.get(0).replaceFirst("^group ", ""), groups)

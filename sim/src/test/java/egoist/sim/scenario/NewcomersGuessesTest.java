@@ -54,6 +54,13 @@ class NewcomersGuessesTest {
     }
 
     @Test
+    void aFaultOnAFractionOfThePeersLeadsToAPercentage() {
+        Problem problem = problems(List.of("mode=protocol"), "faults={fault: crash, peers: '0.3', from: 3m}")
+                .get(0);
+        assertTrue(problem.help().get(0).contains("30%"), problem.text());
+    }
+
+    @Test
     void everyShareTakesAPercentage() {
         for (Leaf leaf : LEAVES) {
             Parameter key = leaf.parameter();
@@ -90,6 +97,8 @@ class NewcomersGuessesTest {
         "ping-period, ping",
         "protocol.pingPeriod, ping",
         "protocol.REMOVE_PERIOD, remove",
+        "protocol.PING_RESULTS, smoothing",
+        "protocol.propagateUpdates, flooding",
         "ERASE_HASH, refresh",
         "BOOT_DELAY, boot-delay",
         "HUGE_DELAY, penalty"
@@ -106,6 +115,13 @@ class NewcomersGuessesTest {
         assertEquals(
                 List.of("did you mean 'best-response-one-swap'?"),
                 problems(List.of(), "policies=" + name).get(0).help());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"protocol.boot-delay=500, 500ms", "protocol.ping=35, 35s"})
+    void aTimerOfTheOriginalClientGetsItsUnitInTheExample(String setting, String example) {
+        Problem problem = problems(List.of(), setting).get(0);
+        assertTrue(problem.help().get(0).endsWith("as in " + example), problem.text());
     }
 
     @Test
