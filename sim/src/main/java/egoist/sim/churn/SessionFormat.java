@@ -105,6 +105,10 @@ final class SessionFormat {
             table.warn("the times are read as seconds, but look like a spreadsheet's dates, which count days;"
                     + " use the headings start_days and end_days, or start_s and end_s");
         }
+        if (up.mayBeDigitsOfDates()) {
+            table.warn("the times are read as numbers, but look like dates; write a date as 2026-03-01,"
+                    + " or use the headings start_s and end_s");
+        }
         Records source = table;
         int[] used = {name, start, end};
         return new SessionTrace(

@@ -31,6 +31,10 @@ final class TimeColumn {
     /** A number that a spreadsheet has shortened to six digits or fewer, such as 1.34681E+12. */
     private static final Pattern SHORTENED = Pattern.compile("\\d(?:[.,]\\d{1,5})?[eE]\\+?\\d+");
 
+    /** A date, perhaps with a time of day, in digits alone, such as 20260301. */
+    private static final Pattern DIGITS_OF_DATE =
+            Pattern.compile("20\\d\\d(?:0[1-9]|1[0-2])(?:0[1-9]|[12]\\d|3[01])(?:\\d{4}|\\d{6})?");
+
     /** Other formats are refused, because 3/1/2026 may be in January or in March. */
     private static final String ISO_DATE = "a date in ISO 8601, such as 2026-01-05T10:00:00+01:00";
 
@@ -62,6 +66,7 @@ final class TimeColumn {
     private final boolean unitInHeading;
     private boolean onlySerials = true;
     private boolean onlyShortened = true;
+    private boolean onlyDigitsOfDates = true;
 
     /** Creates the parser for one column, whose heading may have a unit, as in {@code up_s} or {@code Start (ms)}. */
     TimeColumn(List<String> header, int column) {
@@ -85,6 +90,11 @@ final class TimeColumn {
         return onlySerials && !unitInHeading;
     }
 
+    /** Returns whether the times so far have no unit and could all be dates without separators. */
+    boolean mayBeDigitsOfDates() {
+        return onlyDigitsOfDates && !unitInHeading;
+    }
+
     /** Returns whether all times so far have an exponent and at most six digits. */
     boolean isShortened() {
         return onlyShortened;
@@ -101,6 +111,7 @@ final class TimeColumn {
         Amount amount = row.amount(column);
         onlySerials &= amount.unit() == null && amount.number() >= FIRST_SERIAL && amount.number() <= LAST_SERIAL;
         onlyShortened = onlyShortened && SHORTENED.matcher(text).matches();
+        onlyDigitsOfDates = onlyDigitsOfDates && DIGITS_OF_DATE.matcher(text).matches();
         if (DATE.matcher(text).matches()) {
             return date(row, text);
         }

@@ -138,6 +138,14 @@ class TraceFormatsTest {
         assertArrayEquals(new long[] {9_000_000}, trace.nodes().get(0).downMicros());
     }
 
+    @ParameterizedTest
+    @CsvSource({"start, 20260301, 1", "start, 20260301103000, 1", "start_s, 20260301, 0", "start, 20261301, 0"})
+    void datesWithoutSeparatorsAreReportedUnlessTheHeadingHasAUnit(String heading, long start, int warnings)
+            throws IOException {
+        SessionTrace trace = read("node," + heading + ",end\na," + start + "," + (start + 2) + "\n");
+        assertEquals(warnings, trace.summary().understood().warnings().size());
+    }
+
     @Test
     void spreadsheetDatesAreReportedUnlessTheHeadingHasAUnit() throws IOException {
         String rows = "\na,45292.5,45292.75\nb,45292.25,45293.5\n";
