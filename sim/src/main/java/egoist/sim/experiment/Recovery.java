@@ -1,6 +1,7 @@
 package egoist.sim.experiment;
 
 import egoist.sim.experiment.OutageSeries.Step;
+import egoist.sim.fault.Fault;
 import egoist.sim.measure.Measured;
 import egoist.sim.measure.internal.RecoveryMeasures;
 import egoist.sim.scenario.Scenario;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * Finds how many paths a run's timed faults have cost at worst, and how long the overlay took to recover.
@@ -18,6 +20,9 @@ import java.util.stream.IntStream;
  * <p>It has recovered when the share of missing paths is back at its level before the first fault, and stays there. The first good
  * check would not do, because peers may close links seconds after a partition has ended, or split the overlay while they repair it.
  * Neither would the last bad one, which may be a rewiring an hour later.
+ *
+ * <p>Peers that return from a crash have no links for a moment, which a check sees only by chance. Their return is therefore an
+ * outage only if it outlasts several checks.
  */
 final class Recovery {
     /** The number of checks for which a recovery, or a relapse, must last. */
@@ -43,12 +48,14 @@ final class Recovery {
         this.faults = TimedFaults.of(scenario);
         this.holdMicros = Math.round(HOLD_CHECKS * PathChecks.of(scenario).slotMicros());
         long first = faults.firstMicros();
-        List<Step> baseline = series.steps(0, first);
+        // The many missing paths of an overlay that is still forming are no level to return to.
+        long formed = Math.min(first, scenario.timing().joinOverMicros() + holdMicros);
+        List<Step> baseline = formed < first ? series.steps(formed, first) : List.of();
         this.fluctuates = churn
                 || IntStream.range(1, baseline.size())
                         .anyMatch(i ->
                                 baseline.get(i).share() > baseline.get(i - 1).share());
-        List<Step> before = fluctuates ? baseline : series.steps(first - 1, first);
+        List<Step> before = fluctuates || baseline.isEmpty() ? baseline : series.steps(first - 1, first);
         double mean = OutageSeries.mean(before, share -> share);
         double variance = OutageSeries.mean(before, share -> (share - mean) * (share - mean));
         this.meanBefore = mean;
@@ -67,18 +74,37 @@ final class Recovery {
     private List<Measured> measures() {
         long longest = 0;
         boolean unrecovered = false;
-        for (long start : faults.recoveryStarts().toArray()) {
+        LongStream slowReturns =
+                faults.returns().filter(start -> microsToRecover(start).orElse(Long.MAX_VALUE) > holdMicros);
+        for (long start :
+                LongStream.concat(faults.recoveryStarts(), slowReturns).toArray()) {
             OptionalLong time = microsToRecover(start);
             unrecovered |= time.isEmpty();
             longest = Math.max(longest, time.orElse(faults.endMicros() - start));
         }
         List<Measured> measures = new ArrayList<>(List.of(
-                new Measured(RecoveryMeasures.WORST, OutageSeries.max(stepsAfter(faults.outageStartMicros()))),
+                new Measured(RecoveryMeasures.WORST, worstShare()),
                 new Measured(RecoveryMeasures.RECOVERY, longest / 1e6),
                 new Measured(RecoveryMeasures.UNRECOVERED, unrecovered ? 1 : 0),
                 new Measured(RecoveryMeasures.BEFORE, meanBefore)));
         measures.addAll(series.rows());
         return measures;
+    }
+
+    private double worstShare() {
+        return OutageSeries.max(stepsAfter(faults.outageStartMicros()).stream()
+                .filter(step -> faults.returns().noneMatch(start -> isRejoining(step, start)))
+                .toList());
+    }
+
+    /** Returns whether a step lies within the first checks after a return, and before any further fault. */
+    private boolean isRejoining(Step step, long returnMicros) {
+        long nextFault = faults.faults().stream()
+                .mapToLong(Fault::fromMicros)
+                .filter(from -> from >= returnMicros)
+                .reduce(faults.endMicros(), Math::min);
+        return step.fromMicros() > returnMicros
+                && step.untilMicros() <= Math.min(returnMicros + holdMicros, nextFault) + 1;
     }
 
     /** A check precedes the events of its instant, so it shows the state after those of the previous microsecond. */
@@ -101,7 +127,10 @@ final class Recovery {
         }
         List<Step> rest = series.steps(fromMicros, until);
         if (fluctuates) {
-            return OutageSeries.mean(rest, share -> share > level ? 1 : 0) <= 0.5;
+            // A dip in the last checks of a run proves nothing.
+            boolean dip = fromMicros + holdMicros > faults.endMicros()
+                    && OutageSeries.max(series.steps(fromMicros - 1, fromMicros)) > level;
+            return !dip && OutageSeries.mean(rest, share -> share > level ? 1 : 0) <= 0.5;
         }
         long relapseMicros = 0;
         for (Step step : rest) {

@@ -11,6 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the missing paths and the times to recover with values that follow from the scenario alone. */
 class RecoveryTest {
@@ -102,6 +103,11 @@ class RecoveryTest {
             the longest of two    | crash}, {fault: crash, from: 300s | 100=0 200=.5 240=0 300=.2 325=0 | .5 | 40 | 0
             within the tolerance  | crash                  | 100=0 180=.1 200=.5 220=.09 300=.2 340=0 | .5 | 20 | 0
             beyond the tolerance  | crash                  | 100=0 180=.1 200=.5 220=0 240=.11      | .5 | 200 | 1
+            a dip at the end      | crash                  | 100=0 180=.1 200=.5 399=.09            | .5 | 200 | 1
+            a quick return        | crash, until: 300s     | 100=0 200=.1 205=0 300=.6 301=0        | .1 |   5 | 0
+            a slow return         | crash, until: 300s     | 100=0 200=.1 205=0 300=.6 340=0        | .6 |  40 | 0
+            a failed return       | crash, until: 300s     | 100=0 200=.1 205=0 300=.6              | .6 | 100 | 1
+            a rolling restart     | crash, until: 300s}, {fault: crash, from: 302s | 100=0 302=.3 304=0 | .3 | 2 | 0
             """)
     void aRecoveryMustLast(String name, String fault, String shares, double worst, int seconds, int unrecovered) {
         assertMeasures(worst, seconds, unrecovered, measures("from: 200s, fault: " + fault, shares));
@@ -115,6 +121,24 @@ class RecoveryTest {
             """)
     void theStartOfTheOverlayIsNoOutage(String fault, String shares, double worst, int seconds) {
         assertMeasures(worst, seconds, 0, measures("until: 200s, fault: " + fault, shares));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1ms", "1s", "10s", "59s"})
+    void aLastingPartitionOfAFormingOverlayNeverRecovers(String from) {
+        Replication run = OneCell.of(
+                        folder, MESH, "join-over=1m; faults={fault: partition, peers: 50%, from: " + from + "}")
+                .run();
+        assertEquals(1, OneCell.value(run.measures(), RecoveryMeasures.UNRECOVERED));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"300s", "301s", "302s", "303s", "304s"})
+    void theInstantOfAReturnDoesNotDecideTheWorstShare(String until) {
+        Replication run = OneCell.of(
+                        folder, MESH, "faults={fault: crash, peers: 30%, from: 250s, until: " + until + "}")
+                .run();
+        assertMeasures(0, 0, 0, run.measures());
     }
 
     private List<Measured> measures(String fault, String shares) {

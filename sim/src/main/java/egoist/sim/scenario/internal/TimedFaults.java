@@ -50,6 +50,13 @@ public record TimedFaults(List<Fault> faults, long endMicros) {
                         : fault.untilMicros());
     }
 
+    /** Returns the times at which peers that were running return from a crash. */
+    public LongStream returns() {
+        return faults.stream()
+                .filter(fault -> fault.isCrash() && fault.fromMicros() > 0 && fault.untilMicros() < endMicros)
+                .mapToLong(Fault::untilMicros);
+    }
+
     /** Returns the first time after the given one at which a fault starts, crashed peers return, or the run ends. */
     public long nextDisturbance(long micros) {
         return faults.stream()
