@@ -5,6 +5,7 @@ import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.Replication;
 import egoist.sim.measure.Measured;
+import egoist.sim.report.Numbers;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.NumberStyle;
 import egoist.sim.result.internal.Outcome;
@@ -79,8 +80,9 @@ final class ProvisionalValues {
         List<String> lines = new ArrayList<>(List.of(caption(setting, outcome)));
         labels.forEach((policy, label) -> {
             List<String> parts = new ArrayList<>();
-            mean(runs.stream().filter(run -> run.cell().policy() == policy).toList(), outcome)
-                    .ifPresent(parts::add);
+            List<Replication> own =
+                    runs.stream().filter(run -> run.cell().policy() == policy).toList();
+            mean(own, outcome).ifPresent(mean -> parts.add(mean + missingPaths(own, outcome)));
             running.stream()
                     .filter(cell -> cell.policy() == policy)
                     .findFirst()
@@ -109,6 +111,17 @@ final class ProvisionalValues {
                 ? Optional.empty()
                 : Optional.of(
                         number(sum / runs.size()) + " in " + runs.size() + (runs.size() == 1 ? " seed" : " seeds"));
+    }
+
+    /** Returns the share of the paths that a mean leaves out, if it is large enough to keep a policy from leading. */
+    private static String missingPaths(List<Replication> runs, String outcome) {
+        double percent = runs.stream()
+                .mapToDouble(run -> 100 * run.value(ResultColumn.UNREACHABLE_SHARE))
+                .average()
+                .orElse(0);
+        return ResultColumn.PATH_COST.isCalled(outcome) && percent > 1
+                ? ", " + Numbers.fixed(percent, 1) + " % without a path"
+                : "";
     }
 
     private boolean showsPaths(Cell cell) {

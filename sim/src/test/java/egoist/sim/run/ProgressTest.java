@@ -187,6 +187,11 @@ class ProgressTest {
                         "provisional path-cost (ms), 10 peers, k = 3:",
                         "  best-response  seed 0 now costs " + Numbers.fixed(last.pathMean() / 1000, 1) + " ms"),
                 values.lines());
+        values.ended(run.cell());
+        values.finished(run);
+        // Of 90 pairs, 50 have no path for two of the three minutes.
+        assertTrue(
+                values.lines().get(1).matches(".* in 1 seed, 3[78]\\.\\d % without a path"), values.lines()::toString);
     }
 
     @Test

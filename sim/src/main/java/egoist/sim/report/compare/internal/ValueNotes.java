@@ -84,7 +84,7 @@ record ValueNotes(Answer answer) {
     }
 
     private Optional<Note> unclearShortfall() {
-        String start = "cannot win, because of a shortfall in delivery that is large but not significant: ";
+        String start = "does not lead, because of a shortfall in delivery that is large but not significant: ";
         return note(NoteKind.UNRANKED, Answer.Entry::isAheadByShortfall, start, "")
                 .map(note -> note.advising("more seeds may decide it"));
     }
