@@ -20,7 +20,11 @@ public record WiringCost(long unreachable, long sum) {
      */
     public static final long LONGEST = 1L << 32;
 
-    /** Returns the cost of {@code wiring} for {@code problem.self()}. Neighbours without a link cost are ignored. */
+    /**
+     * Returns the cost of {@code wiring} for {@code problem.self()}. Neighbours without a link cost are ignored.
+     *
+     * @param wiring all links over which the peer sends; with two-way links, these include its in-links
+     */
     public static WiringCost of(WiringProblem problem, Wiring wiring) {
         long[] paths = new long[problem.overlay().peers()];
         try {

@@ -166,7 +166,10 @@ public final class WiringProblemBuilder {
     /**
      * Makes the {@linkplain #links(Graph) links} carry traffic in both directions, unless the matrix has no delay for the way
      * back. The source of each edge is the peer that opened the link, and only that peer may replace it. In an undirected
-     * graph, the source is the first argument of {@code addEdge}.
+     * graph, the source is the first argument of {@code addEdge}, and each edge needs both delays.
+     *
+     * <p>If two peers have each opened a link to the other, neither sees an in-link, as in a game or on a node. Otherwise
+     * both could drop their links at once.
      *
      * <p>Built-in two-way policies read the links in this way even without this call. Your own policy needs it.
      */
