@@ -3,6 +3,7 @@ package egoist.node.doctor.internal;
 import egoist.node.internal.PolicyEntry;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerRecipe;
+import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.protocol.policy.internal.InLinkLimit;
@@ -59,6 +60,7 @@ public final class DegreeNotes {
     public static List<String> of(PeerRecipe recipe) {
         List<String> notes = new ArrayList<>(oddDegree(recipe));
         PeerConfig config = recipe.config();
+        notes.addAll(exceededLimit(config));
         // Only a warning, because released versions accept the policy in their settings.
         if (ForwardingPolicy.unwrap(config.policy()) instanceof ShortAndRandomRings) {
             notes.add(
@@ -70,6 +72,16 @@ public final class DegreeNotes {
                     + " a scenario runs it without; set 'ring: true' or 'ring: false' in both entries");
         }
         return notes;
+    }
+
+    private static List<String> exceededLimit(PeerConfig config) {
+        int limit = config.policy().mostLinks(config.degree());
+        int accepted = InLinkLimit.withFullView(config.policy(), config.degree());
+        if (limit == TwoWayLinks.ANY_LINKS || accepted == InLinkLimit.NONE || config.degree() + accepted <= limit) {
+            return List.of();
+        }
+        return List.of("this node can have " + (config.degree() + accepted) + " links, although its policy's limit is "
+                + limit + "; with fewer, no newcomer would find room. Lower k, or raise the limit");
     }
 
     private static List<String> oddDegree(PeerRecipe recipe) {

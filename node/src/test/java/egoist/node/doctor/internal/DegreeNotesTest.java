@@ -48,6 +48,15 @@ class DegreeNotesTest {
     }
 
     @Test
+    void aLimitThatLeavesNoRoomForNewcomersIsReportedWithTheTrueOne() {
+        for (int limit = 0; limit <= 8; limit++) {
+            List<String> notes = DegreeNotes.of(
+                    new PeerRecipe(4, "balanced-best-response", Map.of("most-links", "" + limit), "delay", Map.of()));
+            assertEquals(limit > 0 && limit < 5, notes.toString().contains("can have 5 links"), notes.toString());
+        }
+    }
+
+    @Test
     void onlyAnOddKWithTwoWayLinksIsReported() {
         assertTrue(notes(5, "bounded-best-response").get(0).contains("opens 2, as with k 4"));
         assertTrue(notes(1, "close-random").get(0).contains("opens 1, as with k 2"));
