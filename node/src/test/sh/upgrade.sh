@@ -93,5 +93,7 @@ as 'dpkg-divert --local --no-rename --add /etc/egoist/node.yaml; dpkg -i /new.de
 step 'a first installation, and a downgrade from it'
 as 'rm -r /etc/egoist; dpkg -i /new.deb; cmp /usr/lib/egoist/node.yaml /etc/egoist/node.yaml'
 found
+# As the manual says, because versions up to 0.12 lack the policy of a new overlay.
+as "sed -i 's/^policy: balanced-best-response/policy: {policy: best-response, links: both-ways}/' /etc/egoist/node.yaml /saved.yaml"
 change other
 echo 'all steps passed'
