@@ -29,3 +29,4 @@ draw mixed-networks adoption group-path-cost-groups.adopters.share
 draw membership membership answer
 draw papers delay ratio-k
 "$figures/validation.py"
+"$figures/failures.py"

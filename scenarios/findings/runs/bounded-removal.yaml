@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: bounded-removal
-description: What does bounded knowledge cost, and who is cut off when a tenth of the peers crash?
+description: What does bounded knowledge cost?
 mode: game
 peers: [50, 1000]
 k: 4
@@ -15,4 +15,3 @@ seed: 1
 network:
   latency: geographic
 game: {epochs: 40}
-applications: [{application: graph, measures: removal, removed: 10%}]
