@@ -189,17 +189,11 @@ class Reader:
 
 def readme(reader: Reader, text: str) -> None:
     _, study, policy, deployment = re.split(r"(?m)^## [123]\. ", text)
+    policy, table = policy.split("```text\n")
     reader.follow(study + policy)
-    ranking = reader.read("output")
-    table = reader.run("server", "egoist sim compare results/study --ranking")
-    winner = re.findall(r"invite .*--policy (\S+)", deployment)[0]
-    require(f"{winner} has the shortest paths" in ranking, f"{winner} does not win under churn:\n{ranking}")
-    mean = re.findall(r"mean delay of ([\d.]+) ms", policy)[0]
-    require(re.search(rf"\| mine\.py +\| +{mean} ", table) is not None, f"the policy does not reach {mean} ms:\n{table}")
+    ranking = reader.run("server", f"{IN_TERMINAL} egoist sim compare results/study --ranking")
+    require(table.split("```")[0] in ranking, f"the comparison prints another table:\n{ranking}")
     require("choose each other" not in ranking and "fewer links" not in ranking, f"the policy loses links:\n{ranking}")
-    tests = reader.run("server", re.findall(r"`(egoist sim compare .*?)`", policy)[0])
-    verdicts = dict(re.findall(r"\| (x-bot|close-random) .*\| (\w+) +\|\n", tests))
-    require(verdicts == {"x-bot": "worse", "close-random": "unclear"}, f"the policy ranks otherwise:\n{tests}")
 
     live = re.findall(r"`(egoist sim run study\.yaml .*?)`", (ROOT / "sim/docs/modes.md").read_text())[0]
     require("live / protocol" in reader.run("server", live), "the study does not compare sockets with their simulation")
@@ -209,9 +203,10 @@ def readme(reader: Reader, text: str) -> None:
 
     local_nodes(reader, re.findall(r"`(egoist node dev .*?)`", deployment)[0])
     reader.follow(deployment)
+    recommended = re.findall(r"They run `(\S+)`", deployment)[0]
     for machine in reader.machines:
         status = reader.run(machine, "egoist node status --wait 60")
-        require(winner in status, f"{machine} does not run {winner}:\n{status}")
+        require(recommended in status, f"{machine} does not run {recommended}:\n{status}")
 
 
 def local_nodes(reader: Reader, command: str) -> None:
