@@ -88,6 +88,9 @@ class ShippedScenariosTest {
         } else if (!Effort.THOROUGH && text.contains("\nwarmup:") && !text.contains("\nsample:")) {
             arguments.addAll(List.of("--set", "duration=8m", "--set", "warmup=3m"));
         }
+        if (!Effort.THOROUGH && scenario.equals("failures.yaml")) {
+            arguments.addAll(List.of("--set", "faults.from=5m"));
+        }
         if (!Effort.THOROUGH && scenario.equals("pieces.yaml")) {
             arguments.addAll(List.of(
                     "--set",
