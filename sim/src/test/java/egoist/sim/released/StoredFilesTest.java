@@ -41,7 +41,7 @@ class StoredFilesTest {
         return egoist(0, arguments);
     }
 
-    private static String egoist(int expected, String... arguments) {
+    static String egoist(int expected, String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int code = Run.parserFor(arguments)
