@@ -17,6 +17,7 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.Decision;
 import java.util.Arrays;
+import java.util.OptionalLong;
 import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -515,6 +516,17 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
      */
     public Overlay countedLinks() {
         return view.countedLinks();
+    }
+
+    /**
+     * Returns a digest that changes whenever {@link #countedLinks} or a {@link #linkCost} does under the same settings, if
+     * there is a cheap one.
+     *
+     * @hidden
+     */
+    @Internal
+    public OptionalLong viewDigest() {
+        return view.digest();
     }
 
     /**

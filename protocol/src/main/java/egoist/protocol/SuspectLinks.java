@@ -2,6 +2,7 @@ package egoist.protocol;
 
 import egoist.protocol.overlay.IdSet;
 import egoist.protocol.overlay.Overlay;
+import egoist.protocol.random.SplitMix64;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -84,6 +85,18 @@ final class SuspectLinks {
     /** Returns the number of links that repeated path tests have proven to be worse than announced. */
     int count() {
         return (int) suspicions.stream().filter(Suspicion::proven).count();
+    }
+
+    /** Returns a digest of the suspicions that {@link #applied} uses. */
+    long digest() {
+        long digest = 0;
+        for (Suspicion suspicion : suspicions) {
+            if (suspicion.proven()) {
+                long link = ((long) suspicion.from << Integer.SIZE) + suspicion.to;
+                digest += SplitMix64.mix(SplitMix64.mix(link) + suspicion.worth);
+            }
+        }
+        return digest;
     }
 
     /**

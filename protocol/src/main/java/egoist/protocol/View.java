@@ -15,8 +15,10 @@ import egoist.protocol.policy.LinkAcceptance;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.policy.internal.ProblemBuilder;
+import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.OptionalLong;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -156,6 +158,27 @@ final class View {
     Overlay countedLinks() {
         AnnouncementColumns announcements = database.columns();
         return overlay(members(announcements), announcements, membership.ids());
+    }
+
+    /**
+     * Returns a digest of all that {@link #countedLinks} reads apart from the settings, and of this peer's measured costs.
+     * An announcement that only repeats its links does not change it. It is empty if the links depend on network coordinates,
+     * which move with each ping.
+     */
+    OptionalLong digest() {
+        if (config.auditing().audit() == PeerConfig.Audit.COORDINATES) {
+            return OptionalLong.empty();
+        }
+        long sum = suspects.digest();
+        for (int id = 0, ids = Math.max(database.ids(), membership.ids()); id < ids; id++) {
+            long digest = SplitMix64.mix(((long) id << Integer.SIZE) + prober.cost(id));
+            if (membership.alive(id)) {
+                Announcement announcement = database.live(id);
+                digest = SplitMix64.mix(digest + (announcement == null ? 1 : announcement.linksDigest()));
+            }
+            sum += digest;
+        }
+        return OptionalLong.of(sum);
     }
 
     private Overlay overlay(int[] members, AnnouncementColumns announcements, int ids) {

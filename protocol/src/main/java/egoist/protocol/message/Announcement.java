@@ -1,5 +1,6 @@
 package egoist.protocol.message;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.Coordinate;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.random.SplitMix64;
@@ -32,6 +33,7 @@ public final class Announcement implements Message {
     private final @Nullable Signed signed;
     private final int wireBytes;
     private final long digest;
+    private final long linksDigest;
     /**
      * A 64-bit filter in which each neighbour sets the bit of its id modulo 64. A clear bit proves that no link to
      * such an id is announced.
@@ -150,10 +152,19 @@ public final class Announcement implements Message {
         this.coordinate = coordinate;
         this.signed = signed;
         this.digest = digest(epoch, sequence);
+        this.linksDigest = mixed(mixed(origin, neighbours, costs), objectedOwners, objectedCosts);
         this.neighbourBits = bits(neighbours);
         this.objectedBits = bits(objectedOwners);
         // The wire size is computed last, because the computation reads the other fields.
         this.wireBytes = WireSize.announcement(this);
+    }
+
+    private static long mixed(long start, int[] ids, int[] costs) {
+        long digest = SplitMix64.mix(SplitMix64.mix(start + 1) + ids.length);
+        for (int i = 0; i < ids.length; i++) {
+            digest = SplitMix64.mix(digest + ((long) ids[i] << Integer.SIZE) + costs[i]);
+        }
+        return digest;
     }
 
     private static long bits(int[] ids) {
@@ -387,6 +398,16 @@ public final class Announcement implements Message {
      */
     public long digest() {
         return digest;
+    }
+
+    /**
+     * Returns a digest of the origin, its links and its objections. Unlike {@link #digest}, it stays if they are only repeated.
+     *
+     * @hidden
+     */
+    @Internal
+    public long linksDigest() {
+        return linksDigest;
     }
 
     private static long digest(long epoch, long sequence) {

@@ -30,6 +30,7 @@ import egoist.sim.network.World;
 import egoist.sim.random.SeedStreams;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -488,6 +489,11 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
     @Override
     public Overlay view(int id) {
         return PeerView.of(life(id), peers());
+    }
+
+    @Override
+    public OptionalLong viewDigest(int id) {
+        return life(id).viewDigest();
     }
 
     @Override

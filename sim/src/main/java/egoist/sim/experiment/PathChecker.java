@@ -13,8 +13,12 @@ import egoist.sim.measure.internal.UnreachablePairs;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.internal.PathChecks;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +67,11 @@ final class PathChecker {
     /** The last result of {@link #share} if it came from searches and the overlay has not changed since; otherwise NaN. */
     private double searchedShare = Double.NaN;
 
+    /** The last count of each source's failed routes, if the overlay has not changed since. */
+    private final Map<Integer, Misrouted> misrouted = new HashMap<>();
+
+    private record Misrouted(long viewDigest, long targets) {}
+
     PathChecker(
             Scenario scenario, Cell cell, Worlds.Shared shared, int @Nullable [] @Nullable [] weights, long penalty) {
         Membership membership = shared.groups;
@@ -102,6 +111,7 @@ final class PathChecker {
             links = changed == null ? links : changed;
             blocked = now;
             usable = null;
+            misrouted.clear();
             searchedShare = Double.NaN;
             present = running.presentIds();
             targets.setPresent(present);
@@ -150,6 +160,34 @@ final class PathChecker {
         return usable;
     }
 
+    /** Returns the usable links of the peers that were read. Their costs may be outdated if they decide about no path. */
+    Overlay usableLinks(ObservedPeers running) {
+        return usable == null || costsMatter() ? overlay(running) : usable;
+    }
+
+    /** Returns whether the true costs can decide if a path exists. A link without bandwidth carries nothing. */
+    private boolean costsMatter() {
+        return exact == null || algebra.extend(algebra.empty(), 0) == algebra.unreachable();
+    }
+
+    /**
+     * Returns to how many peers a source has a path but no working route.
+     *
+     * @param count counts them; it is not called while the overlay and the source's view stay the same
+     */
+    long misrouted(ObservedPeers running, int source, LongSupplier count) {
+        OptionalLong digest = costsMatter() ? OptionalLong.empty() : running.viewDigest(source);
+        if (digest.isEmpty()) {
+            return count.getAsLong();
+        }
+        Misrouted last = misrouted.get(source);
+        if (last == null || last.viewDigest != digest.getAsLong()) {
+            last = new Misrouted(digest.getAsLong(), count.getAsLong());
+            misrouted.put(source, last);
+        }
+        return last.targets;
+    }
+
     /**
      * Returns true only if a peer that routes by a view reaches all peers to which it has a path. That is certain without a search
      * if the view has exactly the usable links, as it does in a quiet overlay.
@@ -158,10 +196,8 @@ final class PathChecker {
         if (exact == null) {
             return false;
         }
-        // A link without bandwidth carries nothing, so only then do the present costs matter.
-        boolean costsMatter = algebra.extend(algebra.empty(), 0) == algebra.unreachable();
-        int leastCost = costsMatter ? 1 : 0;
-        Overlay truth = usable == null || costsMatter ? overlay(running) : usable;
+        int leastCost = costsMatter() ? 1 : 0;
+        Overlay truth = usableLinks(running);
         // For each peer, the last one so far that has a usable link to it.
         int[] linkedFrom = new int[truth.peers()];
         Arrays.fill(linkedFrom, -1);

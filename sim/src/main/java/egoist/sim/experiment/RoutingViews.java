@@ -74,14 +74,18 @@ final class RoutingViews {
         costs = costs.length < peers.peers() ? new long[peers.peers()] : costs;
         PathChecker.Turn turn = PathChecker.Turn.of(present, CHECKED_SOURCES, check);
         for (int source : turn.sources()) {
-            Overlay view = peers.view(source);
-            if (!checker.findsEveryPath(view, peers)) {
-                Overlay truth = checker.overlay(peers);
+            long misrouted = checker.misrouted(peers, source, () -> {
+                Overlay view = peers.view(source);
+                if (checker.findsEveryPath(view, peers)) {
+                    return 0;
+                }
+                Overlay truth = checker.usableLinks(peers);
                 paths.from(view, truth, algebra, source, NOBODY, costs);
                 long failed = unreached(present, algebra);
                 search.apply(truth).from(source, costs);
-                misroutedSum += turn.weight() * (failed - unreached(present, algebra)) / (present.length - 1);
-            }
+                return failed - unreached(present, algebra);
+            });
+            misroutedSum += turn.weight() * misrouted / (present.length - 1);
             checkedWeight += turn.weight();
         }
     }

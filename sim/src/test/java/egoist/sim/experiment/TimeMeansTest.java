@@ -20,12 +20,15 @@ import egoist.sim.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -240,6 +243,67 @@ class TimeMeansTest {
             }
         }
         assertTrue(skipped > 300 && skipped < 600, skipped + " of 600");
+    }
+
+    /** A check reuses its count of a peer's failed routes while the view's digest and the links stay the same. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "metric=delay",
+                "protocol.refresh=20s",
+                "network.jitter=heavy-tailed",
+                "misbehaviour={share: 0.2, cost-factor: 0.1}",
+                "misbehaviour={share: 0.2, cost-factor: 0.1}; protocol.audit=far-end",
+                "misbehaviour={share: 0.2, cost-factor: 0.1}; protocol.two-way=false; protocol.path-probe=2s",
+                "faults={fault: cut, peers: 0-3, to: 4-9, from: 200s}"
+            })
+    void aViewChangesOnlyWithItsDigestOrTheLinks(String variant) {
+        int unchanged = 0;
+        try (Simulator simulator =
+                OneCell.of(folder, CHURN, "churn.session=30m; " + variant).simulator()) {
+            Map<List<Long>, List<List<Integer>>> views = new HashMap<>();
+            for (long now = 0; now < 400_000_000; now += 700_000) {
+                simulator.run(now);
+                if (simulator.linksIfChanged() != null) {
+                    views.clear();
+                }
+                for (int peer : simulator.presentIds()) {
+                    List<List<Integer>> view = linksWithCosts(simulator.view(peer));
+                    long digest = simulator.viewDigest(peer).orElseThrow();
+                    List<List<Integer>> before = views.put(List.of((long) peer, digest), view);
+                    if (before != null) {
+                        assertEquals(before, view, "peer " + peer + " at " + now);
+                        unchanged++;
+                    }
+                }
+            }
+        }
+        assertTrue(unchanged > 500, unchanged + " views were unchanged");
+    }
+
+    @Test
+    void aQuietOverlayIsNotReadAgainAlthoughItsPeersRepeatTheirAnnouncements() {
+        OneCell study = OneCell.of(folder, CHURN, "churn={model: none}; protocol.refresh=20s");
+        Worlds.Shared world = new Worlds(study.grid(), study.grid().cells()).of(study.cell());
+        PathChecker checker = new PathChecker(study.grid().scenario(study.cell()), study.cell(), world, null, 1);
+        AtomicLong counts = new AtomicLong();
+        try (Simulator simulator = study.simulator()) {
+            for (int second = 500; second < 700; second++) {
+                simulator.run(second * 1_000_000L);
+                checker.read(simulator, true);
+                assertEquals(1, checker.misrouted(simulator, 3, counts::incrementAndGet), "at " + second);
+            }
+        }
+    }
+
+    private static List<List<Integer>> linksWithCosts(Overlay overlay) {
+        List<List<Integer>> links = new ArrayList<>();
+        for (int from = 0; from < overlay.peers(); from++) {
+            for (int link = overlay.first(from), end = link + overlay.degree(from); link < end; link++) {
+                links.add(List.of(from, overlay.targets()[link], overlay.costs()[link]));
+            }
+        }
+        return links;
     }
 
     private static Set<List<Integer>> links(Overlay overlay, Simulator simulator) {

@@ -7,6 +7,7 @@ import egoist.sim.engine.Traffic;
 import egoist.sim.measure.Measured;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +52,11 @@ public interface ObservedPeers extends AutoCloseable {
 
     /** Returns the overlay as an online peer knows it: the links announced to it, and its own. */
     Overlay view(int id);
+
+    /** Returns a digest, if one is cheap. While it and {@link #linksIfChanged} show no change, the peer's {@link #view} has none. */
+    default OptionalLong viewDigest(int id) {
+        return OptionalLong.empty();
+    }
 
     /** Returns the number of peers that opened a link since the last sample. */
     int rewiredPeers();
