@@ -250,10 +250,9 @@ public final class Legs {
      * @return null if there is no authority, empty if the member is not known
      */
     public @Nullable String certifiedName(GlobalId id) {
-        KnownNode node = context.directory().record(id);
         return context.settings().credentials().admission() != Credentials.Admission.CERTIFICATE
                 ? null
-                : node == null ? "" : NodeRecords.certifiedName(node.signed());
+                : context.directory().certifiedName(id);
     }
 
     /** Returns whether a node lacks a currently valid proof of membership, so that nothing may be carried for it. */

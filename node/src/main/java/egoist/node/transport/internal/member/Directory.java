@@ -1,6 +1,7 @@
 package egoist.node.transport.internal.member;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import com.google.protobuf.ByteString;
 import egoist.node.files.DurableFiles;
 import egoist.node.identity.GlobalId;
 import egoist.node.wire.NodeRecord;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
@@ -72,6 +74,10 @@ public final class Directory implements IdMap {
 
     @GuardedBy("this")
     private final Map<GlobalId, KnownNode> records = new HashMap<>();
+
+    /** The name in each record's certificate. Each active source of messages has all members' names read once a second. */
+    @GuardedBy("this")
+    private final Map<ByteString, String> certifiedNames = new WeakHashMap<>();
 
     @GuardedBy("this")
     private IntPredicate reusable = id -> false;
@@ -129,6 +135,15 @@ public final class Directory implements IdMap {
 
     public synchronized KnownNode self() {
         return Objects.requireNonNull(records.get(globals.get(SELF)));
+    }
+
+    /** Returns the name in a node's certificate; empty if the node is unknown or has none. */
+    public synchronized String certifiedName(GlobalId id) {
+        KnownNode node = records.get(id);
+        return node == null
+                ? ""
+                : certifiedNames.computeIfAbsent(
+                        node.signed().getCertificate(), certificate -> NodeRecords.certifiedName(node.signed()));
     }
 
     /** Replaces this node's own record. */

@@ -4,15 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
 import egoist.node.Endpoint;
 import egoist.node.identity.GlobalId;
+import egoist.node.identity.Identity;
 import egoist.node.wire.SignedRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -37,6 +41,27 @@ class DirectoryTest {
         Endpoint endpoint = new Endpoint("127.0.0." + number, 61223);
         SignedRecord signed = SignedRecord.getDefaultInstance();
         return new KnownNode(id(number), new byte[32], new byte[32], "n" + number, List.of(endpoint), 1, false, signed);
+    }
+
+    private static KnownNode certified(String name, long issuedMicros) throws GeneralSecurityException {
+        Identity identity = Identity.selfSigned(name, "test");
+        SignedRecord signed = SignedRecord.newBuilder()
+                .setCertificate(ByteString.copyFrom(identity.certificate().getEncoded()))
+                .build();
+        return new KnownNode(
+                id(2), new byte[32], new byte[32], "claimed", node(2).endpoints(), issuedMicros, false, signed);
+    }
+
+    @Test
+    void aCertifiedNameIsParsedOnceForEachRecord() throws GeneralSecurityException {
+        Directory known = new Directory(node(1), 3);
+        assertEquals("", known.certifiedName(id(1)), "it has no certificate");
+        assertEquals("", known.certifiedName(id(2)), "it is unknown");
+        known.accept(certified("first", 1));
+        assertEquals("first", known.certifiedName(id(2)));
+        assertSame(known.certifiedName(id(2)), known.certifiedName(id(2)));
+        known.accept(certified("second", 2));
+        assertEquals("second", known.certifiedName(id(2)));
     }
 
     @Test
