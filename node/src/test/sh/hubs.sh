@@ -99,10 +99,14 @@ crash() {
   awk '{ step = int(NF / 30); a = NR / step }
     NR % step == 0 && a <= 30 { for (b = 1; b <= 30; b++) if (a != b) print a, b, $(b * step) / 2, 0, 1000, 100 }' "$matrix" >&3
   found_overlay --advertise "$net.1:61223"
+  # Each member asks a new source for its log, in a message to all. That takes one machine seconds, and would distort the delays.
+  for name in $members; do publish "$name" first || exit 1; done
+  check_messages
   sleep "$settle_seconds"
   links | cut -d ' ' -f 1 | uniq -c | sort -rn | head -n 3 | tee busiest
   members=$(echo "$members" | grep -Fxv "$(awk '{ print $2 }' busiest)")
   for round in $(seq 20); do
+    [ -d "$work" ] || break # the script has failed
     for name in $members; do publish "$name" "$round" || touch refused; done
     sleep 1
   done &
@@ -114,6 +118,7 @@ crash() {
   echo "the links connect all survivors within $(($(date +%s%3N) - killed)) ms"
   for name in $members; do await knows_all_paths "$name"; done
   echo "all survivors know their new paths within $(($(date +%s%3N) - killed)) ms"
+  check "messages still flow" kill -0 "$publisher"
   wait "$publisher"
   check "the nodes accepted every message" [ ! -e refused ]
   check_messages
