@@ -26,7 +26,7 @@ def main() -> None:
     resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
-        command, delays = egoist_command(options, folder, 1, k=6), delays_of(options, folder, 1)
+        command, delays = egoist_command(options, folder, 1, k=6, policy="balanced-best-response"), delays_of(options, folder, 1)
         with contextlib.closing(Network(folder, options.nodes, {})) as network:
             network.set_rates(25, 0, True)
             network.set_delays(delays)

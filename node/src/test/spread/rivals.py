@@ -175,7 +175,7 @@ def gossipsub_command(options: argparse.Namespace, folder: Path, seed: int) -> l
     return [sys.executable, *map(str, [HERE / "kubo.py", copy, folder, options.nodes, PARTNERS // 2, seed])]
 
 
-def egoist_command(options: argparse.Namespace, folder: Path, _seed: int, k: int = PARTNERS) -> list[str]:
+def egoist_command(options: argparse.Namespace, folder: Path, _seed: int, k: int = PARTNERS, policy: str = "best-response-both-ways") -> list[str]:
     (folder / "key").touch(0o600)
     (folder / "key").write_bytes(base64.b64encode(os.urandom(32)))
     files = [folder / f"n{node}.yaml" for node in range(options.nodes)]
@@ -187,7 +187,7 @@ def egoist_command(options: argparse.Namespace, folder: Path, _seed: int, k: int
             "security: {overlay-key-file: key}",
             f"overlay: {{bootstrap: '{address(0)}:7001'}}" if node else "",
             f"k: {k}",
-            "policy: {policy: best-response, links: both-ways}",
+            f"policy: {policy}",
             "topics: test from all",
             *options.setting,
         ]
