@@ -6,6 +6,7 @@ listen: 0.0.0.0:61223
 overlay:
   name: egoist
   bootstrap: 192.0.2.10:61223, 192.0.2.11:61223
+# These are the defaults. 'egoist node invite' replaces them with what we recommend: k 6 and balanced-best-response.
 k: 5
 policy: best-response
 metric: delay
