@@ -3,7 +3,7 @@ name: bounded
 description: >
   What does a peer lose if it knows only its distances to 64 landmarks and probes at most 40 peers in an epoch? Compares bounded
   best response with exact best response and with close + random. Links are used both ways, and a peer has at most seven.
-# findings/bounded.md has variants of this scenario with churn, crashes, noisy pings and liars.
+# findings/bounded.md has variants of this scenario with churn, noisy pings and liars.
 mode: game
 peers: [50, 300]
 k: 4

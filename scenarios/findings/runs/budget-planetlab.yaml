@@ -1,0 +1,28 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: budget-planetlab
+description: What does control traffic buy on PlanetLab's delays?
+compare: {by: path-cost, against: scramble-limited}
+mode: protocol
+protocol: {view: partial}
+peers: 1000
+k: 8
+metric: delay
+# A number in a label is the budget.
+policies:
+  - {policy: bounded-best-response, budget-kbps: 1.2, as: bounded-1.2}
+  - {policy: bounded-best-response, budget-kbps: 2, as: bounded-2}
+  - {policy: bounded-best-response, budget-kbps: 3.5, as: bounded-3.5}
+  - bounded-best-response
+  - {policy: scramble, in-links: 2.5, as: scramble-limited}
+penalty: 1000
+seeds: 3
+seed: 1
+duration: 20m
+warmup: 15m
+sample: 50s
+join-over: 60s
+game: {exact-up-to: 500}
+network:
+  latency: {model: matrix, data: planetlab, choose: virtual}
+churn: {model: exponential, session: 30m, absence: 3m, crashes: 0.5, begin: 60s}
+messages: {rate: 0.1, kbytes: 1, sources: 10, forwarding: flood, spacing: even, from: 60s, deadline: 10s}

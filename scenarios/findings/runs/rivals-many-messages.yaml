@@ -1,0 +1,21 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: rivals-many-messages
+description: How much do the rivals that learn from deliveries gain from ten times as many messages?
+compare: {by: messages-p90-ms, against: gossipsub}
+mode: protocol
+protocol: {view: partial}
+peers: 1000
+k: 8
+metric: delay
+policies: [bounded-best-response, scramble, perigee-subset, cardano, gossipsub]
+penalty: 1000
+seeds: 3
+seed: 1
+duration: 1h
+warmup: 55m
+sample: 50s
+join-over: 60s
+network:
+  latency: geographic
+churn: {model: exponential, session: 30m, absence: 3m, crashes: 0.5, begin: 60s}
+messages: {rate: 1, kbytes: 1, sources: 10, forwarding: flood, spacing: even, from: 60s, deadline: 10s}
