@@ -28,7 +28,7 @@ rows() { # MODE VARIANT SETTINGS PEERS...
   local size peers seconds
   for size in "${@:4}"; do
     peers=$((size / divisor))
-    seconds=$(cpu_seconds "{peers: $peers, k: 4, seeds: 1, $3}")
+    seconds=$(cpu_seconds "{peers: $peers, k: 4, seeds: ${seeds:-1}, $3}")
     echo "| $1 | $2 | $peers | $seconds |" | sed -E 's/([0-9])([0-9]{3}) /\1,\2 /g'
   done
 }
@@ -41,6 +41,7 @@ rows game exact 'policies: [best-response]' 500 1000
 rows game 'exact, two-way' 'policies: [best-response-both-ways]' 1000
 rows game sampled 'policies: [{policy: sampled-best-response, sample: 100, epsilon: 0}]' 1000
 rows game bounded 'policies: [bounded-best-response]' 1000 5000
+seeds=10 rows 'ten games' bounded 'policies: [bounded-best-response]' 1000
 rows 'game, paths from only 100 peers' bounded 'policies: [bounded-best-response]' 10000 100000
 rows protocol exact "$protocol, policies: [best-response]" 500 1000
 rows 'protocol, partial views' bounded "$protocol, protocol: {view: partial}, policies: [bounded-best-response]" 1000 10000
