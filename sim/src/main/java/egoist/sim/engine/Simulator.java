@@ -370,12 +370,8 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
 
     WiringProblem withDeliveryCosts(WiringProblem problem) {
         long now = queue.nowMicros();
-        Overlay real = DeliveryCosts.of(
-                problem.overlay(),
-                problem.algebra(),
-                (from, to) -> truth.cost(from, to, now),
-                options.claims()::relays);
-        WiringProblem timed = problem.withCosts(real, problem.linkCosts());
+        WiringProblem timed =
+                DeliveryCosts.in(problem, (from, to) -> truth.cost(from, to, now), options.claims()::relays);
         return spreading == null ? timed : spreading.withDeliveries(timed);
     }
 

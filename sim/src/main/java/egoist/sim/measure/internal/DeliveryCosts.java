@@ -2,6 +2,7 @@ package egoist.sim.measure.internal;
 
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
+import egoist.protocol.policy.WiringProblem;
 import java.util.function.IntBinaryOperator;
 import java.util.function.IntPredicate;
 
@@ -32,6 +33,11 @@ public final class DeliveryCosts {
             }
         }
         return real;
+    }
+
+    /** Returns a copy of a problem whose overlay has the costs of {@link #of}. */
+    public static WiringProblem in(WiringProblem problem, IntBinaryOperator truth, IntPredicate relays) {
+        return problem.withCosts(of(problem.overlay(), problem.algebra(), truth, relays), problem.linkCosts());
     }
 
     private static int withheld(int cost, PathAlgebra algebra) {
