@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: rivals-all-sources
 description: How well do Perigee and Cardano learn if every peer publishes, without churn?
-compare: {by: messages-p90-ms, against: gossipsub}
+compare: {by: messages-p90-ms}
 mode: protocol
 protocol: {view: partial}
 peers: 1000
