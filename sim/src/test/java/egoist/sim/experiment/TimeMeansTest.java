@@ -251,6 +251,7 @@ class TimeMeansTest {
             strings = {
                 "metric=delay",
                 "protocol.refresh=20s",
+                "policies=balanced-best-response",
                 "network.jitter=heavy-tailed",
                 "misbehaviour={share: 0.2, cost-factor: 0.1}",
                 "misbehaviour={share: 0.2, cost-factor: 0.1}; protocol.audit=far-end",
