@@ -297,6 +297,22 @@ class TimeMeansTest {
         }
     }
 
+    @Test
+    void aCutThatNoPeerHasNoticedMakesACheckCountAgain() {
+        OneCell study = OneCell.of(
+                folder, CHURN, "churn={model: none}; faults={fault: cut, peers: 0-3, to: 4-9, from: 600s}");
+        Worlds.Shared world = new Worlds(study.grid(), study.grid().cells()).of(study.cell());
+        PathChecker checker = new PathChecker(study.grid().scenario(study.cell()), study.cell(), world, null, 1);
+        AtomicLong counts = new AtomicLong();
+        try (Simulator simulator = study.simulator()) {
+            for (long now : new long[] {599_999_998, 599_999_999, 600_000_001}) {
+                simulator.run(now);
+                checker.read(simulator, true);
+                assertEquals(now < 600_000_000 ? 1 : 2, checker.misrouted(simulator, 3, counts::incrementAndGet));
+            }
+        }
+    }
+
     private static List<List<Integer>> linksWithCosts(Overlay overlay) {
         List<List<Integer>> links = new ArrayList<>();
         for (int from = 0; from < overlay.peers(); from++) {
