@@ -299,8 +299,8 @@ class TimeMeansTest {
 
     @Test
     void aCutThatNoPeerHasNoticedMakesACheckCountAgain() {
-        OneCell study = OneCell.of(
-                folder, CHURN, "churn={model: none}; faults={fault: cut, peers: 0-3, to: 4-9, from: 600s}");
+        OneCell study =
+                OneCell.of(folder, CHURN, "churn={model: none}; faults={fault: cut, peers: 0-3, to: 4-9, from: 600s}");
         Worlds.Shared world = new Worlds(study.grid(), study.grid().cells()).of(study.cell());
         PathChecker checker = new PathChecker(study.grid().scenario(study.cell()), study.cell(), world, null, 1);
         AtomicLong counts = new AtomicLong();
