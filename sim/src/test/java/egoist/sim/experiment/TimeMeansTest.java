@@ -252,6 +252,7 @@ class TimeMeansTest {
                 "metric=delay",
                 "protocol.refresh=20s",
                 "policies=balanced-best-response",
+                "policies=balanced-best-response; faults={fault: hidden, peers: 80%}",
                 "network.jitter=heavy-tailed",
                 "misbehaviour={share: 0.2, cost-factor: 0.1}",
                 "misbehaviour={share: 0.2, cost-factor: 0.1}; protocol.audit=far-end",
