@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** Keeps a node's policy and k in line with its configuration and the overlay's latest deployment. Not thread-safe. */
-final class RunningPolicy {
+public final class RunningPolicy {
     private final Node node;
     private final Logger log;
 
@@ -36,7 +36,7 @@ final class RunningPolicy {
     private long turnSeconds;
 
     /** Takes over a node that has just started, which follows its stored deployment at once. */
-    RunningPolicy(Node node, NodeConfig config, Logger log) {
+    public RunningPolicy(Node node, NodeConfig config, Logger log) {
         this.node = node;
         this.log = log;
         this.given = config;
@@ -118,7 +118,7 @@ final class RunningPolicy {
     }
 
     /** Follows a new deployment when it is this node's turn, and returns whether it was. Called once a second. */
-    boolean poll() {
+    public boolean poll() {
         Deployment latest = node.deployments().latest();
         if (!Objects.equals(latest, arrived)) {
             arrived = latest;
