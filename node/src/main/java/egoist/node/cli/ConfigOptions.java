@@ -105,6 +105,11 @@ final class ConfigOptions implements ConfigSource {
         return file.named(environment());
     }
 
+    /** Returns whether the command line names a file. */
+    boolean isFileGiven() {
+        return file.isGiven();
+    }
+
     /**
      * Returns the file to read: the named one, or else {@code node.yaml} in the working directory. That file is ignored
      * if flags or variables describe a node of their own, by giving it secrets or a data directory. The choice is made

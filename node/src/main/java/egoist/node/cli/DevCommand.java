@@ -2,15 +2,13 @@ package egoist.node.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
-import egoist.cli.Version;
 import egoist.cli.internal.Seconds;
 import egoist.cli.internal.Terminal;
 import egoist.config.GivenSetting;
 import egoist.node.Endpoint;
 import egoist.node.FileTrouble;
 import egoist.node.Node;
-import egoist.node.NodeLimits;
-import egoist.node.NodeSettings;
+import egoist.node.client.internal.NodePresence;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
 import egoist.node.config.NodeFormat;
@@ -18,40 +16,34 @@ import egoist.node.config.internal.ConfigSource;
 import egoist.node.daemon.internal.LeavingView;
 import egoist.node.demo.internal.DevMessages;
 import egoist.node.demo.internal.DevStreams;
-import egoist.node.demo.internal.PlaneDelays;
 import egoist.node.demo.internal.RecipeSettings;
+import egoist.node.demo.internal.TrialFolder;
+import egoist.node.demo.internal.TrialNodes;
 import egoist.node.doctor.internal.DegreeNotes;
 import egoist.node.http.About;
 import egoist.node.http.StatusServer;
 import egoist.node.http.Token;
-import egoist.node.identity.Credentials;
-import egoist.node.identity.DenyList;
-import egoist.node.identity.Identity;
-import egoist.node.identity.OverlayKeys;
 import egoist.node.log.internal.LogSetup;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.annotation.Internal;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /**
@@ -63,16 +55,24 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "dev",
         description = "Runs a trial overlay in one process: a bootstrap node and several nodes on the loopback"
-                + " interface, with emulated delays between them. Prints the address of the live map.",
+                + " interface, with emulated delays between them. Prints the address of the live map. In the"
+                + " folder where it was started, 'egoist node deploy' changes its policy.",
+        subcommands = {DevNodeCommand.Crash.class, DevNodeCommand.Revive.class},
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
-        footer = {"  egoist node dev", "  egoist node dev --nodes 12 --k 3 --api-port 0"})
+        footer = {
+            "  egoist node dev",
+            "  egoist node dev --nodes 12 --policy k-random",
+            "  egoist node dev --nodes 12 --k 4 --api-port 0",
+            "  egoist node dev crash n3"
+        })
 @SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class DevCommand implements Callable<Integer> {
-    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(30);
-    private static final String OVERLAY = "dev";
-    private static final int ATTEMPTS = 5;
+    private static final Path HERE = Path.of(".");
+
+    /** The default k of an overlay so small that the usual one would link every node to all others. */
+    private static final int SMALL_DEGREE = 2;
 
     @Spec
     private CommandSpec spec;
@@ -87,10 +87,10 @@ public final class DevCommand implements Callable<Integer> {
     @Option(
             names = "--k",
             paramLabel = "K",
-            defaultValue = "2",
-            description = "Number of links per node (default: ${DEFAULT-VALUE}, or " + DegreeNotes.BOTH_WAYS_DEGREE
-                    + " for eight or more nodes without --policy).")
-    private int degree;
+            description = "Number of links per node, as in 'deploy'. A link that is used both ways counts twice"
+                    + " (default: " + DegreeNotes.BOTH_WAYS_DEGREE + ", or " + SMALL_DEGREE
+                    + " with fewer than eight nodes).")
+    private @Nullable Integer degree;
 
     @Option(
             names = "--epoch",
@@ -122,9 +122,6 @@ public final class DevCommand implements Callable<Integer> {
             description = "Stop after this many seconds; 0 runs until interrupted (default: ${DEFAULT-VALUE}).")
     private long seconds;
 
-    private final List<Node> running = new ArrayList<>();
-    private final OverlayKeys keys = OverlayKeys.of(UUID.randomUUID().toString());
-    private final PlaneDelays delays = new PlaneDelays();
     private final CountDownLatch ended = new CountDownLatch(1);
     private final CountDownLatch done = new CountDownLatch(1);
     private volatile boolean signalled;
@@ -147,26 +144,32 @@ public final class DevCommand implements Callable<Integer> {
             return ExitCodes.INTERRUPTED;
         }
         try {
-            run(recipe, Files.createTempDirectory("egoist-dev"));
+            run(recipe, TrialFolder.create());
         } finally {
             done.countDown();
         }
         return ExitCodes.OK;
     }
 
-    private void run(PeerRecipe recipe, Path data) throws Exception {
-        try {
-            startNodes(recipe, data);
+    private void run(PeerRecipe recipe, TrialFolder folder) throws Exception {
+        try (TrialNodes trial = new TrialNodes(folder, recipe)) {
+            for (int i = 0; i < nodes && !signalled; i++) {
+                trial.add();
+            }
             if (!signalled) {
-                serve(recipe, data);
+                serve(trial, folder);
+            }
+            if (!signalled) {
+                trial.leave();
             }
         } finally {
-            for (Node node : running) {
-                if (!signalled) {
-                    node.leave(LEAVE_TIMEOUT);
-                }
+            try {
+                folder.delete(HERE);
+            } catch (IOException e) {
+                spec.commandLine()
+                        .getErr()
+                        .println("egoist node: " + folder.path() + " could not be deleted: " + FileTrouble.text(e));
             }
-            end(data);
         }
     }
 
@@ -184,47 +187,69 @@ public final class DevCommand implements Callable<Integer> {
         LogSetup.drain();
     }
 
-    private void serve(PeerRecipe recipe, Path data) throws Exception {
+    @SuppressWarnings("try") // the address stays published while the block runs
+    private void serve(TrialNodes trial, TrialFolder folder) throws Exception {
+        Path data = folder.data(TrialFolder.FIRST_NODE);
         Path token = data.resolve("api.token");
         PrintWriter out = spec.commandLine().getOut();
-        try (StatusServer api = startApi(recipe, Token.keptIn(token));
-                DevStreams streams = new DevStreams(running.subList(1, running.size()), out);
-                DevMessages messages = new DevMessages(running.subList(1, running.size()), out, api::showSpread)) {
+        try (StatusServer api = startApi(trial.running().get(0), Token.keptIn(token));
+                Closeable published = NodePresence.publish(data, new Endpoint("127.0.0.1", api.port()));
+                DevStreams streams = new DevStreams(trial.running(), out);
+                DevMessages messages = new DevMessages(trial.running(), out, api::showSpread)) {
+            String trialOption = mark(folder) ? "" : TrialOption.argument(folder);
+            String address = "127.0.0.1:" + api.port();
             out.println(
                     "a bootstrap node and " + nodes + " nodes run on 127.0.0.1, k " + degree() + ", epoch " + epoch);
-            out.println("  live map  http://127.0.0.1:" + api.port() + "/");
-            Terminal.say(
-                    out,
-                    "  a page    ",
-                    streams.address()
-                            + " is served by n2 and forwarded by n1: directly at first, then through n3 once that"
-                            + " proves faster; " + streams.pinnedAddress() + " always follows the links");
-            Terminal.say(
-                    out,
-                    "  messages  ",
-                    messages.sourceName() + " publishes on the topic " + DevMessages.TOPIC + " every few seconds");
-            out.println("  try       egoist node why n2 --api 127.0.0.1:" + api.port());
-            out.println("            egoist node streams --api 127.0.0.1:" + api.port());
-            out.println("            egoist node subscribe " + DevMessages.TOPIC + " --api 127.0.0.1:" + api.port()
-                    + " --token-file " + token);
-            out.println("Stop it with Ctrl-C, or: egoist node leave --api 127.0.0.1:" + api.port() + " --token-file "
-                    + token);
-            out.flush();
-            if (seconds > 0) {
-                ended.await(seconds, TimeUnit.SECONDS);
-            } else {
-                ended.await();
+            out.println("  live map  http://" + address + "/");
+            Terminal.say(out, "  a page    ", streams.text());
+            Terminal.say(out, "  messages  ", messages.text());
+            out.println("  files     " + folder.path());
+            String apiOption = api.port() == NodeFormat.API_PORT && !hasRealNode() ? "" : " --api " + address;
+            suggest(out, apiOption, trialOption, " --token-file " + ConfigSource.word(token));
+            for (long second = 0; (seconds <= 0 || second < seconds) && !ended.await(1, TimeUnit.SECONDS); second++) {
+                trial.poll(out, revived -> {
+                    streams.attach(revived);
+                    messages.attach(revived);
+                });
+                messages.expect(trial.running());
             }
         }
     }
 
-    /** Returns k. By default it is that of a new overlay, unless that would link every node to all others. */
+    /** Returns whether commands in this folder go to a configured node, unless options name the trial. */
+    private static boolean hasRealNode() {
+        return Files.exists(ConfigSource.DEFAULT_FILE)
+                || Stream.of("EGOIST_CONFIG", "EGOIST_API").anyMatch(System.getenv()::containsKey);
+    }
+
+    /** Lets commands in this folder find the overlay, and returns whether they need no option for that. */
+    private static boolean mark(TrialFolder folder) {
+        try {
+            folder.mark(HERE);
+            return TrialOption.isOnlyOverlay(folder, System.getenv());
+        } catch (IOException e) {
+            return false; // the folder may be read-only
+        }
+    }
+
+    private void suggest(PrintWriter out, String api, String trial, String token) {
+        String victim = "n" + Math.min(nodes, 3);
+        out.println("In a second terminal, in this folder:");
+        out.println("  study     egoist sim what-if" + api);
+        out.println("  deploy    egoist node deploy --policy POLICY --k K" + trial);
+        out.println("  break     egoist node dev crash " + victim + trial);
+        out.println("  repair    egoist node dev revive " + victim + trial);
+        out.println("  look      egoist node why n2" + api);
+        out.println("            egoist node streams" + api);
+        out.println("            egoist node subscribe " + DevMessages.TOPIC + api + token);
+        out.println("Stop it with Ctrl-C, or: egoist node leave" + api + token);
+        out.flush();
+    }
+
+    /** Returns k, whose default is the same for all policies. */
     private int degree() {
-        ParseResult given = spec.commandLine().getParseResult();
         int usual = Integer.parseInt(DegreeNotes.BOTH_WAYS_DEGREE);
-        return given.hasMatchedOption("--k") || given.hasMatchedOption("--policy") || nodes <= usual + 1
-                ? degree
-                : usual;
+        return Objects.requireNonNullElse(degree, nodes > usual + 1 ? usual : SMALL_DEGREE);
     }
 
     private PeerRecipe recipe() {
@@ -250,62 +275,15 @@ public final class DevCommand implements Callable<Integer> {
         }
     }
 
-    private void startNodes(PeerRecipe recipe, Path data) throws IOException, GeneralSecurityException {
-        Node bootstrap = Node.start(settings("bootstrap", recipe, data).withRole(NodeSettings.Role.BOOTSTRAP));
-        running.add(bootstrap);
-        delays.meet(bootstrap.endpoint());
-        for (int i = 1; i <= nodes && !signalled; i++) {
-            running.add(Node.start(settings("n" + i, recipe, data)
-                    .withBootstraps(List.of(bootstrap.endpoint()))
-                    .withUnderlay(delays)));
-            delays.meet(running.get(i).endpoint());
-        }
-    }
-
-    private StatusServer startApi(PeerRecipe recipe, Token token) {
-        About about = new About(Version.text(), () -> RecipeSettings.of(recipe), recipe.config());
-        LeavingView seen = new LeavingView(running.get(1), restarts -> ended.countDown());
+    private StatusServer startApi(Node node, Token token) {
+        About about = RecipeSettings.about(node);
+        LeavingView seen = new LeavingView(node, restarts -> ended.countDown());
         try {
             return StatusServer.start(new Endpoint("127.0.0.1", apiPort), seen, about, token);
         } catch (IOException e) {
             String cause = Objects.requireNonNullElse(e.getCause(), e).getMessage();
             throw new UserError("the live map cannot listen on port " + apiPort + ": " + cause
                     + "; '--api-port 0' takes a free one");
-        }
-    }
-
-    private NodeSettings settings(String name, PeerRecipe recipe, Path data) throws GeneralSecurityException {
-        Credentials credentials = Credentials.sharedKey(Identity.selfSigned(name, OVERLAY), keys, DenyList.empty());
-        return NodeSettings.of(OVERLAY, new Endpoint("127.0.0.1", 0), data.resolve(name), credentials, recipe)
-                .withLimits(NodeLimits.DEFAULT.withConnections(1024, 256, 256));
-    }
-
-    /** Closes the nodes and deletes their temporary data. */
-    private void end(Path data) {
-        running.forEach(Node::close);
-        IOException failure = null;
-        for (int attempt = 0; attempt < ATTEMPTS && Files.exists(data); attempt++) {
-            try {
-                delete(data);
-                failure = null;
-            } catch (IOException e) {
-                failure = e; // a node may still be writing
-            } catch (UncheckedIOException e) {
-                failure = e.getCause();
-            }
-        }
-        if (failure != null) {
-            spec.commandLine()
-                    .getErr()
-                    .println("egoist node: " + data + " could not be deleted: " + FileTrouble.text(failure));
-        }
-    }
-
-    private static void delete(Path directory) throws IOException {
-        try (var files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
         }
     }
 }

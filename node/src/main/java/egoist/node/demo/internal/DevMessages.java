@@ -8,11 +8,11 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -27,8 +27,9 @@ public final class DevMessages implements AutoCloseable {
     public static final String TOPIC = "news";
     private static final long PERIOD_SECONDS = 5;
 
-    private final Node source;
-    private final Map<String, String> names = new HashMap<>();
+    private volatile Node source;
+    private volatile List<Node> running;
+    private final Map<String, String> names = new ConcurrentHashMap<>();
     private final PrintWriter out;
     private final Consumer<List<MessageHop>> map;
     private final ScheduledExecutorService publisher = Executors.newSingleThreadScheduledExecutor(task -> {
@@ -54,29 +55,49 @@ public final class DevMessages implements AutoCloseable {
         this.source = members.get(members.size() - 1);
         this.out = out;
         this.map = map;
-        for (Node member : members) {
-            names.put(
-                    member.id().toString(),
-                    member.settings().credentials().identity().name());
-            member.follow(TopicRules.parse(TOPIC + " from all"));
-            var unused = member.topics().watch(event -> observe(member.id().toString(), event));
-        }
+        this.running = members;
+        members.forEach(this::attach);
         var unused = publisher.scheduleWithFixedDelay(this::publish, PERIOD_SECONDS, PERIOD_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Returns the name of the node that publishes. */
-    public String sourceName() {
+    /** Lists the topic on a node, after each of its starts. */
+    public void attach(Node member) {
+        names.put(
+                member.id().toString(),
+                member.settings().credentials().identity().name());
+        member.follow(TopicRules.parse(TOPIC + " from all"));
+        var unused = member.topics().watch(event -> observe(member.id().toString(), event));
+        if (member.id().equals(source.id())) {
+            source = member;
+        }
+    }
+
+    /** Sets the nodes that a message must reach, which are those that have not crashed. */
+    public void expect(List<Node> members) {
+        running = members;
+    }
+
+    /** Describes the messages. */
+    public String text() {
+        return sourceName() + " publishes on the topic " + TOPIC + " every few seconds";
+    }
+
+    private String sourceName() {
         return name(source.id().toString());
     }
 
     private void publish() {
         try {
             byte[] text = ("message " + (published + 1) + " from " + sourceName()).getBytes(StandardCharsets.UTF_8);
-            if (source.status().ready() && source.topics().publish(TOPIC, text, Duration.ofSeconds(PERIOD_SECONDS))) {
+            if (running.contains(source)
+                    && source.status().ready()
+                    && source.topics().publish(TOPIC, text, Duration.ofSeconds(PERIOD_SECONDS))) {
                 published++;
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } catch (IllegalStateException e) {
+            // The source has just crashed. An exception would end the publishing for good.
         }
     }
 
@@ -92,7 +113,7 @@ public final class DevMessages implements AutoCloseable {
                 && event.batch() == batch
                 && !member.equals(event.source())) {
             hops.add(new MessageHop(event.partner(), member, (System.nanoTime() - publishedNanos) / 1000));
-            if (hops.size() == names.size() - 1) {
+            if (hops.size() == running.size() - 1) {
                 report();
             }
         }

@@ -56,13 +56,7 @@ public final class DevStreams implements AutoCloseable {
         int[] ports = forward(members.get(0));
         port = ports[0];
         pinnedPort = ports[1];
-        for (int i = 1; i < members.size(); i++) {
-            String expose = i == 1 ? SERVICE + "=" + page.getAddress().getPort() + " to all" : "";
-            members.get(i)
-                    .streams()
-                    .follow(StreamRules.of(expose, "", "", "all", StreamRules.Limits.USUAL)
-                            .allowingTests("all"));
-        }
+        members.subList(1, members.size()).forEach(this::attach);
         members.get(0).listen(event -> {
             if (event.kind() == NodeEvent.Kind.WAY) {
                 out.println("n1 to n2: " + event.detail());
@@ -70,6 +64,15 @@ public final class DevStreams implements AutoCloseable {
             }
         });
         var unused = reader.scheduleWithFixedDelay(this::read, PERIOD_SECONDS, PERIOD_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** Gives its rules to a node other than the first, after each of its starts. */
+    public void attach(Node member) {
+        boolean serves = member.settings().credentials().identity().name().equals("n2");
+        String expose = serves ? SERVICE + "=" + page.getAddress().getPort() + " to all" : "";
+        member.streams()
+                .follow(StreamRules.of(expose, "", "", "all", StreamRules.Limits.USUAL)
+                        .allowingTests("all"));
     }
 
     /** Forwards two free ports to the page. Tries again if another socket takes one before the node binds it. */
@@ -90,14 +93,14 @@ public final class DevStreams implements AutoCloseable {
         throw new IOException(problems.get(0));
     }
 
-    /** Returns the local URL of the forwarded page. */
-    public String address() {
+    private String address() {
         return "http://127.0.0.1:" + port + "/";
     }
 
-    /** Returns the local URL at which the page is fetched over the links. */
-    public String pinnedAddress() {
-        return "http://127.0.0.1:" + pinnedPort + "/";
+    /** Describes the page and its two addresses. */
+    public String text() {
+        return address() + " is served by n2 and forwarded by n1: directly at first, then through n3 once that"
+                + " proves faster; http://127.0.0.1:" + pinnedPort + "/ always follows the links";
     }
 
     private void read() {

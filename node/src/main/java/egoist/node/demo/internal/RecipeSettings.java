@@ -1,13 +1,18 @@
 package egoist.node.demo.internal;
 
+import egoist.cli.Version;
 import egoist.config.Origin;
 import egoist.config.Setting;
 import egoist.config.Source;
+import egoist.node.Node;
+import egoist.node.http.About;
+import egoist.node.http.Orders;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.parameter.Parameter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Lists the settings of a node that has no configuration file, for {@code /v1/config}. */
 public final class RecipeSettings {
@@ -15,7 +20,29 @@ public final class RecipeSettings {
 
     private RecipeSettings() {}
 
-    public static List<Setting> of(PeerRecipe recipe) {
+    /** Describes a trial node, whose policy and k change with deployments. */
+    public static About about(Node node) {
+        Orders orders = new Orders() {
+            @Override
+            public Outcome reload() {
+                return Orders.NONE.reload();
+            }
+
+            @Override
+            public Outcome logLevel(String level) {
+                return Orders.NONE.logLevel(level);
+            }
+
+            @Override
+            public Optional<PeerConfig> peer() {
+                return Optional.of(node.recipe().config());
+            }
+        };
+        return new About(
+                Version.text(), () -> of(node.recipe()), orders, node.recipe().config());
+    }
+
+    private static List<Setting> of(PeerRecipe recipe) {
         List<Setting> settings = new ArrayList<>();
         settings.add(new Setting("k", Integer.toString(recipe.degree()), GIVEN));
         settings.add(new Setting("policy.policy", recipe.policy(), GIVEN));

@@ -1,0 +1,127 @@
+package egoist.node.cli;
+
+import egoist.cli.ExitCodes;
+import egoist.cli.UserError;
+import egoist.node.FileTrouble;
+import egoist.node.client.internal.NodePresence;
+import egoist.node.demo.internal.TrialFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Asks a running trial overlay to crash or revive some of its nodes, and waits until it has. */
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
+abstract class DevNodeCommand implements Callable<Integer> {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final long PAUSE_MILLIS = 100;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private TrialOption option;
+
+    @Parameters(paramLabel = "NODE", arity = "1..*", description = "Name of a trial node, such as n3.")
+    private List<String> names;
+
+    /** Whether the nodes are to run. */
+    private final boolean running;
+
+    private DevNodeCommand(boolean running) {
+        this.running = running;
+    }
+
+    @Command(
+            name = "crash",
+            description = "Stops trial nodes without notice, so that the map shows how the others heal the overlay.",
+            mixinStandardHelpOptions = true,
+            footerHeading = "%nExamples:%n",
+            footer = "  egoist node dev crash n3")
+    static final class Crash extends DevNodeCommand {
+        Crash() {
+            super(false);
+        }
+    }
+
+    @Command(
+            name = "revive",
+            description = "Starts crashed trial nodes again. They follow the latest deployment.",
+            mixinStandardHelpOptions = true,
+            footerHeading = "%nExamples:%n",
+            footer = "  egoist node dev revive n3")
+    static final class Revive extends DevNodeCommand {
+        Revive() {
+            super(true);
+        }
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        TrialFolder trial = option.required();
+        check(trial);
+        List<String> changed = names.stream()
+                .distinct()
+                .filter(name -> NodePresence.isRunning(trial.data(name)) != running)
+                .toList();
+        try {
+            request(trial, changed);
+        } catch (IOException e) {
+            throw new UserError(ExitCodes.ERROR, FileTrouble.text(e));
+        }
+        names.stream().distinct().forEach(name -> {
+            String done = running ? " runs again" : " has crashed";
+            String already = running ? " is running already" : " had crashed already";
+            spec.commandLine().getOut().println(name + (changed.contains(name) ? done : already));
+        });
+        if (!running) {
+            spec.commandLine()
+                    .getOut()
+                    .println("to undo it: egoist node dev revive " + String.join(" ", names) + option.arguments());
+        }
+        return ExitCodes.OK;
+    }
+
+    private void check(TrialFolder trial) {
+        List<String> known = IntStream.iterate(1, number -> number + 1)
+                .mapToObj(number -> "n" + number)
+                .takeWhile(name -> Files.isDirectory(trial.data(name)))
+                .toList();
+        for (String name : names) {
+            if (!known.contains(name)) {
+                throw new UserError("there is no trial node '" + name + "'; the nodes are n1 to n" + known.size());
+            }
+            if (!running && name.equals(TrialFolder.FIRST_NODE)) {
+                throw new UserError(name + " serves the map and the commands, so nothing could show its crash."
+                        + " Name another node, such as n2");
+            }
+        }
+    }
+
+    private void request(TrialFolder trial, List<String> nodes) throws IOException, InterruptedException {
+        List<Path> requests =
+                nodes.stream().map(name -> trial.request(name, running)).toList();
+        for (Path request : requests) {
+            Files.write(request, new byte[0]);
+        }
+        long end = System.nanoTime() + TIMEOUT.toNanos();
+        while (requests.stream().anyMatch(Files::exists)) {
+            if (trial.api().isEmpty() || System.nanoTime() - end >= 0) {
+                for (Path request : requests) {
+                    Files.deleteIfExists(request);
+                }
+                throw new UserError(
+                        ExitCodes.ERROR, "the overlay has not done it; see the output of 'egoist node dev'");
+            }
+            Thread.sleep(PAUSE_MILLIS);
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package egoist.node.cli;
+
+import egoist.cli.UserError;
+import egoist.node.client.internal.NodeExitCodes;
+import egoist.node.config.NodeFormat;
+import egoist.node.config.internal.ConfigSource;
+import egoist.node.demo.internal.TrialFolder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Selects the trial overlay that a command changes. It never guesses between two overlays. */
+final class TrialOption {
+    @Option(
+            names = "--trial",
+            paramLabel = "FOLDER",
+            description = "Temporary folder of a trial overlay, as 'egoist node dev' prints it (default: that of the"
+                    + " one started in this folder).")
+    private @Nullable Path folder;
+
+    /** Returns the trial overlay, or fails if none or several may be meant. */
+    TrialFolder required() {
+        TrialFolder trial = find(null);
+        if (trial == null) {
+            throw new UserError(
+                    NodeExitCodes.UNREACHABLE,
+                    "no trial overlay that was started in this folder is running. Run this command where you have"
+                            + " started 'egoist node dev', or name its files with --trial");
+        }
+        return trial;
+    }
+
+    /** Returns the trial overlay, or null if the command is about a real one. */
+    @Nullable
+    TrialFolder unlessReal(ConfigOptions options, AuthorityOptions authority) {
+        boolean realNamed = options.isFileGiven()
+                || !authority.arguments().isEmpty()
+                || Stream.concat(options.flags().keySet().stream(), options.sets().keySet().stream())
+                        .anyMatch(key -> !NodeFormat.choosesLinks(key));
+        if (realNamed && folder != null) {
+            throw new UserError("--trial names the overlay, so omit -c, --ca and the settings that locate another");
+        }
+        return realNamed ? null : find(realOption(options.environment()));
+    }
+
+    /** Returns whether commands in this folder select a trial overlay without options. */
+    static boolean isOnlyOverlay(TrialFolder trial, Map<String, String> environment) {
+        return realOption(environment) == null && !trial.hasSiblingIn(Path.of("."));
+    }
+
+    /** Returns the option that selects the real overlay of this folder or environment, if there is one. */
+    private static @Nullable String realOption(Map<String, String> environment) {
+        Path file = Objects.requireNonNullElse(new ConfigFileOption(environment).named(), ConfigSource.DEFAULT_FILE);
+        if (Files.exists(file)) {
+            return "-c " + ConfigSource.word(file);
+        }
+        return Files.exists(Path.of("ca", "ca.p12")) ? "--ca ca" : null;
+    }
+
+    /** @param real the option that selects the real overlay of this folder, if it has one */
+    private @Nullable TrialFolder find(@Nullable String real) {
+        if (folder != null) {
+            TrialFolder named = new TrialFolder(folder.toAbsolutePath());
+            if (named.api().isEmpty() || !Files.exists(named.authority())) {
+                throw new UserError(NodeExitCodes.UNREACHABLE, "no trial overlay is running in " + folder);
+            }
+            return named;
+        }
+        List<TrialFolder> trials = TrialFolder.runningFrom(Path.of("."));
+        List<String> choices = new ArrayList<>();
+        for (TrialFolder trial : trials) {
+            trial.api().ifPresent(api -> choices.add(argument(trial) + "  (the trial at " + api + ")"));
+        }
+        if (real != null) {
+            choices.add(" " + real + "  (the real overlay)");
+        }
+        if (choices.size() > 1) {
+            throw new UserError(
+                    "this folder belongs to several overlays, so add one of:\n " + String.join("\n ", choices));
+        }
+        return trials.isEmpty() ? null : trials.get(0);
+    }
+
+    /** Returns this option for another command line, after a blank; empty if it was not given. */
+    String arguments() {
+        return folder == null ? "" : argument(new TrialFolder(folder));
+    }
+
+    /** Returns the option that selects an overlay, after a blank. */
+    static String argument(TrialFolder trial) {
+        return " --trial " + ConfigSource.word(trial.path());
+    }
+}
