@@ -31,10 +31,7 @@ import tools.jackson.databind.JsonNode;
         description = "Collects the round-trip times between members, in ms, as a matrix for 'egoist sim run'.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
-        footer = {
-            "  egoist node measurements --out mine.csv",
-            "  egoist sim run scenarios/what-if.yaml --set network.latency.file=mine.csv"
-        })
+        footer = {"  egoist node measurements --out mine.csv", "  egoist sim what-if mine.csv"})
 @SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class MeasurementsCommand implements Callable<Integer> {
     @Spec
@@ -47,8 +44,8 @@ public final class MeasurementsCommand implements Callable<Integer> {
             names = "--out",
             paramLabel = "FILE",
             description =
-                    "File for the matrix, such as mine.csv; the names are written to mine.nodes.csv and the present links to mine.links.csv. If"
-                            + " omitted, the matrix is printed.")
+                    "File for the matrix, such as mine.csv; the names are written to mine.nodes.csv, the policies to"
+                            + " mine.members.csv and the present links to mine.links.csv. If omitted, the matrix is printed.")
     private @Nullable Path out;
 
     @Override
@@ -73,15 +70,19 @@ public final class MeasurementsCommand implements Callable<Integer> {
             JsonNode graph = node.client().get("/v1/graph");
             JsonNode settings = node.client().get("/v1/members").path("members");
             Path links = file.resolveSibling(stem + ".links.csv");
+            Path policies = file.resolveSibling(stem + ".members.csv");
             try (FileChanges changes = new FileChanges(spec.commandLine().getErr()::println)) {
-                changes.watch(names, file, links);
+                changes.watch(names, file, policies, links);
                 write(names, trips.labels());
                 write(file, trips.matrix());
-                String linkReport = new PresentLinks(members, graph, settings).write(links);
+                PresentLinks present = new PresentLinks(members, graph, settings);
+                String memberReport = present.writeMembers(policies);
+                String linkReport = present.write(links);
                 changes.keep();
                 long pairs = trips.size() * (trips.size() - 1L) / 2;
                 printed.println(trips.size() + " nodes, " + trips.measured() + " of " + pairs + " round trips; wrote "
                         + file + " and " + names);
+                printed.println(memberReport);
                 printed.println(linkReport);
             } catch (IOException e) {
                 throw new UserError(ExitCodes.ERROR, FileTrouble.text(e));

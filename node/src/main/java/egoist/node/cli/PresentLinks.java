@@ -1,5 +1,6 @@
 package egoist.node.cli;
 
+import egoist.api.internal.MemberTable;
 import egoist.node.internal.LinkSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,28 +13,52 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The links between the members of a matrix of round trips, which the simulator compares with other policies.
+ * The links between the members of a matrix of round trips, and their policies, which the simulator compares with others.
  *
  * @param members those of {@code /v1/measurements}
  * @param graph the document {@code /v1/graph}
  * @param settings the members of {@code /v1/members}
  */
 record PresentLinks(JsonNode members, JsonNode graph, JsonNode settings) {
-    /** The last column has no use in the simulator. It marks the file as one that may be replaced. */
+    /** The last column fills the gaps of the matrix, and marks the file as one that may be replaced. */
     private static final String HEADER = "from,to,announced_delay_ms\n";
+
+    /** Writes what each member runs, unless the file is the user's, and returns a line that says so. */
+    String writeMembers(Path file) {
+        if (!remove(file, MemberTable.HEADER)) {
+            return file + " exists already, so the members' policies are not written";
+        }
+        Set<String> measured = members.valueStream()
+                .map(member -> member.path("id").asString(""))
+                .collect(Collectors.toSet());
+        MeasurementsCommand.write(
+                file,
+                settings.valueStream()
+                        .filter(member -> measured.contains(member.path("id").asString("")))
+                        .map(member -> MemberTable.row(member.path("name").asString(""), member))
+                        .collect(Collectors.joining("", MemberTable.HEADER, "")));
+        return "wrote the members' policies to " + file;
+    }
+
+    /** Deletes a file that this command wrote earlier, and returns whether there is none now. */
+    private static boolean remove(Path file, String header) {
+        try {
+            if (Files.exists(file) && Files.readString(file).startsWith(header)) {
+                Files.delete(file);
+            }
+            return !Files.exists(file);
+        } catch (IOException e) {
+            return false;
+        }
+    }
 
     /** Writes the links, unless the file is the user's or names are ambiguous, and returns a line that says so. */
     String write(Path file) {
         Map<String, String> names = new HashMap<>();
         members.forEach(member ->
                 names.put(member.path("id").asString(""), member.path("name").asString("")));
-        try {
-            if (Files.exists(file) && !Files.readString(file).startsWith(HEADER)) {
-                return file + " exists already, so the present links are not written";
-            }
-            Files.deleteIfExists(file);
-        } catch (IOException e) {
-            return file + " exists already and cannot be replaced, so the present links are not written";
+        if (!remove(file, HEADER)) {
+            return file + " exists already, so the present links are not written";
         }
         long distinct = names.values().stream()
                 .filter(name -> !name.isEmpty())
@@ -41,7 +66,13 @@ record PresentLinks(JsonNode members, JsonNode graph, JsonNode settings) {
                 .distinct()
                 .count();
         if (distinct < names.size()) {
-            return "the present links are not written, because the members' names are not distinct; 'egoist sim record' writes them";
+            if (names.values().stream().anyMatch(name -> name.matches("[0-9.]+"))) {
+                return "the present links are not written, because the members' names are not distinct; 'egoist sim record' writes them";
+            }
+            // The simulator takes a number for a row of the matrix, unless a member has it as its name.
+            for (int row = 0; row < members.size(); row++) {
+                names.put(members.path(row).path("id").asString(""), Integer.toString(row));
+            }
         }
         // The graph has only a nominal cost for the links of these members.
         Set<String> withOtherMetric = settings.valueStream()
@@ -58,7 +89,8 @@ record PresentLinks(JsonNode members, JsonNode graph, JsonNode settings) {
                 String delay = withOtherMetric.contains(link.path("from").asString(""))
                         ? ""
                         : String.format(Locale.ROOT, "%.3f", link.path("cost").asLong() / 1000.0);
-                text.append(String.join(",", quoted(from), quoted(to), delay)).append('\n');
+                text.append(String.join(",", MemberTable.quoted(from), MemberTable.quoted(to), delay))
+                        .append('\n');
                 links++;
             }
         }
@@ -67,9 +99,5 @@ record PresentLinks(JsonNode members, JsonNode graph, JsonNode settings) {
         }
         MeasurementsCommand.write(file, text.toString());
         return "wrote " + links + " present links to " + file;
-    }
-
-    private static String quoted(String name) {
-        return '"' + name.replace("\"", "\"\"") + '"';
     }
 }

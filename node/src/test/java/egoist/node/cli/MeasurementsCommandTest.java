@@ -85,6 +85,26 @@ class MeasurementsCommandTest {
     }
 
     @Test
+    void membersOfOneNameKeepTheirLinksAndPolicies() throws IOException {
+        JsonNode members = JsonMapper.shared().readTree("""
+                [{"id": "1", "name": "w", "hidden": true, "policy": "p", "k": 6, "policyOptions": {"a": 1, "b": "x"}},
+                 {"id": "2", "name": "w", "policy": "unknown"}]""");
+        JsonNode graph = JsonMapper.shared().readTree("""
+                {"links": [{"from": "2", "to": "1", "cost": 1500}]}""");
+        PresentLinks present = new PresentLinks(members, graph, members);
+        Path file = folder.resolve("mine.csv");
+        present.write(file);
+        assertEquals("from,to,announced_delay_ms\n\"1\",\"0\",1.500\n", Files.readString(file));
+        assertTrue(present.writeMembers(file).contains("exists already"), "another kind of file stays");
+        Files.delete(file);
+        present.writeMembers(file);
+        present.writeMembers(file);
+        assertEquals(
+                "name,hidden,policy,k,options\n\"w\",true,\"p\",6,\"a=1 b=x\"\n\"w\",false,,,\"\"\n",
+                Files.readString(file));
+    }
+
+    @Test
     void membersOfAnOverlayAnswer() throws Exception {
         StringWriter said = new StringWriter();
         Thread overlay = new Thread(() -> NodeCommand.commandLine(Map.of(), new HangUps())
@@ -111,6 +131,9 @@ class MeasurementsCommandTest {
             assertEquals(ExitCodes.OK, written.code(), written.err());
             String links = Files.readString(folder.resolve("dev.links.csv"));
             assertTrue(links.matches("from,to,announced_delay_ms\n(\"n[1-4]\",\"n[1-4]\",[0-9.]+\n)+"), links);
+            String policies = Files.readString(folder.resolve("dev.members.csv"));
+            assertTrue(
+                    policies.matches("name.*\n(\"n[1-4]\",false,\"balanced-best-response\",\\d,\"\"\n){4}"), policies);
         } finally {
             CommandRun.of("leave", "--api", api, "--token-file", places.group(2));
             overlay.join();

@@ -43,6 +43,7 @@ import picocli.CommandLine.Spec;
             "  delays.csv         median round trips in ms between the members at the end",
             "  delays.nodes.csv   their names",
             "  delays.links.csv   their links",
+            "  delays.members.csv their policies and k",
             "  history.csv.gz     what changed between the samples, for 'egoist sim measure'",
             "  sessions.csv       when each member was present, if any joined or left",
             "  all-delays.csv     round trips including members that left, if any did",
@@ -180,7 +181,7 @@ final class RecordCommand implements Callable<Integer> {
             spec.commandLine().getOut().flush();
             files.notes().forEach(note -> Terminal.say(spec.commandLine().getErr(), "note: " + note));
             spec.commandLine().getErr().flush();
-            nextSteps(files).forEach(messages::info);
+            nextSteps().forEach(messages::info);
             return switch (end) {
                 case COMPLETE -> ExitCodes.OK;
                 case STOPPED -> ExitCodes.INTERRUPTED;
@@ -191,7 +192,7 @@ final class RecordCommand implements Callable<Integer> {
         }
     }
 
-    private List<String> nextSteps(RecordingFiles files) {
+    private List<String> nextSteps() {
         String simulated = ScenarioArguments.quoted(out.resolve("simulated").toString());
         return List.of(
                 "the recording is in " + out + "; to simulate the overlay and compare, and to try other policies:",
@@ -199,9 +200,6 @@ final class RecordCommand implements Callable<Integer> {
                         + ScenarioArguments.quoted(
                                 out.resolve(RecordingFiles.SCENARIO).toString()) + " --out " + simulated,
                 "  egoist sim compare " + ScenarioArguments.quoted(out.toString()) + " " + simulated,
-                "  egoist sim run what-if --set "
-                        + ScenarioArguments.quoted(
-                                "network.latency.file=" + out.resolve(RecordingFiles.DELAYS + ".csv"))
-                        + (files.gaps() ? " --set network.latency.coverage=0" : ""));
+                "  egoist sim what-if " + ScenarioArguments.quoted(out.toString()));
     }
 }

@@ -34,6 +34,9 @@ public final class Recording {
     /** The first settings that each member announced, by its id. */
     final Map<String, MemberPolicy> policies = new HashMap<>();
 
+    /** The latest item of {@code /v1/members} about each member, by its id. */
+    final Map<String, JsonNode> latest = new HashMap<>();
+
     /** Notes on events during the recording. */
     final Set<String> notes = new LinkedHashSet<>();
 
@@ -79,6 +82,7 @@ public final class Recording {
             String state = member.path("state").asString("");
             if (state.equals("alive")) {
                 addSettings(id, member);
+                latest.put(id, member);
                 links.put(
                         remember(new Member(
                                 id,

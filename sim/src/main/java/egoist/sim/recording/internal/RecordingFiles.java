@@ -2,6 +2,7 @@ package egoist.sim.recording.internal;
 
 import de.siegmar.fastcsv.writer.CsvWriter;
 import de.siegmar.fastcsv.writer.LineDelimiter;
+import egoist.api.internal.MemberTable;
 import egoist.cli.UserError;
 import egoist.config.Checked;
 import egoist.config.Problem;
@@ -29,19 +30,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The folder of a recording: its delays, links and sessions, the scenario, and the usual result files.
  *
  * @param rows the summary of the real overlay
  * @param notes what a reader should know about the recording
- * @param gaps whether some members that were present at the end reported no delay between them
  */
-public record RecordingFiles(List<Summary.Row> rows, List<String> notes, boolean gaps) {
+public record RecordingFiles(List<Summary.Row> rows, List<String> notes) {
     public static final String SCENARIO = "scenario.yaml";
 
     /** The stem of the files about the members at the end, named as {@code egoist node measurements} names its own. */
@@ -84,6 +86,7 @@ public record RecordingFiles(List<Summary.Row> rows, List<String> notes, boolean
         List<Integer> present = List.copyOf(recording.last().links().keySet());
         writeDelays(directory, DELAYS, present, names, delays);
         writeLinks(directory, recording.last(), names);
+        writeMembers(directory, recording, names);
         boolean departed = present.size() < names.size();
         if (departed) {
             writeDelays(
@@ -107,9 +110,7 @@ public record RecordingFiles(List<Summary.Row> rows, List<String> notes, boolean
         writeHistory(RunFolder.historyOfRecording(directory), samples, recording);
         CellRecord measured = CellRecord.measure(Grid.of(sweep), samples, !scenario.usesLinksBothWays());
         List<Summary.Row> rows = RunFolder.writeRecording(directory, spec, sweep, measured, scenario.notes(), complete);
-        boolean gaps =
-                present.stream().anyMatch(a -> present.stream().anyMatch(b -> delays[a][b] == MeasuredDelays.UNKNOWN));
-        return new RecordingFiles(rows, scenario.notes(), gaps);
+        return new RecordingFiles(rows, scenario.notes());
     }
 
     /** Formats the summary of the recording in a folder. JSON has the same fields as that of a run. */
@@ -180,6 +181,16 @@ public record RecordingFiles(List<Summary.Row> rows, List<String> notes, boolean
         if (rows.size() > 1) {
             write(directory.resolve(DELAYS + ".links.csv"), rows);
         }
+    }
+
+    private static void writeMembers(Path directory, Recording recording, List<String> names) throws IOException {
+        StringBuilder text = new StringBuilder(MemberTable.HEADER);
+        for (int member : recording.last().links().keySet()) {
+            JsonNode latest =
+                    recording.latest.get(recording.members().get(member).id());
+            text.append(MemberTable.row(names.get(member), Objects.requireNonNull(latest)));
+        }
+        Files.writeString(directory.resolve(DELAYS + ".members.csv"), text);
     }
 
     /** A session begins and ends halfway between two samples. One that lasts to the end extends beyond it, so that it does not end in a run. */

@@ -127,7 +127,12 @@ class RecorderTest extends ScriptedRecordings {
         overlay.names = List.of("7", "Db", "x,y", "db");
         overlay.hidden = List.of(0, 2);
         overlay.lastCrashesAt = 5 * SECOND;
-        assertTrue(record(10, Recorder.End.COMPLETE).gaps());
+        record(10, Recorder.End.COMPLETE);
+        assertEquals(
+                List.of("name,hidden", "\"7_00000000\",true", "\"Db_11111111\",false", "\"x-y_22222222\",true"),
+                Files.readAllLines(folder.resolve("real/delays.members.csv")).stream()
+                        .map(row -> row.replaceFirst("(,[^,]*),.*", "$1"))
+                        .toList());
         assertEquals(
                 "node,up_s,down_s\n7_00000000,0,11\nDb_11111111,0,11\nx-y_22222222,0,11\ndb_33333333,0,4.5\n",
                 Files.readString(folder.resolve("real/sessions.csv")));
